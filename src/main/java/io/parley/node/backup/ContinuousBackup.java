@@ -52,8 +52,7 @@ import org.jspecify.annotations.Nullable;
  * on another disk, the passphrase has changed, or the node has not grown from that position.
  *
  * <p>A {@link ChainCheck} reads the chain back. If that finds a part missing or damaged, {@link
- * #upTo} goes back to the part before, and a full backup <b>mends</b> the series. The warning stays
- * until the full backup after that one, so that somebody learns of a failing disk.
+ * #upTo} goes back to the part before, and it asks for a full backup too.
  *
  * <p>The folder's mount may hang, so only the backup's own threads touch it.
  */
@@ -97,6 +96,7 @@ public final class ContinuousBackup implements Backups.Source {
   private final Path latest;
   private final BackupMount mount;
   private final OtherSeries others;
+  private final ChainHealth health;
   private final String passphrase;
   private final ReplicaState opened;
   private final Instant started;
@@ -110,19 +110,9 @@ public final class ContinuousBackup implements Backups.Source {
   private final AtomicLong urged = new AtomicLong();
   private volatile @Nullable ChainWriter current;
   private volatile @Nullable ChainWriter next;
-  private volatile @Nullable ChainCheck check;
-  private final AtomicLong breaks = new AtomicLong();
 
-  /** The periods in which the chain was last read back, and the other series were last read. */
-  private long checked = -1;
-
+  /** The minute in which the other series were last read. */
   private long reviewed = -1;
-
-  /** As {@link SettingRow#BACKUP_DAMAGE}. */
-  private volatile List<String> damage;
-
-  /** Whether the folder has lost what the status showed, and no full backup has replaced that. */
-  private volatile boolean lacking;
 
   /** The latest position that this run has written. */
   private volatile @Nullable Position saved;
@@ -158,7 +148,7 @@ public final class ContinuousBackup implements Backups.Source {
             series,
             rows.setting(SettingRow.BACKUP_PARENT).flatMap(Series.Parent::parse),
             Instant.parse(keep(rows, SettingRow.BACKUP_SINCE, node.clock().get().toString())));
-    this.damage = rows.setting(SettingRow.BACKUP_DAMAGE).stream().flatMap(String::lines).toList();
+    this.health = new ChainHealth(folder, rows, ticks::get);
     this.passphrase = RestorePlan.passphrase(settings.get(BackupSettings.PASSPHRASE_FILE));
     this.opened = node.state().get();
     this.started = node.clock().get();
@@ -248,14 +238,14 @@ public final class ContinuousBackup implements Backups.Source {
     if (own != null && !shared && !isAt(own, stored)) {
       // Another disk may have another continuation of the same chain.
       current = null;
-      check = null;
+      health.forgetCheck();
     }
     ChainWriter writer = current == null && stored != null ? resume(stored) : current;
     if (writer == null
         || !writer.position().history().equals(node.history())
         || !writer.position().leadsTo(node.state().get())) {
       if (upTo != null && (stored == null || (own != null && !own.equals(stored)))) {
-        lose(null);
+        lose();
       }
       current = null;
       needsFull = true;
@@ -265,12 +255,7 @@ public final class ContinuousBackup implements Backups.Source {
       writer.touch();
     }
     append(writer, !writer.position().equals(stored) && !shared);
-    // An increment that an administrator's change has urged adds no step.
-    long period = (ticks.get() - 1) / PERIOD_TICKS;
-    if (period != checked) {
-      checked = period;
-      checkOf(writer).step();
-    }
+    health.step(writer);
   }
 
   /** Whether the folder still ends at a position, even if it has lost the file that says so. */
@@ -286,7 +271,7 @@ public final class ContinuousBackup implements Backups.Source {
     Position own = saved;
     // An older copy of the database could have reached the position with other writes by now.
     if (needsFull
-        || damage.contains(stored.chain())
+        || health.isDamaged(stored.chain())
         || (own != null && !own.chain().equals(stored.chain()))
         || !stored.leadsTo(own == null ? opened : node.state().get())) {
       return null;
@@ -303,22 +288,10 @@ public final class ContinuousBackup implements Backups.Source {
     return new ChainWriter(node, chain, stored);
   }
 
-  /** A check outlasts a failure of the folder, so that its pass does not begin again. */
-  private ChainCheck checkOf(ChainWriter writer) throws ChainCheck.BrokenException {
-    ChainCheck known = check;
-    long last = writer.position().part();
-    if (known == null || !known.chain.name.equals(writer.chain.name) || known.last() > last) {
-      known = new ChainCheck(writer.chain, last, ticks::get);
-      check = known;
-    }
-    known.grow(last);
-    return known;
-  }
-
   private void append(ChainWriter writer, boolean moved) throws IOException {
     Instant now = node.clock().get();
     current = writer;
-    checkOf(writer).compareEnds();
+    health.checkOf(writer).compareEnds();
     HeadsState signed = node.host().heads();
     boolean changed = writer.hasChanges();
     if (changed) {
@@ -339,32 +312,18 @@ public final class ContinuousBackup implements Backups.Source {
   /** Ends the current chain. It is damaged only if the folder knows of the part that it lacks. */
   private void broken(ChainCheck.BrokenException fault, @Nullable Position stored) {
     Chain chain = Objects.requireNonNull(current).chain;
-    if (stored == null || !stored.chain().equals(chain.name) || stored.part() < fault.part) {
-      lose(null);
-      return;
+    lose();
+    if (stored != null && stored.chain().equals(chain.name) && stored.part() >= fault.part) {
+      upTo = health.damaged(chain, fault, node.clock().get()).orElse(null);
     }
-    Instant before = fault.part == 0 ? null : chain.claimedTime(fault.part - 1L).orElse(null);
-    lose(before);
-    breaks.incrementAndGet();
-    damage =
-        List.of(
-            chain.name,
-            "%s, so the times from %s to %s cannot be restored. Check that disk"
-                .formatted(
-                    fault.getMessage(),
-                    LocalTimes.format(before == null ? folder.taken(chain.name) : before),
-                    LocalTimes.format(node.clock().get())));
-    LOG.log(System.Logger.Level.WARNING, "{0}", FAILING + damage.get(1));
-    node.rows().set(Map.of(SettingRow.BACKUP_DAMAGE, String.join("\n", damage)));
   }
 
   /** Takes back what the status has shown, and asks for a full backup. */
-  private void lose(@Nullable Instant restorable) {
-    lacking = true;
-    upTo = restorable;
+  private void lose() {
+    health.lost();
+    upTo = null;
     covered = VersionVector.EMPTY;
     current = null;
-    check = null;
     needsFull = true;
   }
 
@@ -400,23 +359,17 @@ public final class ContinuousBackup implements Backups.Source {
       current = null;
       throw e;
     }
-    if (!needsFull && !damage.isEmpty()) {
-      node.rows().set(Map.of(SettingRow.BACKUP_DAMAGE, ""));
-      damage = List.of();
-    }
+    health.completed(needsFull);
     next = null;
     needsFull = false;
-    lacking = false;
     problem = null;
   }
 
   /** Until the restore is confirmed, this node may be only a test of its parent's backup. */
   @Override
-  public void pruneInherited(int keep) throws IOException {
-    synchronized (this) {
-      if (RestoreWarning.isConfirmed(node.rows())) {
-        others.prune(keep);
-      }
+  public synchronized void pruneInherited(int keep) throws IOException {
+    if (RestoreWarning.isConfirmed(node.rows())) {
+      others.prune(keep);
     }
   }
 
@@ -439,12 +392,12 @@ public final class ContinuousBackup implements Backups.Source {
 
   /** How often this run has found its chain broken. */
   public long breaks() {
-    return breaks.get();
+    return health.breaks();
   }
 
   /** The time within which the status warns if a file of the backup is damaged now. */
   public Optional<Duration> checkedWithin() {
-    return Optional.ofNullable(check).map(ChainCheck::limit);
+    return health.limit();
   }
 
   @Override
@@ -472,25 +425,11 @@ public final class ContinuousBackup implements Backups.Source {
           upTo()
               .map(time -> "it lacks the writes since " + time.truncatedTo(ChronoUnit.SECONDS))
               .orElse(
-                  lacking ? "it may lack all writes" : "none has been completed since the start"));
+                  health.isLacking()
+                      ? "it may lack all writes"
+                      : "none has been completed since the start"));
     }
-    List<String> found = damage;
-    if (!found.isEmpty()) {
-      all.add(
-          found.get(1)
-              + (needsFull || upTo == null
-                  ? ". A new full backup is not complete yet"
-                  : ". A new full backup has mended the backup, and the next ends this warning"));
-    }
-    if (lacking && found.isEmpty()) {
-      all.add(folder.path() + " lacks the latest backup, and a new full one is not complete yet");
-    }
-    ChainCheck reading = check;
-    if (reading != null && current != null && reading.isLate()) {
-      all.add(
-          "it has not been read back completely for %d minutes, so damage may be unnoticed"
-              .formatted(reading.limit().toMinutes()));
-    }
+    all.addAll(health.warnings(!needsFull && upTo != null));
     if (hasPlainChains) {
       all.add(
           "older backups have the keys without a passphrase; repeat parley backup until they are gone");
