@@ -130,7 +130,7 @@ final class ChainHealth {
       all.add(
           found.get(1)
               + (continues
-                  ? ". A new full backup has mended the backup, and the next ends this warning"
+                  ? ". A new full backup has mended the backup. To end this warning, run parley backup"
                   : ". A new full backup is not complete yet"));
     } else if (lacking) {
       all.add(folder.path() + " lacks the latest backup, and a new full one is not complete yet");
