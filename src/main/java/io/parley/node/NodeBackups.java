@@ -4,6 +4,7 @@ import io.parley.gossip.Peer;
 import io.parley.node.admin.Backup;
 import io.parley.node.admin.Backups;
 import io.parley.node.backup.ContinuousBackup;
+import io.parley.node.backup.NodeFiles;
 import io.parley.node.backup.RestoreWarning;
 import io.parley.node.backup.RestoredApplications;
 import io.parley.node.backup.Restorer;
@@ -133,12 +134,17 @@ public final class NodeBackups {
   /** Says which backups keep erased data until somebody acts. */
   public List<String> unmanaged() {
     List<String> all = new ArrayList<>(full.unmanaged());
+    all.addAll(replaced());
     if (restore.get().isPresent()
         && continuous.filter(one -> !one.inherited().isEmpty()).isPresent()) {
       all.add(
           "the backups from before the restore are kept until you run parley backup --confirm-restore");
     }
     return all;
+  }
+
+  private List<String> replaced() {
+    return node.settings.get(BackupSettings.HOME).map(NodeFiles::replaced).orElse(List.of());
   }
 
   public void confirmRestore() {
@@ -162,6 +168,7 @@ public final class NodeBackups {
   private List<String> warnings() {
     List<String> all = new ArrayList<>(full.warnings());
     restore.get().ifPresent(text -> all.add(RestoreWarning.PREFIX + text));
+    replaced().forEach(text -> all.add("backup: " + text));
     if (isMissing()) {
       all.add(
           "backup: this node has no peer and no continuous backup, so a lost disk loses its data and keys. Give parley-server --backup FOLDER, or set parley.backup.continuous");

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.Seeds;
 import io.parley.Trials;
+import io.parley.node.admin.Backup;
 import io.parley.persistence.Database;
 import io.parley.run.Directories;
 import java.io.IOException;
@@ -221,9 +222,10 @@ class BackupSimulationTest {
       }
     }
 
-    /** A warning about damage that is mended excuses nothing. */
+    /** Damage that is mended excuses nothing, and neither does a check that is late. */
     private boolean warns() {
-      return node.full.warnings().stream().anyMatch(one -> !one.contains("has mended"));
+      return node.full.warnings().stream()
+          .anyMatch(one -> !one.matches(".*(has mended|been read back).*"));
     }
 
     private void assertRestoresOrWarnsWithin(long seconds) {
@@ -279,9 +281,9 @@ class BackupSimulationTest {
       if (Files.notExists(folder)) {
         Files.move(shelf.remove(shelf.size() - 1), folder);
       }
-      // A disk from the shelf may have damage that the node has yet to find.
       trade(3);
-      if (warns()) {
+      // After a requested backup has failed, the warning stays until the next.
+      if (node.full.list().items().get(0).state() == Backup.State.FAILED) {
         takeFullBackup();
       }
       assertFalse(warns(), () -> node.full.warnings() + " after " + steps);

@@ -338,6 +338,7 @@ class RestoreTest {
     assertHas("is encrypted; give its passphrase", refusalOf(folder, ""));
     assertHas("another passphrase", refusalOf(folder, "guess"));
     assertHas("it needs its passphrase", RestorePlan.list(folder, "", bytes -> {}).get(1));
+    assertHas("another passphrase", RestorePlan.list(folder, "guess", bytes -> {}).get(1));
   }
 
   private static String refusalOf(Path backups, String passphrase) {

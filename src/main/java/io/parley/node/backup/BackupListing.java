@@ -90,7 +90,9 @@ final class BackupListing {
       return range(chain, one, chain.claimedTime(chain.lastPart()).orElse(one.began()))
           + (chain.keyOf(0) == Chain.Key.PLAIN
               ? ", not checked: it has no passphrase"
-              : ", not checked: it needs its passphrase");
+              : ", not checked: it needs "
+                  + (passphrase.isEmpty() ? "its" : "another")
+                  + " passphrase");
     }
     RestorePlan plan = new RestorePlan(series, chain, one.known());
     plan.extend(Instant.MAX, progress);

@@ -30,6 +30,9 @@ import java.util.stream.Stream;
  * data folder.
  */
 public record NodeFiles(SortedMap<String, byte[]> contents) {
+  /** With a number, it names the folder into which a restore moves a data folder's former files. */
+  public static final String REPLACED = "replaced-";
+
   private static final String VALUE = "value/";
   private static final String FILE = "file/";
   private static final String HOME = "home/";
@@ -74,6 +77,16 @@ public record NodeFiles(SortedMap<String, byte[]> contents) {
     return Stream.ofNullable(folder.toFile().list())
         .flatMap(Stream::of)
         .map(folder::resolve)
+        .toList();
+  }
+
+  /** Warns of each folder in which a restore has left the former data. */
+  public static List<String> replaced(Path home) {
+    return children(home).stream()
+        .filter(one -> String.valueOf(one.getFileName()).matches(REPLACED + "\\d+"))
+        .map(
+            one -> one + " has the data from before a restore, which no erasure reaches; delete it")
+        .sorted()
         .toList();
   }
 

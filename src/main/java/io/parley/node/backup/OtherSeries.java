@@ -102,7 +102,9 @@ final class OtherSeries {
               .formatted(one.name()));
     }
     return Optional.of(
-            "%s has the backups of a former disk, which end at %s".formatted(one.name(), last))
+            ("%1$s has the backups of a former disk, which end at %2$s. If this node should have that"
+                    + " data, stop it, and restore with --replace --node %1$s")
+                .formatted(one.name(), last))
         .filter(text -> !one.written().isAfter(since));
   }
 

@@ -1,5 +1,6 @@
 package io.parley.run.dist;
 
+import io.parley.node.backup.NodeFiles;
 import io.parley.run.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,7 +41,7 @@ final class ReplacedFiles {
   ReplacedFiles(Path folder) {
     this.folder = folder;
     this.before = contents(folder);
-    this.aside = folder.resolve("replaced-" + Instant.now().getEpochSecond());
+    this.aside = folder.resolve(NodeFiles.REPLACED + Instant.now().getEpochSecond());
   }
 
   /**

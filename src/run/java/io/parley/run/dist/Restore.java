@@ -9,6 +9,7 @@ import io.parley.run.RestoreRun;
 import io.parley.run.RunFailure;
 import io.parley.run.Secrets;
 import io.parley.run.launch.Launch;
+import io.parley.run.shell.Shell;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -99,8 +100,11 @@ final class Restore {
         Files.delete(data.settingsFile());
       }
       ReplacedFiles former = new ReplacedFiles(path);
-      List<String> steps =
-          new ArrayList<>(List.of("Start parley-server, or run its install again"));
+      List<String> steps = new ArrayList<>();
+      steps.add(
+          "Start it with parley-server --data "
+              + Shell.quoted(path)
+              + (asked.copy() ? ", on ports of its own" : ", or run its install again"));
       try {
         Files.writeString(path.resolve(UNFINISHED), "");
         if (hasData) {

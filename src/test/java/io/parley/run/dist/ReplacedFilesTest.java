@@ -2,6 +2,7 @@ package io.parley.run.dist;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.parley.node.backup.NodeFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,6 +55,7 @@ class ReplacedFilesTest {
     ReplacedFiles replaced = new ReplacedFiles(folder);
     replaced.moveAside(true, file -> false);
     assertEquals(PARLEYS, List.copyOf(contents(replaced.aside().orElseThrow()).keySet()));
+    assertEquals(1, NodeFiles.replaced(folder).size());
     assertEquals(
         USERS,
         contents(folder).keySet().stream().filter(name -> !name.startsWith("replaced-")).toList());
