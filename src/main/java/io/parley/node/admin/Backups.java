@@ -46,6 +46,7 @@ public final class Backups {
   private static final Duration AFTER_FAILURE = Duration.ofMinutes(10);
 
   private static final int STALL_TICKS = 300;
+  private static final int RETRY_TICKS = 5;
   private static final int FOLDER_WAIT_SECONDS = 5;
 
   /** What a backup is taken of. */
@@ -277,7 +278,7 @@ public final class Backups {
       // The clock went back.
       notBefore = clock.get();
     }
-    if (!inspected || isDue() || running().isPresent()) {
+    if ((!inspected && backoff.get() == 0) || isDue() || running().isPresent()) {
       task.ask();
     }
   }
@@ -308,14 +309,31 @@ public final class Backups {
   private void work() {
     try {
       if (!inspected) {
-        inspected = true;
-        inspect();
+        inspectFirst();
       }
       if (running().isPresent() || isDue()) {
         take(begin(folder()));
       }
     } catch (IOException | RuntimeException | OutOfMemoryError e) {
+      inspected = true;
       failed(e);
+    }
+  }
+
+  /** A folder that is absent or full at the start is tried again, so that its warning ends. */
+  private void inspectFirst() throws IOException {
+    try {
+      inspect();
+      inspected = true;
+      problem = null;
+    } catch (IOException e) {
+      if (running().isPresent() || isDue()) {
+        throw e;
+      }
+      if (problem == null) {
+        failed(e);
+      }
+      backoff.set(RETRY_TICKS);
     }
   }
 
@@ -416,7 +434,7 @@ public final class Backups {
     // A long backup that keeps failing must leave the node most of its time.
     long took =
         running().map(one -> ChronoUnit.SECONDS.between(one.started(), clock.get())).orElse(0L);
-    backoff.set((int) Math.min(AFTER_FAILURE.toSeconds(), 5 + 4 * Math.abs(took)));
+    backoff.set((int) Math.min(AFTER_FAILURE.toSeconds(), RETRY_TICKS + 4 * Math.abs(took)));
     running().ifPresent(one -> attempt = one.failed(cause));
   }
 

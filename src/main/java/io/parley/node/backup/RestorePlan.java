@@ -157,7 +157,11 @@ public final class RestorePlan {
     }
     if (best == null) {
       until.ifPresent(
-          time -> skipped.add("no intact full backup is as old as " + LocalTimes.format(time)));
+          time ->
+              skipped.add(
+                  "no intact full backup is as old as "
+                      + LocalTimes.format(time)
+                      + ". restore --list shows the times that can be restored"));
       throw new IOException("nothing can be restored: " + String.join("; ", skipped));
     }
     best.faults.addAll(0, skipped);

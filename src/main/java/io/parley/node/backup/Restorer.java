@@ -61,6 +61,7 @@ public final class Restorer {
 
   private static final System.Logger LOG = System.getLogger(Restorer.class.getName());
   private static final int REPORT_EVERY_SECONDS = 5;
+  private static final String ONCE = "; those with an id or an Idempotency-Key count once";
 
   /**
    * The node's database.
@@ -284,13 +285,15 @@ public final class Restorer {
                   from,
                   linked
                       ? ". If parley link reports lost entries, send only those with an id"
-                      : ""));
+                      : ONCE));
     } else {
       report.step(
-          "Send the writes since %s again%s, and repeat the later corrections and prices that you want to keep"
+          "Send the writes since %s again%s. Repeat the later corrections and prices that you want to keep"
               .formatted(
                   from,
-                  linked ? ", but only those with an id, or headquarters counts them twice" : ""));
+                  linked
+                      ? ", but only those with an id, or headquarters counts them twice"
+                      : ONCE));
     }
     if (linked && wentBack) {
       report.step("If parley link says forked, have headquarters run parley sites resync");
