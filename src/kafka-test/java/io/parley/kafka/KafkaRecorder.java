@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +57,7 @@ class KafkaRecorder extends KafkaSample {
       one.start("parley.flush=36500d");
     }
     sendToAll(Batch.OPEN);
-    String counted = "events: " + BATCH_EVENTS * EnumSet.range(Batch.COMMITTED, Batch.OPEN).size();
+    String counted = "events: " + BATCH_EVENTS * (Batch.OPEN.digit() + 1);
     for (Pipeline one : rollUps) {
       eventually(counted, () -> assertHas(counted, one.command("status")));
       one.stop();

@@ -39,7 +39,12 @@ abstract class KafkaSample extends KafkaFixture {
     /** It is only in the input. */
     UNREAD,
     /** It arrives after the upgrade. */
-    NEW
+    NEW;
+
+    /** Its place in a key's total, counted from the right and from 0. */
+    int digit() {
+      return List.of(values()).indexOf(this);
+    }
   }
 
   /** The recorded topics and offsets must not expire, however old they are. */
@@ -52,11 +57,11 @@ abstract class KafkaSample extends KafkaFixture {
   static void send(String topic, Batch batch, int partition) throws Exception {
     for (int i = 0; i < BATCH_EVENTS; i++) {
       // A store has short ids as they are, and long ones as hashes.
-      String id = (i % 3 == 0 ? "an-id-that-is-hashed-" : "") + batch.ordinal() + "-" + i;
+      String id = (i % 3 == 0 ? "an-id-that-is-hashed-" : "") + batch.digit() + "-" + i;
       String time = i % 4 < 2 ? "2026-01-31T23:30:00Z" : "2026-02-01T00:30:00Z";
       String json =
           "{\"id\":\"%s\",\"time\":\"%s\",\"model\":\"m%s\",\"n\":1%s}"
-              .formatted(id, time, i % 2, "0".repeat(batch.ordinal()));
+              .formatted(id, time, i % 2, "0".repeat(batch.digit()));
       send(topic, (partition + i) % 2, i < 4 ? "acme" : "zeta", json);
     }
   }
@@ -73,6 +78,6 @@ abstract class KafkaSample extends KafkaFixture {
 
   /** The totals once each batch up to this one has counted exactly once. */
   static String totalsUpTo(Batch last) {
-    return "acme,%1$s\nzeta,%1$s".formatted("4".repeat(last.ordinal() + 1));
+    return "acme,%1$s\nzeta,%1$s".formatted("4".repeat(last.digit() + 1));
   }
 }
