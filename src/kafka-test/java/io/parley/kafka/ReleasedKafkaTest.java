@@ -12,6 +12,7 @@ import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,7 +83,7 @@ class ReleasedKafkaTest {
 
   @BeforeEach
   void startAParleyThatTakesEverything() throws IOException {
-    parley = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    parley = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     parley.createContext(
         "/",
         exchange -> {
