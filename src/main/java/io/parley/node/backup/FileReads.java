@@ -1,11 +1,13 @@
 package io.parley.node.backup;
 
+import io.parley.persistence.h2.BackupFolder;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Optional;
 import java.util.Set;
 
 /** Reads files in pieces, into one buffer. For one thread at a time. */
@@ -30,21 +32,18 @@ final class FileReads {
    * Falls back to that cache if the sample cannot be read in this way.
    */
   static FileReads uncached(Path sample) {
+    Optional<OpenOption> direct = BackupFolder.directReads();
+    if (direct.isEmpty()) {
+      return cached();
+    }
     try {
-      // The option is outside Java SE, and so outside what an application server lets a WAR see.
-      Object direct =
-          Class.forName(
-                  "com.sun.nio.file.ExtendedOpenOption", true, ClassLoader.getPlatformClassLoader())
-              .getField("DIRECT")
-              .get(null);
       ByteBuffer aligned = ByteBuffer.allocateDirect(2 * PIECE).alignedSlice(PIECE);
-      FileReads reads =
-          new FileReads(Set.of(StandardOpenOption.READ, (OpenOption) direct), aligned);
+      FileReads reads = new FileReads(Set.of(StandardOpenOption.READ, direct.get()), aligned);
       try (FileChannel channel = reads.open(sample)) {
         var unused = reads.read(channel, 0);
       }
       return reads;
-    } catch (ReflectiveOperationException | IOException | UnsupportedOperationException e) {
+    } catch (IOException | UnsupportedOperationException e) {
       return cached();
     }
   }

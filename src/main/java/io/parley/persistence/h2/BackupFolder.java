@@ -6,6 +6,7 @@ import java.nio.file.CopyOption;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -85,6 +86,19 @@ public final class BackupFolder {
     // A file system that does not report its space has a total of 0.
     return () ->
         path.toFile().getTotalSpace() == 0 ? Long.MAX_VALUE : path.toFile().getUsableSpace();
+  }
+
+  /** The option that opens a file past the operating system's cache, if this JDK has it. */
+  public static Optional<OpenOption> directReads() {
+    try {
+      // It is outside Java SE, and so outside what an application server lets a WAR see.
+      Class<?> options =
+          Class.forName(
+              "com.sun.nio.file.ExtendedOpenOption", true, ClassLoader.getPlatformClassLoader());
+      return Optional.of((OpenOption) options.getField("DIRECT").get(null));
+    } catch (ReflectiveOperationException e) {
+      return Optional.empty();
+    }
   }
 
   /** The folder of a backup's increments, which is deleted with it. */
