@@ -2171,6 +2171,9 @@
         <parley.bench.table>true</parley.bench.table>
         <parley.bench.folder/>
         <parley.bench.limit>PT1H</parley.bench.limit>
+        <!-- For state: how long each cluster is warmed, and the registers of the large case. -->
+        <parley.bench.warm>PT3M</parley.bench.warm>
+        <parley.bench.names>1000000</parley.bench.names>
       </properties>
       <build>
         <plugins>
@@ -2212,6 +2215,8 @@
                     <argument>-Dparley.bench.table=${parley.bench.table}</argument>
                     <argument>-Dparley.bench.folder=${parley.bench.folder}</argument>
                     <argument>-Dparley.bench.limit=${parley.bench.limit}</argument>
+                    <argument>-Dparley.bench.warm=${parley.bench.warm}</argument>
+                    <argument>-Dparley.bench.names=${parley.bench.names}</argument>
                     <argument>-Dit.maven.home=${maven.home}</argument>
                     <argument>-Dparley.bench.wildfly=${wildfly.home}</argument>
                     <argument>-classpath</argument>

@@ -3,6 +3,7 @@ package io.parley.bench;
 import io.parley.bench.metering.Metering;
 import io.parley.bench.metering.Questions;
 import io.parley.bench.metering.Upgrade;
+import io.parley.bench.state.StateBenchmark;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
@@ -28,6 +29,7 @@ public final class Benchmarks {
   private static final Map<String, Measurement> ALL = new LinkedHashMap<>();
 
   static {
+    ALL.put("state", StateBenchmark::measure);
     ALL.put("append", new DurableAppend());
     ALL.put("commit", new CommitBytes());
     ALL.put("retention", RetentionBenchmark::appends);

@@ -7,11 +7,11 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 
 /** Ports on loopback that are free at the moment. */
-final class Ports {
+public final class Ports {
   private Ports() {}
 
   /** The first of some ports in a row. They are below the range that outgoing connections use. */
-  static int consecutive(int count) throws IOException {
+  public static int consecutive(int count) throws IOException {
     for (int attempt = 0; attempt < 100; attempt++) {
       int first = ThreadLocalRandom.current().nextInt(12_000, 15_000);
       if (IntStream.range(first, first + count).allMatch(Ports::isFree)) {

@@ -26,7 +26,7 @@ public record Options(
     boolean close,
     boolean kill,
     boolean backup) {
-  static Options read() {
+  public static Options read() {
     int events = Integer.parseInt(get("events", "1000000"));
     if (events < 1 || events % UsageEvents.BATCH != 0) {
       throw invalid("events", events, "a positive multiple of " + UsageEvents.BATCH);
@@ -43,7 +43,7 @@ public record Options(
         Boolean.parseBoolean(get("backup", "false")));
   }
 
-  static String get(String name, String otherwise) {
+  public static String get(String name, String otherwise) {
     return System.getProperty("parley.bench." + name, otherwise);
   }
 

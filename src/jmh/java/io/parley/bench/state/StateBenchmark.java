@@ -1,0 +1,187 @@
+package io.parley.bench.state;
+
+import io.parley.bench.Row;
+import io.parley.bench.ServerNode;
+import io.parley.bench.metering.Options;
+import io.parley.it.upgrade.ReleasedWar;
+import io.parley.released.Released;
+import io.parley.run.Database;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * Measures blocking calls against three members each of this checkout, a release and Hazelcast.
+ * Each is started and warmed alone. They then take short turns, so that a change in the machine's
+ * speed affects all of them.
+ */
+public final class StateBenchmark {
+  private static final Released RELEASE = Released.FORMAT_6;
+  private static final Path CLIENT = ServerNode.WAR.resolveSibling("parley-client.jar");
+  private static final Duration TURN = Duration.ofSeconds(3);
+  private static final int TURNS = 3;
+  private static final int WATCHED_WRITES = 300;
+
+  /**
+   * @param floor the least ratio to the release
+   * @param goal the wanted ratio to Hazelcast
+   */
+  private record Load(String call, int threads, double floor, double goal) {
+    String label() {
+      return "`%s`, %d %s".formatted(call, threads, threads == 1 ? "thread" : "threads");
+    }
+  }
+
+  private static final List<Load> LOADS =
+      List.of(
+          new Load("add", 64, 3, 0.5),
+          new Load("put", 64, 3, 1),
+          new Load("get", 64, 3, 0.5),
+          new Load("add", 1, 1.5, 0.25),
+          new Load("put", 1, 1.5, 0.25),
+          new Load("get", 1, 1.5, 0.25));
+
+  private final Duration warmUp = Duration.parse(Options.get("warm", "PT3M"));
+  private final int names = Integer.parseInt(Options.get("names", "1000000"));
+  private final Map<Contender, double[]> firstMinute = new HashMap<>();
+  private final List<Row> rows = new ArrayList<>();
+
+  private StateBenchmark() {}
+
+  public static List<Row> measure(Path folder) throws Exception {
+    StateBenchmark benchmark = new StateBenchmark();
+    for (Database database : Options.read().databases()) {
+      benchmark.measure(folder.resolve(database.name()), database);
+    }
+    return benchmark.rows;
+  }
+
+  private void measure(Path folder, Database database) throws Exception {
+    Path releasedWar = ReleasedWar.of(RELEASE);
+    Path releasedClient = ReleasedWar.file(RELEASE, CLIENT.getFileName().toString());
+    String on = database == Database.H2 ? "H2: " : "PostgreSQL: ";
+    try (Contender ours = new Contender("Parley", folder.resolve("ours"))) {
+      ours.startParley(ServerNode.WAR, CLIENT, database);
+      warm(ours);
+      try (Contender release = new Contender(RELEASE.commit(), folder.resolve("release"));
+          Contender hazelcast = new Contender("Hazelcast", folder.resolve("hazelcast"))) {
+        release.startParley(releasedWar, releasedClient, database);
+        warm(release);
+        hazelcast.startHazelcast();
+        warm(hazelcast);
+        compare(on, ours, release, hazelcast);
+      }
+      if (names > 0) {
+        manyNames(on, ours);
+      }
+    }
+  }
+
+  /** Runs all loads in turn, and notes the mean rates of the first minute. */
+  private void warm(Contender contender) throws IOException {
+    Duration round = TURN.multipliedBy(LOADS.size());
+    long early = Math.min(warmUp.dividedBy(round), Duration.ofMinutes(1).dividedBy(round));
+    double[] rates = new double[LOADS.size()];
+    for (int i = 0; i < warmUp.dividedBy(round); i++) {
+      for (int load = 0; load < rates.length; load++) {
+        double rate = contender.rate(LOADS.get(load).call(), LOADS.get(load).threads(), TURN);
+        rates[load] += i < early ? rate / early : 0;
+      }
+    }
+    firstMinute.put(contender, rates);
+  }
+
+  private void compare(String on, Contender ours, Contender release, Contender hazelcast)
+      throws IOException {
+    List<Contender> all = List.of(ours, release, hazelcast);
+    double remoteReads = 0;
+    for (Load load : LOADS) {
+      double[] rates = medians(all, load);
+      rows.add(rates(on + load.label(), rates[0], release, rates[1], load.floor()));
+      rows.add(rates(on + load.label(), rates[0], hazelcast, rates[2], load.goal()));
+      remoteReads = load.call().equals("get") ? Math.max(remoteReads, rates[2]) : remoteReads;
+    }
+    for (int i = 0; i < LOADS.size(); i++) {
+      double our = firstMinute.getOrDefault(ours, new double[0])[i];
+      for (Contender other : List.of(release, hazelcast)) {
+        double their = firstMinute.getOrDefault(other, new double[0])[i];
+        rows.add(
+            Row.toCompare(
+                on + LOADS.get(i).label() + ", in the first minute",
+                perSecond(our),
+                other.name() + " " + perSecond(their),
+                Row.number(our / their)));
+      }
+    }
+    double[] delays = ours.run("watch " + WATCHED_WRITES);
+    for (Contender other : List.of(release, hazelcast)) {
+      double[] theirs = other.run("watch " + WATCHED_WRITES);
+      rows.add(
+          Row.toCompare(
+              on + "until a watcher at another node sees a write, median and 99 %",
+              milliseconds(delays),
+              other.name() + " " + milliseconds(theirs),
+              Row.number(delays[0] / theirs[0])));
+    }
+    rows.add(
+        rates(
+            on + "reads from a live view",
+            ours.rate("live", 2, TURN),
+            hazelcast,
+            remoteReads,
+            100));
+    for (Contender contender : all) {
+      contender.run("check");
+    }
+  }
+
+  /** The median rate of each contender. */
+  private static double[] medians(List<Contender> all, Load load) throws IOException {
+    double[][] rates = new double[all.size()][TURNS];
+    for (int turn = 0; turn < TURNS; turn++) {
+      for (int i = 0; i < all.size(); i++) {
+        rates[i][turn] = all.get(i).rate(load.call(), load.threads(), TURN);
+      }
+    }
+    return Arrays.stream(rates)
+        .mapToDouble(turns -> Arrays.stream(turns).sorted().toArray()[TURNS / 2])
+        .toArray();
+  }
+
+  private void manyNames(String on, Contender ours) throws IOException, InterruptedException {
+    String with = on + String.format(Locale.ROOT, "%,d registers, ", names);
+    double before = ours.liveHeap();
+    rows.add(
+        Row.toCompare(with + "creating them", perSecond(ours.run("fill " + names)[0]), "", ""));
+    for (String call : List.of("put", "get")) {
+      double rate = ours.rate(call + "-many", 64, TURN.multipliedBy(5));
+      rows.add(Row.toCompare(with + "`" + call + "` at random", perSecond(rate), "", ""));
+    }
+    double after = ours.liveHeap();
+    rows.add(
+        Row.toCompare(
+            with + "live heap",
+            Row.number(after) + " MiB",
+            "before " + Row.number(before) + " MiB",
+            Row.number(after / before)));
+  }
+
+  private static Row rates(String line, double ours, Contender other, double theirs, double least) {
+    return Row.atLeast(
+        line, perSecond(ours), other.name() + " " + perSecond(theirs), ours / theirs, least);
+  }
+
+  private static String perSecond(double rate) {
+    return Row.number(rate) + "/s";
+  }
+
+  private static String milliseconds(double[] delays) {
+    return Row.number(delays[0]) + " and " + Row.number(delays[1]) + " ms";
+  }
+}
