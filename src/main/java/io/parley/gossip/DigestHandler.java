@@ -5,6 +5,7 @@ import io.parley.crdt.VersionVector;
 import io.parley.gossip.DigestMessage.Answer;
 import io.parley.gossip.DigestMessage.Want;
 import io.parley.merkle.Hash;
+import io.parley.replica.Digest;
 import io.parley.replica.Replica;
 import io.parley.replica.WriteBatch;
 import java.util.List;
@@ -145,9 +146,10 @@ final class DigestHandler {
     peers.reports(from, message.report());
     peers.states(message.sender(), theirs.get(message.sender()));
     forks.hasOfThisNode(from, theirs.get(batch.current()), batch);
-    forks.compare(from, replica.digest(), message.digest(), reconciliation.isDone(from));
+    Digest ours = forks.comparable(replica.state(), message.digest());
+    forks.compare(from, ours, message.digest(), reconciliation.isDone(from));
     reconciliation.onDigest(from, message.digest(), batch);
-    forks.confirm(from, batch.current(), replica.digest(), message.digest());
+    forks.confirm(from, batch.current(), ours, message.digest());
     acks.onDigest(from, theirs);
     group.reported(from, message.exchange(), theirs, replica.state().version());
     if (!joining.done()) {
@@ -161,7 +163,9 @@ final class DigestHandler {
       answer(from, message.exchange(), recovery.wantAll(from, turn.elapsed()), Answer.NEVER);
     } else if (message.answer() == Answer.IF_BEHIND) {
       Want want =
-          replica.digest().vector().covers(theirs) ? Want.NOTHING : want(from, message.want());
+          LossRecovery.vector(replica.state()).covers(theirs)
+              ? Want.NOTHING
+              : want(from, message.want());
       if (want != Want.NOTHING || isProbe(from, message.want(), message.answer())) {
         answer(from, message.exchange(), want, Answer.NEVER);
       }

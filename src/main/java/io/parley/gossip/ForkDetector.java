@@ -1,11 +1,15 @@
 package io.parley.gossip;
 
+import io.parley.crdt.Bucket;
 import io.parley.crdt.Origin;
 import io.parley.replica.Digest;
 import io.parley.replica.LogHead;
+import io.parley.replica.OriginState;
 import io.parley.replica.Refusal;
 import io.parley.replica.RefusedException;
+import io.parley.replica.ReplicaState;
 import io.parley.replica.WriteBatch;
+import java.util.HashMap;
 import java.util.Map;
 
 /**
@@ -25,6 +29,28 @@ final class ForkDetector {
     this.turn = turn;
     this.faults = group.faults;
     this.trust = group.trust;
+  }
+
+  /**
+   * As much of this node's digest as {@link #compare} and {@link #confirm} need. They ignore an
+   * origin whose version differs at the peer, and the hash of a busy origin is expensive.
+   */
+  Digest comparable(ReplicaState state, Digest theirs) {
+    if (state.states().isSplit(Bucket.ALL)) {
+      return state.digest();
+    }
+    Map<Origin, OriginState> needed = new HashMap<>(state.origins());
+    theirs
+        .summaries()
+        .forEach(
+            (origin, there) -> {
+              if (there.version() != state.version(origin) && !faults.doubted().contains(origin)) {
+                needed.remove(origin);
+              }
+            });
+    return needed.size() == state.states().size()
+        ? state.digest()
+        : new ReplicaState(state.current(), needed).digest();
   }
 
   /** Equal versions must have equal hashes. */

@@ -1,5 +1,6 @@
 package io.parley.gossip;
 
+import io.parley.crdt.Bucket;
 import io.parley.crdt.VersionVector;
 import io.parley.gossip.DigestMessage.Want;
 import io.parley.replica.ReplicaState;
@@ -279,15 +280,22 @@ final class LossRecovery {
   void committed(ReplicaState before, long elapsed) {
     forgetMarks(elapsed);
     if (marks.isEmpty() || elapsed - marks.getLast().until() >= MARK_MICROS) {
-      marks.add(new Mark(elapsed, before.digest().vector()));
+      marks.add(new Mark(elapsed, vector(before)));
     }
   }
 
   /** What was here {@link #LOST_MICROS} ago, or a little later. */
   VersionVector settled(ReplicaState present, long elapsed) {
     forgetMarks(elapsed);
-    // The vector of a digest shares its buckets with those of peers, so they compare quickly.
-    return marks.isEmpty() ? present.digest().vector() : marks.getFirst().had();
+    return marks.isEmpty() ? vector(present) : marks.getFirst().had();
+  }
+
+  /**
+   * The vector of a digest shares its buckets with those of peers, so they compare quickly. With
+   * few origins, that is not worth computing the digest's hashes.
+   */
+  static VersionVector vector(ReplicaState state) {
+    return state.states().isSplit(Bucket.ALL) ? state.digest().vector() : state.version();
   }
 
   private void forgetMarks(long elapsed) {

@@ -1,9 +1,12 @@
 package io.parley.merkle;
 
 import java.nio.ByteBuffer;
-import java.nio.ShortBuffer;
-import java.security.MessageDigest;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +22,10 @@ import org.jspecify.annotations.Nullable;
  * <p>An element e expands to the blocks SHA-256(0x03, SHA-256(0x02, e), i) for the byte i from 0 to
  * 63; lanes are big-endian.
  *
+ * <p>That expansion costs more than the rest of a write. So {@link #add} and {@link #remove} only
+ * note the change, and the lanes are computed when they are needed. An element that was added and
+ * removed meanwhile is never expanded.
+ *
  * <p>Source: Lewi, Kim, Maykov and Weis, "Securing Update Propagation with Homomorphic Hashing",
  * IACR ePrint 2019/227 (LtHash with n = 1024, d = 16).
  */
@@ -33,13 +40,38 @@ public final class SetHash {
   private static final int LANES = SIZE / Short.BYTES;
   private static final SetHash EMPTY = new SetHash(new short[LANES]);
 
-  private final short[] lanes;
+  /** Limits the memory of the noted changes to about 1 MiB, and the time to apply them. */
+  private static final int MAX_PENDING = 8192;
+
+  private static final byte ELEMENT = 0x02;
+  private static final int CHANGE_BYTES = 1 + Hash.SIZE;
+
+  private sealed interface Value {}
+
+  @SuppressWarnings("ArrayRecordComponent") // It is neither compared nor shared.
+  private record Computed(short[] lanes) implements Value {}
+
+  /**
+   * One change to another hash.
+   *
+   * @param seed SHA-256(0x02, e), which is all that is kept of the element
+   * @param times 1 if it is added, -1 if it is removed
+   * @param depth at least the number of changes since the last computed hash
+   */
+  private record Pending(SetHash before, Hash seed, int times, int depth) implements Value {}
+
+  /** Racing threads compute the same lanes. */
+  private volatile Value value;
 
   /** Computed lazily. Racing threads compute the same value. */
   private @Nullable Hash digest;
 
   private SetHash(short[] lanes) {
-    this.lanes = lanes;
+    this.value = new Computed(lanes);
+  }
+
+  private SetHash(Pending change) {
+    this.value = change;
   }
 
   /** The hash of the empty set. */
@@ -49,26 +81,106 @@ public final class SetHash {
 
   /** The hash of this set and one more {@code element}. */
   public SetHash add(byte[] element) {
-    return accumulate().add(element).toSetHash();
+    return with(seed(element), 1);
   }
 
   /** The hash of this set and one less {@code element}. */
   public SetHash remove(byte[] element) {
-    return accumulate().remove(element).toSetHash();
+    return with(seed(element), -1);
+  }
+
+  private static Hash seed(byte[] element) {
+    return Hash.sha256(new byte[] {ELEMENT}, element);
+  }
+
+  private SetHash with(Hash seed, int times) {
+    int depth = value instanceof Pending last ? last.depth() : 0;
+    if (depth == MAX_PENDING) {
+      lanes();
+      depth = 0;
+    }
+    return new SetHash(new Pending(this, seed, times, depth + 1));
+  }
+
+  private short[] lanes() {
+    Value at = value;
+    if (at instanceof Computed computed) {
+      return computed.lanes();
+    }
+    Map<Hash, Integer> changes = new HashMap<>();
+    for (; at instanceof Pending change; at = change.before().value) {
+      changes.merge(change.seed(), change.times(), (a, b) -> a + b == 0 ? null : a + b);
+    }
+    Accumulator sum = new Accumulator(((Computed) at).lanes().clone());
+    // The removals go first, so that the additions cannot displace what is kept for them.
+    changes.forEach(
+        (seed, times) -> {
+          if (times < 0) {
+            sum.add(Expansions.ofRemoved(seed), times);
+          }
+        });
+    changes.forEach(
+        (seed, times) -> {
+          if (times > 0) {
+            sum.add(Expansions.ofAdded(seed), times);
+          }
+        });
+    value = new Computed(sum.lanes);
+    return sum.lanes;
+  }
+
+  /**
+   * The changes that have led from an earlier hash to this one, in 33 bytes each. Writing them
+   * costs far less than {@link #encode}.
+   *
+   * @param earlier the very instance from which {@link #add} and {@link #remove} have made this one
+   * @return empty if it is another instance, or the changes have been applied
+   */
+  @SuppressWarnings("ReferenceEquality") // Equality would compute the lanes.
+  public Optional<byte[]> encodeChangesSince(SetHash earlier) {
+    List<Pending> changes = new ArrayList<>();
+    for (SetHash at = this; at != earlier; ) {
+      if (!(at.value instanceof Pending change)) {
+        return Optional.empty();
+      }
+      changes.add(change);
+      at = change.before();
+    }
+    ByteBuffer bytes = ByteBuffer.allocate(changes.size() * CHANGE_BYTES);
+    changes.forEach(change -> bytes.put((byte) change.times()).put(change.seed().bytes()));
+    return Optional.of(bytes.array());
+  }
+
+  /**
+   * This hash with the changes that {@link #encodeChangesSince} writes.
+   *
+   * @throws IllegalArgumentException if the bytes are no such changes
+   */
+  public SetHash withChanges(byte[] changes) {
+    SetHash changed = this;
+    for (int at = 0; at < changes.length; at += CHANGE_BYTES) {
+      if (changes.length - at < CHANGE_BYTES || Math.abs(changes[at]) != 1) {
+        throw new IllegalArgumentException("set hash: got no change at byte " + at + ", want one");
+      }
+      Hash seed = Hash.of(Arrays.copyOfRange(changes, at + 1, at + CHANGE_BYTES));
+      changed = changed.with(seed, changes[at]);
+    }
+    return changed;
   }
 
   /** The hash of both sets together. */
   public SetHash combine(SetHash other) {
-    short[] sum = lanes.clone();
+    short[] sum = lanes().clone();
+    short[] more = other.lanes();
     for (int i = 0; i < LANES; i++) {
-      sum[i] += other.lanes[i];
+      sum[i] += more[i];
     }
     return new SetHash(sum);
   }
 
   /** An accumulator that begins with this set. */
   public Accumulator accumulate() {
-    return new Accumulator(lanes.clone());
+    return new Accumulator(lanes().clone());
   }
 
   /** 32 bytes that stand for the set: the SHA-256 of {@link #encode}. */
@@ -84,7 +196,7 @@ public final class SetHash {
   /** The lanes, 2048 bytes. */
   public byte[] encode() {
     ByteBuffer buffer = ByteBuffer.allocate(SIZE);
-    buffer.asShortBuffer().put(lanes);
+    buffer.asShortBuffer().put(lanes());
     return buffer.array();
   }
 
@@ -101,17 +213,17 @@ public final class SetHash {
     short[] lanes = new short[LANES];
     ByteBuffer.wrap(bytes).asShortBuffer().get(lanes);
     // Many origins have only entries, and they can share one empty hash.
-    return Arrays.equals(lanes, EMPTY.lanes) ? EMPTY : new SetHash(lanes);
+    return Arrays.equals(lanes, EMPTY.lanes()) ? EMPTY : new SetHash(lanes);
   }
 
   @Override
   public boolean equals(@Nullable Object other) {
-    return other instanceof SetHash that && Arrays.equals(lanes, that.lanes);
+    return this == other || (other instanceof SetHash that && Arrays.equals(lanes(), that.lanes()));
   }
 
   @Override
   public int hashCode() {
-    return Arrays.hashCode(lanes);
+    return Arrays.hashCode(lanes());
   }
 
   @Override
@@ -124,33 +236,19 @@ public final class SetHash {
    */
   public static final class Accumulator {
 
-    private static final byte ELEMENT = 0x02;
-    private static final byte BLOCK = 0x03;
-
-    private final MessageDigest digest = Sha256.newDigest();
-    private final byte[] block = new byte[1 + Hash.SIZE + 1];
-    private final ByteBuffer expanded = ByteBuffer.allocate(SIZE);
-    private final ShortBuffer terms = expanded.asShortBuffer();
     private final short[] lanes;
 
     private Accumulator(short[] lanes) {
       this.lanes = lanes;
-      block[0] = BLOCK;
     }
 
     public Accumulator add(byte[] element) {
-      expand(element);
-      for (int i = 0; i < LANES; i++) {
-        lanes[i] += terms.get(i);
-      }
+      add(Expansions.of(seed(element)), 1);
       return this;
     }
 
     public Accumulator remove(byte[] element) {
-      expand(element);
-      for (int i = 0; i < LANES; i++) {
-        lanes[i] -= terms.get(i);
-      }
+      add(Expansions.of(seed(element)), -1);
       return this;
     }
 
@@ -159,15 +257,9 @@ public final class SetHash {
       return new SetHash(lanes.clone());
     }
 
-    private void expand(byte[] element) {
-      digest.update(ELEMENT);
-      digest.update(element);
-      Hash.finish(digest).writeTo(block, 1);
-      expanded.clear();
-      for (int i = 0; i < SIZE / Hash.SIZE; i++) {
-        block[block.length - 1] = (byte) i;
-        digest.update(block);
-        expanded.put(digest.digest());
+    private void add(short[] terms, int times) {
+      for (int i = 0; i < LANES; i++) {
+        lanes[i] = (short) (lanes[i] + times * terms[i]);
       }
     }
   }

@@ -4,6 +4,7 @@ import io.parley.crdt.Origin;
 import io.parley.merkle.Frontier;
 import io.parley.merkle.SetHash;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * All that a replica keeps in memory of one origin; a few KiB, whatever the origin wrote.
@@ -73,6 +74,24 @@ public record OriginState(
         ? this
         : new OriginState(
             origin, version, timestamp, start.frontier(), cells, usage, pruning.cut(start));
+  }
+
+  /** Compares the hashes last, because those may have to be computed first. */
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof OriginState that
+        && version == that.version
+        && timestamp == that.timestamp
+        && origin.equals(that.origin)
+        && usage.equals(that.usage)
+        && pruning.equals(that.pruning)
+        && log.equals(that.log)
+        && cells.equals(that.cells);
+  }
+
+  @Override
+  public int hashCode() {
+    return Objects.hash(origin, version, timestamp);
   }
 
   Digest.Summary summary() {

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import java.util.Optional;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +38,34 @@ class SetHashTest {
         assertThrows(IllegalArgumentException.class, () -> SetHash.decode(new byte[length]))
             .getMessage();
     assertEquals("set hash: got %d bytes, want 2048".formatted(length), message);
+  }
+
+  @Test
+  void changesThatAreAppliedLateGiveTheSameHash() {
+    Random random = new Random(1);
+    SetHash.Accumulator eager = SetHash.empty().accumulate();
+    SetHash lazy = SetHash.empty();
+    for (int i = 0; i < 9_000; i++) {
+      byte[] element = {(byte) random.nextInt(50)};
+      boolean adds = random.nextBoolean();
+      lazy = adds ? lazy.add(element) : lazy.remove(element);
+      eager = adds ? eager.add(element) : eager.remove(element);
+    }
+
+    assertEquals(eager.toSetHash(), lazy);
+  }
+
+  @Test
+  void theChangesSinceAnEarlierHashLeadFromItsCopyToTheLaterOne() {
+    SetHash earlier = SetHash.empty().add(new byte[] {1});
+    SetHash later = earlier.add(new byte[] {2}).remove(new byte[] {1});
+    SetHash copy = SetHash.decode(earlier.encode());
+    byte[] changes = later.encodeChangesSince(earlier).orElseThrow();
+
+    assertEquals(Optional.empty(), later.encodeChangesSince(copy));
+    assertEquals(later, copy.withChanges(changes));
+    assertThrows(IllegalArgumentException.class, () -> copy.withChanges(new byte[33]));
+    assertThrows(IllegalArgumentException.class, () -> copy.withChanges(new byte[] {1}));
   }
 
   @Test

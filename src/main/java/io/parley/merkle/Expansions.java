@@ -1,0 +1,70 @@
+package io.parley.merkle;
+
+import java.nio.ByteBuffer;
+import java.security.DigestException;
+import java.security.MessageDigest;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Expands the seed of an element to the lanes that {@link SetHash} adds up. Thread-safe. */
+@NullMarked
+final class Expansions {
+  private static final byte BLOCK = 0x03;
+
+  /** They take up to 8 MiB. */
+  private static final int KEPT = 4096;
+
+  @SuppressWarnings("ArrayRecordComponent") // It is never compared.
+  private record Kept(Hash seed, short[] lanes) {}
+
+  /**
+   * Elements that were added lately, by their seeds. A value that changes often is soon removed
+   * again, which then costs no second expansion.
+   */
+  private static final AtomicReferenceArray<@Nullable Kept> ADDED =
+      new AtomicReferenceArray<>(KEPT);
+
+  private Expansions() {}
+
+  /** The lanes of an element that may be removed soon. Nobody may change them. */
+  static short[] ofAdded(Hash seed) {
+    short[] lanes = of(seed);
+    ADDED.set(place(seed), new Kept(seed, lanes));
+    return lanes;
+  }
+
+  /** The lanes of an element that will not be needed again. Nobody may change them. */
+  static short[] ofRemoved(Hash seed) {
+    Kept kept = ADDED.get(place(seed));
+    if (kept == null || !kept.seed().equals(seed)) {
+      return of(seed);
+    }
+    ADDED.set(place(seed), null);
+    return kept.lanes();
+  }
+
+  private static int place(Hash seed) {
+    return Math.floorMod(seed.hashCode(), KEPT);
+  }
+
+  static short[] of(Hash seed) {
+    MessageDigest digest = Sha256.newDigest();
+    byte[] block = new byte[1 + Hash.SIZE + 1];
+    block[0] = BLOCK;
+    seed.writeTo(block, 1);
+    byte[] expanded = new byte[SetHash.SIZE];
+    try {
+      for (int i = 0; i < SetHash.SIZE / Hash.SIZE; i++) {
+        block[block.length - 1] = (byte) i;
+        digest.update(block);
+        digest.digest(expanded, i * Hash.SIZE, Hash.SIZE);
+      }
+    } catch (DigestException e) {
+      throw new AssertionError("the array has room for each block", e);
+    }
+    short[] lanes = new short[SetHash.SIZE / Short.BYTES];
+    ByteBuffer.wrap(expanded).asShortBuffer().get(lanes);
+    return lanes;
+  }
+}
