@@ -66,6 +66,8 @@ final class NodeComponents {
         // The first flush has nothing to write. It loads the classes that the last one needs.
         new Component("the audit").start(node.audit::flush).stop(deadline -> node.audit.flush()),
         new Component("housekeeping").tick(node.housekeeping::tick).stop(node.housekeeping::stop),
+        new Component("the cache")
+            .metrics(all -> NodeGauges.registerCache(all, node.store.cache())),
         new Component("the database's size")
             .metrics(all -> NodeGauges.registerDisk(all, node.disk))
             .start(node.disk::measureIfDue)

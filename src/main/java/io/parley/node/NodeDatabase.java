@@ -172,7 +172,7 @@ record NodeDatabase(
   }
 
   LocalRows rows() {
-    return new LocalRows(store.reads().withoutEntries(), notes);
+    return new LocalRows(store.reads(), notes);
   }
 
   /** Measures what it takes on disk. */

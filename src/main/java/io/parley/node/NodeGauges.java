@@ -14,6 +14,7 @@ import io.parley.node.state.AppendCounts;
 import io.parley.node.token.TokenId;
 import io.parley.node.token.Tokens;
 import io.parley.node.writer.Writer;
+import io.parley.persistence.cell.CellCache;
 import io.parley.replica.Usage;
 import java.time.Duration;
 import java.util.List;
@@ -62,6 +63,24 @@ final class NodeGauges {
         "The part of the database that holds the indexes of views, ids and keys",
         disk::latest,
         sizes -> sizes.map(one -> (double) one.indexes()).orElse(Double.NaN));
+  }
+
+  static void registerCache(Metrics metrics, CellCache cache) {
+    metrics.count(
+        "parley.cache.hits",
+        "Reads of a counter, maximum or register from memory",
+        cache::statistics,
+        CellCache.Statistics::hits);
+    metrics.count(
+        "parley.cache.misses",
+        "Names of counters, maxima and registers that were read from the database",
+        cache::statistics,
+        CellCache.Statistics::misses);
+    metrics.gauge(
+        "parley.cache.bytes",
+        "The heap that cached counters, maxima and registers take",
+        cache::statistics,
+        CellCache.Statistics::bytes);
   }
 
   static void registerTokens(Metrics metrics, Tokens tokens) {

@@ -94,7 +94,7 @@ final class RunningNode implements AutoCloseable {
   final DataServices data;
   final Administration administration;
   final NodeDatabase database;
-  private final JpaStore store;
+  final JpaStore store;
   final NodeCheckpoints checkpoints;
   final PartitionStates partitionStates;
   final Access access;

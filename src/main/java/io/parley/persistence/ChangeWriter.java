@@ -55,7 +55,6 @@ final class ChangeWriter {
   private final OpenTiles tiles;
   private final IndexWriter index;
   private final Map<Origin, Integer> numbers = new HashMap<>();
-  private final Map<Origin, OriginState> written = new HashMap<>();
 
   ChangeWriter(
       EntityManager em,
@@ -86,10 +85,11 @@ final class ChangeWriter {
         changes.removed(),
         cell -> OriginKey.of(number(cell.origin()), cell.version()));
     remove("parley_idempotent_answer where name", answers, IdempotentAnswer::key);
-    changes.put().forEach(cell -> em.persist(new CellRow(number(cell.origin()), cell)));
+    Statements.insert(
+        em, changes.put().stream().map(cell -> new CellRow(number(cell.origin()), cell)).toList());
     index.cells(em, changes.removed(), changes.put());
     ExpiringCells.insert(em, changes.put(), this::number);
-    answers.forEach(answer -> em.persist(new IdempotentAnswerRow(answer)));
+    Statements.insert(em, answers.stream().map(IdempotentAnswerRow::new).toList());
     GlobalCheckpoints.write(em, commit.checkpoints());
     LocalRecords.write(em, changes.attached(LocalRecord.class));
     WipeMark.write(em, changes);
@@ -132,7 +132,7 @@ final class ChangeWriter {
   /** What the database holds now, if the transaction was committed. */
   CommittedState committed(Changes changes) {
     numbers.forEach(origins::add);
-    return before.with(changes.current(), written);
+    return before.with(changes);
   }
 
   private void writeOrigins(List<OriginState> states) {
@@ -145,7 +145,6 @@ final class ChangeWriter {
       } else {
         unknown.add(state);
       }
-      written.put(state.origin(), state);
     }
     if (!unknown.isEmpty()) {
       insert(unknown);

@@ -1,7 +1,9 @@
 package io.parley.persistence;
 
+import io.parley.persistence.cell.CellCache;
 import io.parley.replica.Changes;
 import io.parley.replica.Entry;
+import io.parley.replica.NamedCell;
 import io.parley.replica.OriginState;
 import java.util.List;
 
@@ -11,23 +13,30 @@ import java.util.List;
  * @param answers to remember; no key twice
  */
 record Commit(Changes changes, List<IdempotentAnswer> answers, CheckpointChanges checkpoints) {
-  /** Whether it adds entries with bodies to known logs, and changes nothing else. */
-  boolean onlyAppendsTo(CommittedState before) {
-    if (changes.entries().isEmpty()
-        || !changes.put().isEmpty()
-        || !changes.removed().isEmpty()
-        || !changes.attachments().isEmpty()
-        || !answers.isEmpty()
-        || !checkpoints.equals(CheckpointChanges.NONE)
-        || !changes.current().equals(before.current())) {
+  /**
+   * Whether its rows may follow later. That holds if it only adds entries with bodies, changes
+   * cells that are read through the {@link CellCache}, and remembers responses, all for known
+   * origins.
+   */
+  boolean isDeferrableAfter(CommittedState before) {
+    if (!checkpoints.equals(CheckpointChanges.NONE)
+        || !changes.current().equals(before.current())
+        // A commit without cells tests whether the database takes writes.
+        || (changes.entries().isEmpty() && changes.put().isEmpty())
+        || !changes.attachments().equals(answers)
+        || !areCached(changes.put())
+        || !areCached(changes.removed())) {
       return false;
     }
     for (OriginState state : changes.origins()) {
-      if (!before.has(state.origin(), state.cells())
-          || !before.has(state.origin(), state.pruning())) {
+      if (!before.has(state.origin(), state.pruning())) {
         return false;
       }
     }
     return changes.entries().stream().allMatch(Entry::hasBody);
+  }
+
+  private static boolean areCached(List<NamedCell> cells) {
+    return cells.stream().allMatch(cell -> CellCache.takes(cell.kind()));
   }
 }

@@ -2,6 +2,7 @@ package io.parley.persistence;
 
 import io.parley.crdt.Origin;
 import io.parley.merkle.SetHash;
+import io.parley.persistence.cell.CellCache;
 import io.parley.persistence.h2.H2Transactions;
 import io.parley.persistence.h2.RedoLog;
 import io.parley.persistence.index.IndexWriter;
@@ -33,7 +34,7 @@ import java.util.function.Consumer;
  *
  * <p>Remembers the origins' numbers and what was written last. After a failure all of that is
  * forgotten and read again. Only the writer may call it, except {@link #relieve}, {@link #prunings}
- * and {@link #deferred}. Another thread may flush deferred appends, so the writer flushes them
+ * and {@link #deferred}. Another thread may flush deferred commits, so the writer flushes them
  * before it changes what it remembers.
  */
 final class Commits {
@@ -48,7 +49,13 @@ final class Commits {
 
   private final OpenTiles tiles = new OpenTiles();
   private final AtomicLong prunings = new AtomicLong();
-  private CommittedState written = CommittedState.UNKNOWN;
+  private final CellCache cache;
+
+  /** What the tables have. */
+  private volatile CommittedState written = CommittedState.UNKNOWN;
+
+  /** The same with the deferred commits. */
+  private CommittedState logged = CommittedState.UNKNOWN;
 
   /** Uses an embedded H2 database, or else transactions that are durable once they return. */
   Commits(
@@ -56,7 +63,9 @@ final class Commits {
       Transactions transactions,
       Origins origins,
       IndexWriter index,
+      CellCache cache,
       CommitCounter counter) {
+    this.cache = cache;
     this.index = index;
     this.origins = origins;
     if (transactions instanceof H2Transactions h2) {
@@ -75,9 +84,11 @@ final class Commits {
 
   /** Replays commits that were lost in a crash or when H2 closed itself. */
   void recover() {
+    cache.suspend();
     durability.flushOrDrop();
     forget();
     durability.recover();
+    cache.resume();
   }
 
   /** Reads in one transaction, after all writes in progress. */
@@ -90,30 +101,42 @@ final class Commits {
   }
 
   void write(Commit commit) {
-    if (!defer(commit)) {
-      writeAtOnce(commit);
+    cache.writing(commit.changes());
+    try {
+      if (!defer(commit)) {
+        writeAtOnce(commit);
+      }
+    } catch (RuntimeException | Error e) {
+      cache.suspend();
+      throw e;
     }
+    logged = logged.with(commit.changes());
+    cache.written(commit.changes());
   }
 
   private boolean defer(Commit commit) {
     List<Entry> entries = commit.changes().entries();
     try {
-      if (!commit.onlyAppendsTo(written)
+      if (!commit.isDeferrableAfter(logged)
           || !index.knowsStreams(entries)
-          || !durability.defer(commit.changes(), () -> RedoRecord.of(commit, written))) {
+          || !durability.defer(commit.changes(), () -> RedoRecord.of(commit, logged))) {
         return false;
       }
     } catch (RuntimeException e) {
+      // The commit may be among the deferred ones, and the next record must not build on less.
+      logged = CommittedState.UNKNOWN;
       throw StoreFailure.of("write", e);
     }
     index.count(entries);
     return true;
   }
 
-  private void writeDeferred(EntityManager em, Changes appends) {
+  private void writeDeferred(EntityManager em, Changes joined) {
     new ChangeWriter(em, origins, written, tiles, index)
-        .write(new Commit(appends, List.of(), CheckpointChanges.NONE));
+        .write(new Commit(joined, joined.attached(IdempotentAnswer.class), CheckpointChanges.NONE));
     index.alreadyCounted();
+    // If this transaction fails, so does every write until the next recovery.
+    written = written.with(joined);
   }
 
   private void flush() {
@@ -136,7 +159,7 @@ final class Commits {
         .anyMatch(one -> one instanceof BodyChange || one instanceof LogStart)) {
       prunings.updateAndGet(count -> count | 1);
     }
-    failing(() -> durability.commit(work, () -> RedoRecord.of(commit, written)));
+    failing(() -> durability.commit(work, () -> RedoRecord.of(commit, logged)));
     // Not after a failure, because that commit may still arrive.
     prunings.updateAndGet(count -> count + count % 2);
     written = writer[0].committed(commit.changes());
@@ -147,7 +170,7 @@ final class Commits {
     return prunings.get();
   }
 
-  /** Runs other work in a transaction and drops the cached committed state. */
+  /** Runs work that changes no cell in a transaction, and forgets the committed state. */
   void run(Consumer<EntityManager> work) {
     run(Transactions.TIMEOUT, work);
   }
@@ -157,14 +180,26 @@ final class Commits {
     tiles.clear();
     failing(() -> durability.commit(timeout, work));
     written = CommittedState.UNKNOWN;
+    logged = CommittedState.UNKNOWN;
+  }
+
+  /** As {@link #run}, for work that changes the rows of cells. */
+  void repair(Consumer<EntityManager> work) {
+    changeCells(Transactions.TIMEOUT, work);
+  }
+
+  private void changeCells(Duration timeout, Consumer<EntityManager> work) {
+    cache.suspend();
+    run(timeout, work);
+    cache.resume();
   }
 
   /**
-   * As {@link #run}, for a change of history. Forces it, because the redo log's later commits build
-   * on it.
+   * As {@link #repair}, for a change of history. Forces it, because the redo log's later commits
+   * build on it.
    */
   void rewrite(Consumer<EntityManager> work) {
-    run(REWRITE_TIMEOUT, work);
+    changeCells(REWRITE_TIMEOUT, work);
     failing(force);
   }
 
@@ -184,6 +219,7 @@ final class Commits {
     index.forget();
     tiles.clear();
     written = CommittedState.UNKNOWN;
+    logged = CommittedState.UNKNOWN;
   }
 
   /**
@@ -194,6 +230,8 @@ final class Commits {
     try {
       durability.relieve();
     } catch (RuntimeException e) {
+      // Reads must notice a database that has failed or gone back.
+      cache.clear();
       throw StoreFailure.of("maintain the database", e);
     }
   }

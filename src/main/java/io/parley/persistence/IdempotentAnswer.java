@@ -94,6 +94,11 @@ public record IdempotentAnswer(
     return ByteBuffer.allocate(Hash.SIZE + text.length).put(request.bytes()).put(text).array();
   }
 
+  @Override
+  public int weight() {
+    return response.length();
+  }
+
   /** The sequence of the last entry. */
   public long last() {
     return first + count - 1;

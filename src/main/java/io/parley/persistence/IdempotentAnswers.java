@@ -25,16 +25,17 @@ public final class IdempotentAnswers implements StoredKeys {
 
   @Override
   public Optional<IdempotentAnswer> find(String key) {
-    return reads.read(
-        "an answer",
-        em ->
-            Statements.query(
-                    em,
-                    "select " + COLUMNS + " from parley_idempotent_answer where name = ?",
-                    row -> answer(key, row),
-                    key)
-                .stream()
-                .findFirst());
+    return (reads.deferred().answers(key) ? reads : reads.withoutFlush())
+        .read(
+            "an answer",
+            em ->
+                Statements.query(
+                        em,
+                        "select " + COLUMNS + " from parley_idempotent_answer where name = ?",
+                        row -> answer(key, row),
+                        key)
+                    .stream()
+                    .findFirst());
   }
 
   static IdempotentAnswer answer(String key, ResultSet row) throws SQLException {

@@ -2,6 +2,8 @@ package io.parley.persistence;
 
 import io.parley.crdt.Origin;
 import io.parley.persistence.cell.CellBounds;
+import io.parley.persistence.cell.CellCache;
+import io.parley.persistence.cell.CellLookup;
 import io.parley.persistence.cell.CellReader;
 import io.parley.persistence.cell.CellsByKind;
 import io.parley.persistence.cell.ExpiringCells;
@@ -25,6 +27,7 @@ import io.parley.persistence.transaction.StoreFailure;
 import io.parley.persistence.transaction.Transactions;
 import io.parley.persistence.view.Rewrites;
 import io.parley.replica.Cell;
+import io.parley.replica.CellKey;
 import io.parley.replica.CellKind;
 import io.parley.replica.Changes;
 import io.parley.replica.CheckpointCell;
@@ -45,6 +48,7 @@ import io.parley.replica.internal.StreamNames;
 import io.parley.segment.Segments;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -60,13 +64,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JpaStore implements Store, StreamNames {
   private final Reads reads;
-  private final Reads cellReads;
+  private final CellCache cache = new CellCache();
+  private final CellLookup byName;
   private final Origins origins = new Origins();
   private final IndexWriter indexWriter = new IndexWriter();
   private final RecentSummaries summaries = indexWriter.summaries();
   private final JpaLogIndex index;
   private final Commits commits;
-  private final Suspects suspects = new Suspects();
+  private final Suspects suspects = new Suspects(cache);
   private final CellsByKind byKind = new CellsByKind(origins, suspects::add);
   private final IdempotentAnswers answers;
   private final CellBounds bounds = new CellBounds();
@@ -98,10 +103,10 @@ public final class JpaStore implements Store, StreamNames {
     CommitCounter counter = new CommitCounter(health);
     this.health = health;
     this.versions = new StoredVersions(counter);
-    this.commits = new Commits(factory, transactions, origins, indexWriter, counter);
+    this.commits = new Commits(factory, transactions, origins, indexWriter, cache, counter);
     this.reads = new Reads(factory, counter, suspects::add, commits::prunings, commits.deferred());
-    this.cellReads = reads.withoutEntries();
-    this.answers = new IdempotentAnswers(cellReads, this.commits);
+    this.byName = new CellLookup(cache, byKind, reads);
+    this.answers = new IdempotentAnswers(reads, this.commits);
     this.segments = new Segments(new StoredPages(reads, transactions));
     Transactions lazy = transactions instanceof H2Transactions h2 ? h2::runInMemory : transactions;
     this.keeper = new LookupKeeper(segments, reads, origins, indexWriter, lazy);
@@ -145,7 +150,7 @@ public final class JpaStore implements Store, StreamNames {
   /** Runs a transaction that puts these cells back. */
   void repair(List<? extends Cell> cells, Consumer<EntityManager> work) {
     bounds.include(cells);
-    keeper.rewrite(() -> commits.run(work));
+    keeper.rewrite(() -> commits.repair(work));
     summaries.clear();
   }
 
@@ -216,18 +221,26 @@ public final class JpaStore implements Store, StreamNames {
 
   @Override
   public <C extends NamedCell> List<C> all(CellKind<C> kind) {
-    return cellReads.read("cells of a kind", em -> byKind.all(em, kind));
+    return byName.all(kind);
   }
 
   @Override
   public <C extends NamedCell> List<C> named(CellKind<C> kind, String name) {
-    return cellReads.read("cells of a name", em -> byKind.named(em, kind, name));
+    return byName.named(kind, name);
   }
 
   @Override
   public <C extends NamedCell> List<C> named(CellKind<C> kind, String name, Origin origin) {
-    return cellReads.read(
-        "an origin's cells of a name", em -> byKind.named(em, kind, name, origin));
+    return byName.named(kind, name, origin);
+  }
+
+  @Override
+  public void prefetch(Collection<CellKey> names) {
+    byName.prefetch(names);
+  }
+
+  public CellCache cache() {
+    return cache;
   }
 
   @Override
@@ -274,14 +287,14 @@ public final class JpaStore implements Store, StreamNames {
 
   @Override
   public List<NamedCell> tombstones(Origin origin, long after, long upTo, int max) {
-    return reads.read(
+    return byName.removable(
         "tombstones",
         em -> new ExpiringCells(em, origins, suspects::add).tombstones(origin, after, upTo, max));
   }
 
   @Override
   public List<RegisterCell> expired(long time, int max) {
-    return reads.read(
+    return byName.removable(
         "expired registers",
         em -> new ExpiringCells(em, origins, suspects::add).expired(time, max));
   }

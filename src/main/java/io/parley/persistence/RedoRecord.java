@@ -27,21 +27,25 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The bytes of a {@link Commit} in the {@code RedoLog}. It omits data that the database still has:
- * unchanged hashes, and everything but the stamp of a removed cell.
+ * the hashes before the commit, and everything but the stamp of a removed cell.
  */
 final class RedoRecord {
   /**
    * The first byte. A release must read all earlier formats, because a killed node leaves records.
    */
-  private static final int FORM = 5;
+  private static final int FORM = 6;
 
-  /** The form that is written. Form 5 ends with rows of views, which are no longer kept. */
-  private static final int FORM_WITHOUT_VIEWS = 4;
+  /** Has only whole hashes, like all earlier forms. It alone ends with rows of views. */
+  private static final int FORM_WITH_VIEWS = 5;
 
   /** Has no prunings, absences, body changes or cuts. */
   private static final int FORM_WITHOUT_PRUNING = 3;
@@ -74,15 +78,27 @@ final class RedoRecord {
    * @param before what was committed before
    */
   static byte[] of(Commit commit, CommittedState before) {
-    ByteArrayOutputStream bytes =
-        new ByteArrayOutputStream(
-            1024 + commit.changes().entries().stream().mapToInt(Entry::weight).sum());
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream(1024 + weight(commit.changes()));
     try {
       new Output(new DataOutputStream(bytes)).commit(commit, before);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
     return bytes.toByteArray();
+  }
+
+  private static int weight(Changes changes) {
+    int weight = 0;
+    for (List<? extends Cell> cells :
+        List.of(changes.entries(), changes.put(), changes.removed())) {
+      for (Cell cell : cells) {
+        weight += cell.weight();
+      }
+    }
+    for (Attachment attachment : changes.attachments()) {
+      weight += attachment.weight();
+    }
+    return weight;
   }
 
   /**
@@ -97,10 +113,23 @@ final class RedoRecord {
     }
   }
 
-  private record Output(DataOutputStream out) {
+  private static final class Output {
+    private final DataOutputStream out;
+
+    /**
+     * Most cells have the origin of the one before. Its text is ASCII, as writeUTF would write it.
+     */
+    private @Nullable Origin origin;
+
+    private byte[] originText = new byte[0];
+
+    Output(DataOutputStream out) {
+      this.out = out;
+    }
+
     void commit(Commit commit, CommittedState before) throws IOException {
       Changes changes = commit.changes();
-      out.write(FORM_WITHOUT_VIEWS);
+      out.write(FORM);
       out.writeUTF(changes.current().toString());
       all(
           changes.origins(),
@@ -109,7 +138,9 @@ final class RedoRecord {
             out.writeLong(state.version());
             out.writeLong(state.timestamp());
             bytes(state.log().encode());
-            bytes(before.has(state.origin(), state.cells()) ? new byte[0] : state.cells().encode());
+            Optional<byte[]> hashChanges = before.changesTo(state.origin(), state.cells());
+            out.writeBoolean(hashChanges.isPresent());
+            bytes(hashChanges.orElseGet(() -> state.cells().encode()));
             out.writeLong(state.usage().names());
             out.writeLong(state.usage().bytes());
             bytes(state.pruning().encode());
@@ -180,9 +211,17 @@ final class RedoRecord {
     }
 
     private void stamp(Cell cell) throws IOException {
-      out.writeUTF(cell.origin().toString());
-      out.writeLong(cell.version());
-      out.writeLong(cell.timestamp());
+      if (!cell.origin().equals(origin)) {
+        origin = cell.origin();
+        originText = origin.toString().getBytes(StandardCharsets.US_ASCII);
+      }
+      out.write(
+          ByteBuffer.allocate(Short.BYTES + originText.length + 2 * Long.BYTES)
+              .putShort((short) originText.length)
+              .put(originText)
+              .putLong(cell.version())
+              .putLong(cell.timestamp())
+              .array());
     }
 
     private void bytes(byte[] bytes) throws IOException {
@@ -229,7 +268,7 @@ final class RedoRecord {
         attachments.addAll(all(() -> new BodyChange(entry(form))));
         attachments.addAll(all(() -> LogStart.decode(bytes())));
       }
-      if (form > FORM_WITHOUT_VIEWS) {
+      if (form == FORM_WITH_VIEWS) {
         all(this::skipViewRows);
       }
       return attachments;
@@ -261,13 +300,16 @@ final class RedoRecord {
       long version = in.readLong();
       long timestamp = in.readLong();
       Frontier log = Frontier.decode(bytes());
+      boolean relative = form > FORM_WITH_VIEWS && in.readBoolean();
       byte[] cells = bytes();
       return new OriginState(
           origin,
           version,
           timestamp,
           log,
-          cells.length == 0 ? stored.cells(origin) : SetHash.decode(cells),
+          relative || cells.length == 0
+              ? stored.cells(origin).withChanges(cells)
+              : SetHash.decode(cells),
           new Usage(in.readLong(), in.readLong()),
           form > FORM_WITHOUT_PRUNING ? Pruning.decode(bytes()) : Pruning.NONE);
     }

@@ -1,5 +1,6 @@
 package io.parley.persistence;
 
+import io.parley.persistence.cell.CellCache;
 import io.parley.replica.Damage;
 import io.parley.replica.DamagedException;
 import java.util.LinkedHashSet;
@@ -13,11 +14,21 @@ final class Suspects {
 
   private final Set<Damage> found = new LinkedHashSet<>();
 
+  private final CellCache cache;
+
+  Suspects(CellCache cache) {
+    this.cache = cache;
+  }
+
   void add(DamagedException e) {
     e.damage().forEach(this::add);
   }
 
   synchronized void add(Damage damage) {
+    if (damage.part() != Damage.Part.ENTRY) {
+      // A repair builds on what the rows have, so all reads must see the same damage.
+      cache.clear();
+    }
     if (found.size() < MAX) {
       found.add(damage);
     }

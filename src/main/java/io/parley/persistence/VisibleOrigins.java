@@ -85,9 +85,8 @@ final class VisibleOrigins {
   }
 
   private boolean isStored(NamedCell cell) {
-    return !store
-        .named(cell.origin(), cell.version() - 1, cell.version(), 1, cell.weight())
-        .isEmpty();
+    return store.named(cell.kind(), cell.name(), cell.origin()).stream()
+        .anyMatch(stored -> stored.version() == cell.version());
   }
 
   private static boolean mayBeVisible(BooleanSupplier witness) {

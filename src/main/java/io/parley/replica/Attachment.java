@@ -7,4 +7,9 @@ package io.parley.replica;
 public interface Attachment {
   /** Identifies it among the attachments of its class. */
   String key();
+
+  /** About the bytes of its content, if that can be large. */
+  default int weight() {
+    return 0;
+  }
 }

@@ -2,6 +2,7 @@ package io.parley.replica;
 
 import io.parley.crdt.HybridClock;
 import io.parley.crdt.Origin;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.ToLongFunction;
@@ -32,11 +33,25 @@ final class RemoteWrites {
       Set<Origin> forked,
       ToLongFunction<Origin> max)
       throws RefusedException {
+    writeSet.store().prefetch(newNames(writeSet, deltas));
     PageCheck.Taken taken =
         new PageCheck(writeSet, current, latest, compatibility::maxOrigins)
             .check(deltas, forked, max);
     taken.accepted().forEach(accepted -> stage(writeSet, accepted));
     return taken.applied();
+  }
+
+  private static List<CellKey> newNames(WriteSet writeSet, List<Delta> deltas) {
+    List<CellKey> names = new ArrayList<>();
+    for (Delta delta : deltas) {
+      long known = writeSet.state(delta.origin()).version();
+      for (Cell cell : delta.cells()) {
+        if (cell instanceof NamedCell named && cell.version() > known) {
+          names.add(CellKey.of(named));
+        }
+      }
+    }
+    return names;
   }
 
   private void stage(WriteSet writeSet, DeltaCheck.Accepted accepted) {

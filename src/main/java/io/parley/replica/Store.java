@@ -5,6 +5,7 @@ import io.parley.crdt.Origin;
 import io.parley.crdt.OriginMap;
 import io.parley.replica.internal.Owner;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +54,9 @@ public interface Store {
   /** The cells of a kind under a name; none if it is unknown. */
   <C extends NamedCell> List<C> named(CellKind<C> kind, String name);
 
+  /** Announces reads of these names, so that a store with a cache can fill it in few queries. */
+  default void prefetch(Collection<CellKey> names) {}
+
   /** All cells of a kind that has few, tombstones included. A large store needs its own query. */
   default <C extends NamedCell> List<C> all(CellKind<C> kind) {
     List<C> all = new ArrayList<>();
@@ -66,7 +70,8 @@ public interface Store {
 
   /** The only cell with this name, for a kind that keeps one cell per name. */
   default <C extends NamedCell> Optional<C> only(CellKind<C> kind, String name) {
-    return named(kind, name).stream().findFirst();
+    List<C> cells = named(kind, name);
+    return cells.isEmpty() ? Optional.empty() : Optional.of(cells.get(0));
   }
 
   /**

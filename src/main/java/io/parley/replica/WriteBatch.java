@@ -9,6 +9,7 @@ import io.parley.merkle.Hash;
 import io.parley.replica.internal.Overflow;
 import io.parley.replica.internal.Owners;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -261,9 +262,14 @@ public final class WriteBatch {
     }
   }
 
+  /** As {@link Store#prefetch}, for names that this batch is about to read or write. */
+  public void prefetch(Collection<CellKey> names) {
+    writeSet.store().prefetch(names);
+  }
+
   /** The cells of a kind under a name, including staged writes. */
   public <C extends NamedCell> List<C> named(CellKind<C> kind, String name) {
-    return writeSet.read(kind, name);
+    return List.copyOf(writeSet.read(kind, name));
   }
 
   private PnCounter count(String name, long up, long down) {
@@ -297,7 +303,8 @@ public final class WriteBatch {
 
   /** The winning write of a register, including staged writes and deletions. */
   public Optional<RegisterCell> register(String name) {
-    return named(RegisterCell.KIND, Checks.name(name)).stream().findFirst();
+    List<RegisterCell> cells = writeSet.read(RegisterCell.KIND, Checks.name(name));
+    return cells.isEmpty() ? Optional.empty() : Optional.of(cells.get(0));
   }
 
   // ---- checkpoints ----

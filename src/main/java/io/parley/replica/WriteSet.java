@@ -113,7 +113,7 @@ final class WriteSet {
 
   /** As {@link Store#named(CellKind, String)}, for a write that builds on the result. */
   <C extends NamedCell> List<C> read(CellKind<C> kind, String name) {
-    return with(store.named(kind, name), kind, name).toList();
+    return with(store.named(kind, name), kind, name);
   }
 
   /**
@@ -121,20 +121,29 @@ final class WriteSet {
    * them; each is merged when it is repaired.
    */
   <C extends NamedCell> List<C> named(CellKind<C> kind, String name) {
-    return with(DamagedException.skipping(kind, () -> store.named(kind, name)), kind, name)
-        .toList();
+    return with(DamagedException.skipping(kind, () -> store.named(kind, name)), kind, name);
   }
 
   /** As {@link #named(CellKind, String)}, but only for one origin. */
   <C extends NamedCell> List<C> named(CellKind<C> kind, String name, Origin origin) {
-    return with(DamagedException.skipping(kind, () -> store.named(kind, name, origin)), kind, name)
-        .filter(cell -> cell.origin().equals(origin))
-        .toList();
+    List<C> cells =
+        with(DamagedException.skipping(kind, () -> store.named(kind, name, origin)), kind, name);
+    cells.removeIf(cell -> !cell.origin().equals(origin));
+    return cells;
   }
 
-  private <C extends NamedCell> Stream<C> with(List<C> stored, CellKind<C> kind, String name) {
-    return Stream.concat(
-        stored.stream().filter(cell -> !removed.containsKey(cell.stamp())), staged(kind, name));
+  /** Loops here and in {@link #merge}, because streams would cost each write more than its work. */
+  private <C extends NamedCell> List<C> with(List<C> stored, CellKind<C> kind, String name) {
+    List<C> cells = new ArrayList<>(stored.size() + 1);
+    for (C cell : stored) {
+      if (!removed.containsKey(cell.stamp())) {
+        cells.add(cell);
+      }
+    }
+    for (NamedCell cell : putByKey.getOrDefault(new CellKey(kind, name), List.of())) {
+      cells.add(kind.type().cast(cell));
+    }
+    return cells;
   }
 
   /** The cells under a name that are new in this batch. */
@@ -309,15 +318,21 @@ final class WriteSet {
   }
 
   private void merge(NamedCell cell, List<? extends NamedCell> rivals) {
-    if (rivals.stream().noneMatch(rival -> rival.equals(cell) || rival.replaces(cell))) {
-      List<? extends NamedCell> gone = rivals.stream().filter(cell::replaces).toList();
-      replace(gone, cell);
-      if (cell.live()
-          && cell.deletableFrom() <= purgedTimestamp
-          && (gone.isEmpty() || cell.timestamp() <= purgedTimestamp)) {
-        // It may have lost against a tombstone that is gone here (I20).
-        mark(cell.origin(), pruning -> pruning.unreconciledUpTo(cell.version()));
+    List<NamedCell> gone = new ArrayList<>(rivals.size());
+    for (NamedCell rival : rivals) {
+      if (rival.equals(cell) || rival.replaces(cell)) {
+        return;
       }
+      if (cell.replaces(rival)) {
+        gone.add(rival);
+      }
+    }
+    replace(gone, cell);
+    if (cell.live()
+        && cell.deletableFrom() <= purgedTimestamp
+        && (gone.isEmpty() || cell.timestamp() <= purgedTimestamp)) {
+      // It may have lost against a tombstone that is gone here (I20).
+      mark(cell.origin(), pruning -> pruning.unreconciledUpTo(cell.version()));
     }
   }
 

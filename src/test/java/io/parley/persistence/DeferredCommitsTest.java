@@ -8,36 +8,43 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.parley.Trials;
 import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
+import io.parley.persistence.log.OriginKey;
 import io.parley.persistence.log.StoredEntries;
+import io.parley.replica.CounterCell;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.Identity;
 import io.parley.replica.LogIndex;
 import io.parley.replica.NewEntry;
+import io.parley.replica.RegisterCell;
 import io.parley.replica.Replica;
 import io.parley.replica.ReplicaState;
+import io.parley.replica.Replicas;
 import io.parley.replica.StoreException;
 import io.parley.replica.WriteBatch;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Appends whose rows H2 gets later are as durable and as visible as any other commit. */
-class DeferredAppendsTest {
+/** Commits whose rows H2 gets later are as durable and as visible as any other commit. */
+class DeferredCommitsTest {
   private static final Origin OWN = new Origin("a", 1);
 
   @TempDir private Path folder;
@@ -113,6 +120,87 @@ class DeferredAppendsTest {
     LogIndex.Location found = store.index().locate(Set.of(deferred)).get(deferred).get(0);
     assertEquals(1, rows());
     assertEquals(1, store.index().entry(found).sequence());
+  }
+
+  private void count(int times) {
+    for (int i = 0; i < times; i++) {
+      String key = "k" + replica.state().version(OWN);
+      Replicas.write(
+          replica,
+          batch -> {
+            batch.increment("c", 1);
+            batch.put("r", "a/b", new byte[200]);
+            batch.attach(new IdempotentAnswer(key, Hash.sha256(), OWN, 0, 1, 0, 0, "{}"));
+          });
+    }
+  }
+
+  private long lastRowOfCells() throws SQLException {
+    try (Connection connection = database.connection();
+        Statement statement = connection.createStatement();
+        ResultSet last = statement.executeQuery("select max(id) from parley_cell")) {
+      last.next();
+      return OriginKey.number(last.getLong(1));
+    }
+  }
+
+  @Test
+  void countersAndRegistersAreReadByNameWithoutAFlush() throws SQLException {
+    count(100);
+
+    assertEquals(100, store.only(CounterCell.KIND, "c").orElseThrow().share().increments());
+    assertEquals(Optional.empty(), store.only(RegisterCell.KIND, "other"));
+    assertEquals(Optional.empty(), store.answers().find("other"));
+    assertEquals(2, lastRowOfCells());
+  }
+
+  @Test
+  void aRetryAListAndAnEvictedNameSeeWhatOnlyTheRedoLogHad() {
+    count(3);
+    assertTrue(store.answers().find("k4").isPresent());
+
+    count(1);
+    assertEquals(8, store.all(RegisterCell.KIND).get(0).version());
+
+    count(1);
+    store.cache().clear();
+    assertEquals(10, store.only(RegisterCell.KIND, "r").orElseThrow().version());
+  }
+
+  @Test
+  void i1CountersRegistersAndKeysComeBackAfterAKill() {
+    count(300);
+    ReplicaState before = replica.state();
+
+    database.kill();
+    open();
+
+    assertEquals(before, replica.state());
+    assertEquals(300, store.only(CounterCell.KIND, "c").orElseThrow().share().increments());
+    assertEquals(600, store.only(RegisterCell.KIND, "r").orElseThrow().version());
+    assertEquals(300, store.answers().count());
+  }
+
+  @Test
+  void aHashThatReturnsToAnEarlierValueIsStored() {
+    append(1);
+    Replicas.write(replica, batch -> batch.put("r", "a/b", new byte[1]));
+    store.relieve();
+    Replicas.write(replica, batch -> batch.delete("r"));
+
+    assertNothingIsLost();
+  }
+
+  @Test
+  void i8FewNamesAreDeferred() throws SQLException {
+    append(1);
+    for (int i = 0; i < 50; i++) {
+      String prefix = i + ".";
+      Replicas.write(
+          replica, batch -> IntStream.range(0, 100).forEach(n -> batch.increment(prefix + n, 1)));
+    }
+
+    assertTrue(lastRowOfCells() > 4_000);
   }
 
   @Test

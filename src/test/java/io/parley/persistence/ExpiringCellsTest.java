@@ -93,6 +93,7 @@ class ExpiringCellsTest {
     put("later", 99);
     put("due", 20);
     Replicas.write(replica, batch -> List.of("x", "y").forEach(batch::delete));
+    store.relieve();
     database.execute("update parley_expiry set expires = 5 where expires = 99");
     database.execute("update parley_cell set stamp = 1 where name in ('damaged', 'x')");
     assertEquals(List.of("due"), expired(20, 1));

@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.parley.crdt.Origin;
 import io.parley.it.Tier;
 import io.parley.it.support.Eventually;
+import io.parley.merkle.SetHash;
 import io.parley.persistence.admin.StoredSettings;
 import io.parley.replica.Absence;
 import io.parley.replica.Changes;
 import io.parley.replica.CounterCell;
 import io.parley.replica.Entry;
+import io.parley.replica.LocalRecord;
 import io.parley.replica.LogStart;
 import io.parley.replica.OriginState;
 import io.parley.replica.Replica;
@@ -37,7 +39,7 @@ class KillTest {
 
   private static final int KILLS = Integer.getInteger("kills", 2);
 
-  /** The commits in between have only an entry, so H2 gets their rows later. */
+  /** The commits in between have only an entry. */
   private static final int COUNT_EVERY = 4;
 
   @TempDir Path folder;
@@ -63,6 +65,10 @@ class KillTest {
           batch.append("text/plain", new byte[200]);
           if (replica.state().entries() % COUNT_EVERY == 0) {
             batch.increment("c", 1);
+          }
+          if (replica.state().entries() % (3 * COUNT_EVERY) == 0) {
+            // H2 gets the rows of such a commit at once, and those of the others later.
+            batch.attach(new LocalRecord("k", "v"));
           }
           replica.store().write(batch.changes());
           replica.install(batch);
@@ -171,6 +177,8 @@ class KillTest {
                 .orElseThrow()
                 .share()
                 .increments());
+        CounterCell share = store.only(CounterCell.KIND, "c").orElseThrow();
+        assertEquals(SetHash.empty().add(share.canonical()), replica.state().of(origin).cells());
       }
     }
   }

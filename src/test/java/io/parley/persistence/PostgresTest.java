@@ -21,6 +21,18 @@ class PostgresTest {
   }
 
   @Nested
+  class Cache extends CellCacheTest {
+    @Override
+    Database create() throws SQLException {
+      return Database.postgres();
+    }
+
+    /** PostgreSQL has each commit on its disk. */
+    @Override
+    void crash(Database running) {}
+  }
+
+  @Nested
   class ChunkStore extends JpaChunkStoreContract {
     @Override
     Database database() throws SQLException {

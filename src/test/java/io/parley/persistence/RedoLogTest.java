@@ -13,6 +13,7 @@ import io.parley.persistence.h2.RedoFiles;
 import io.parley.persistence.query.LogReader;
 import io.parley.replica.Changes;
 import io.parley.replica.Compatibility;
+import io.parley.replica.LocalRecord;
 import io.parley.replica.Replica;
 import io.parley.replica.StoreException;
 import io.parley.replica.WriteBatch;
@@ -62,11 +63,13 @@ class RedoLogTest {
     database.close();
   }
 
+  /** With its local record, the commit goes to the tables at once. */
   private void write() {
     WriteBatch batch = replica.begin(0);
     batch.append("text/plain", new byte[200]);
     batch.increment("c", 1);
     batch.put("r", "text/plain", new byte[] {1});
+    batch.attach(new LocalRecord("k", "v"));
     store.write(batch.changes());
     replica.install(batch);
   }

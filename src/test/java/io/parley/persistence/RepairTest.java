@@ -18,6 +18,7 @@ import io.parley.persistence.query.LogReader;
 import io.parley.persistence.query.NamedCellReader;
 import io.parley.persistence.schema.Migration;
 import io.parley.replica.Cell;
+import io.parley.replica.CounterCell;
 import io.parley.replica.Damage;
 import io.parley.replica.DamagedException;
 import io.parley.replica.Deduplicator;
@@ -316,6 +317,31 @@ class RepairTest {
   }
 
   @Test
+  void aCachedNameIsReadWholeAndTheScrubRepairsItsRow() {
+    assertEquals("pay 100", value("r"));
+    damageRow("r", "content = " + pay900());
+
+    assertEquals("pay 100", value("r"));
+    b.scrub();
+    assertRepaired("a cached register");
+    assertEquals("pay 100", value("r"));
+  }
+
+  @Test
+  void aWriteThatBuildsOnTheCacheReplacesADamagedRow() {
+    assertEquals(1, b.store.named(CounterCell.KIND, "c").size());
+    damageRow("c", "stamp = 7");
+
+    replicate(batch -> batch.increment("c", 1));
+    b.scrub();
+    b.repairs.tick();
+
+    assertEquals(List.of(), b.repairs.damage());
+    assertEquals(a.cells(), b.cells());
+    assertEquals(a.replica.digest(), b.replica.digest());
+  }
+
+  @Test
   void onlyTheWriteThatBuildsOnDamageFails() {
     damage("c", "stamp = 7");
     Replicas.write(
@@ -517,7 +543,14 @@ class RepairTest {
     Replicas.merge(b.replica, a.replica, 1 << 20);
   }
 
+  /** Damages the row of a name that has left the cache. */
   private void damage(String name, String change) {
+    damageRow(name, change);
+    b.store.cache().clear();
+  }
+
+  private void damageRow(String name, String change) {
+    b.store.relieve();
     b.database.execute("update parley_cell set " + change + " where name = '" + name + "'");
   }
 

@@ -4,30 +4,42 @@ import io.parley.crdt.Origin;
 import io.parley.persistence.transaction.CommitCounter;
 import io.parley.persistence.transaction.CommitCounter.Position;
 import io.parley.persistence.transaction.Transactions;
+import io.parley.replica.Attachment;
+import io.parley.replica.CellKey;
 import io.parley.replica.Changes;
+import io.parley.replica.CheckpointCells;
 import io.parley.replica.Entry;
 import io.parley.replica.InDoubtException;
+import io.parley.replica.NamedCell;
 import io.parley.replica.OriginState;
+import io.parley.replica.RegisterCell;
+import io.parley.replica.Stamp;
 import io.parley.replica.StoreException;
 import jakarta.persistence.EntityManager;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Commits of entries that only the redo log has so far. They reach the tables in one transaction,
- * because a transaction costs as much as the rows of dozens of entries.
+ * Commits that only the redo log has so far. They reach the tables in one transaction, because a
+ * transaction costs as much as dozens of rows. A cell that is replaced meanwhile gets no row at
+ * all.
  *
  * <p>Any thread may ask; changes need the lock of {@link H2Transactions}.
  */
-final class DeferredAppends {
+final class DeferredCommits {
   /** More would save little, and delay the read or write that has to wait for them. */
   static final int MAX_ENTRIES = 512;
 
-  private static final long MAX_BYTES = 1 << 20;
+  /** The same for the rows of cells and responses that are to be inserted or deleted. */
+  static final int MAX_ROWS = 4096;
+
+  private static final long MAX_BYTES = 4 << 20;
 
   /** The position of the tables, and that of the last commit. */
   private record Span(Position from, Position to, Origin current) {}
@@ -36,14 +48,20 @@ final class DeferredAppends {
   private final BiConsumer<EntityManager, Changes> tables;
   private final List<Entry> entries = new ArrayList<>();
   private final Map<Origin, OriginState> states = new LinkedHashMap<>();
+  private final Map<Stamp, NamedCell> put = new LinkedHashMap<>();
+  private final List<NamedCell> removed = new ArrayList<>();
+  private final List<Attachment> answers = new ArrayList<>();
+  private final Set<CellKey> names = ConcurrentHashMap.newKeySet();
+  private final Set<String> keys = ConcurrentHashMap.newKeySet();
   private long bytes;
+  private volatile boolean removable;
   private volatile boolean failed;
   private volatile @Nullable Span span;
 
   /**
    * @param tables writes the rows of the joined commits
    */
-  DeferredAppends(CommitCounter counter, BiConsumer<EntityManager, Changes> tables) {
+  DeferredCommits(CommitCounter counter, BiConsumer<EntityManager, Changes> tables) {
     this.counter = counter;
     this.tables = tables;
   }
@@ -52,15 +70,35 @@ final class DeferredAppends {
     return span == null;
   }
 
+  boolean changes(CellKey name) {
+    return names.contains(name);
+  }
+
+  boolean addsRemovable() {
+    return removable;
+  }
+
+  boolean answers(String key) {
+    return keys.contains(key);
+  }
+
   /** Whether a commit is small enough to gain from waiting. */
   static boolean suits(Changes commit) {
-    return commit.entries().size() < MAX_ENTRIES && weight(commit) < MAX_BYTES;
+    return commit.entries().size() < MAX_ENTRIES
+        && commit.put().size() + commit.removed().size() + commit.attachments().size() < MAX_ROWS
+        && weight(commit) < MAX_BYTES;
   }
 
   private static long weight(Changes commit) {
     long weight = 0;
     for (Entry entry : commit.entries()) {
       weight += entry.weight();
+    }
+    for (NamedCell cell : commit.put()) {
+      weight += cell.weight();
+    }
+    for (Attachment answer : commit.attachments()) {
+      weight += answer.weight();
     }
     return weight;
   }
@@ -71,7 +109,10 @@ final class DeferredAppends {
    * @return false if a flush has failed and the tables may lack commits
    */
   boolean add(Position before, Changes commit, Transactions transactions) {
-    if (entries.size() >= MAX_ENTRIES || bytes >= MAX_BYTES) {
+    if (entries.size() >= MAX_ENTRIES
+        || bytes >= MAX_BYTES
+        || Math.max(names.size(), put.size() + removed.size()) + answers.size() >= MAX_ROWS
+        || commit.attachments().stream().anyMatch(answer -> answers(answer.key()))) {
       flush(transactions);
     }
     if (failed) {
@@ -79,10 +120,34 @@ final class DeferredAppends {
     }
     entries.addAll(commit.entries());
     bytes += weight(commit);
+    addCells(commit);
+    for (Attachment answer : commit.attachments()) {
+      answers.add(answer);
+      keys.add(answer.key());
+    }
     commit.origins().forEach(state -> states.put(state.origin(), state));
     Span open = span;
     span = new Span(open == null ? before : open.from(), before.next(), commit.current());
     return true;
+  }
+
+  private void addCells(Changes commit) {
+    for (NamedCell cell : commit.removed()) {
+      names.add(CellKey.of(cell));
+      NamedCell unwritten = put.remove(cell.stamp());
+      if (unwritten == null) {
+        removed.add(cell);
+      } else {
+        bytes -= unwritten.weight();
+      }
+    }
+    for (NamedCell cell : commit.put()) {
+      names.add(CellKey.of(cell));
+      put.put(cell.stamp(), cell);
+      if (!cell.live() || (cell instanceof RegisterCell register && register.expires() > 0)) {
+        removable = true;
+      }
+    }
   }
 
   /** Writes the rows. If that fails halfway, only a replay of the redo log brings them. */
@@ -92,7 +157,15 @@ final class DeferredAppends {
       return;
     }
     Changes all =
-        new Changes(open.current(), List.copyOf(states.values()), entries, List.of(), List.of());
+        new Changes(
+            open.current(),
+            List.copyOf(states.values()),
+            entries,
+            List.copyOf(put.values()),
+            removed,
+            answers,
+            CheckpointCells.EMPTY,
+            CheckpointCells.EMPTY);
     boolean[] begun = {false};
     try {
       transactions.run(
@@ -105,7 +178,7 @@ final class DeferredAppends {
       failed = false;
     } catch (InDoubtException e) {
       // The caller may be a reader, and no write of its own is in doubt.
-      throw new StoreException("The database cannot store new entries: " + e.getMessage(), e);
+      throw new StoreException("The database cannot store new writes: " + e.getMessage(), e);
     } finally {
       if (begun[0]) {
         drop();
@@ -121,6 +194,12 @@ final class DeferredAppends {
       counter.expect(open.to());
       entries.clear();
       states.clear();
+      put.clear();
+      removed.clear();
+      answers.clear();
+      names.clear();
+      keys.clear();
+      removable = false;
       bytes = 0;
       span = null;
     }

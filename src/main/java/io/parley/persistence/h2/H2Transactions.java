@@ -55,7 +55,7 @@ public final class H2Transactions implements Transactions {
 
   private volatile @Nullable RedoFiles redo;
 
-  private volatile @Nullable DeferredAppends deferred;
+  private volatile @Nullable DeferredCommits deferred;
 
   private volatile Runnable emptyRedo = () -> store(em -> {}, true);
 
@@ -92,10 +92,10 @@ public final class H2Transactions implements Transactions {
 
   /**
    * @param empty does the work of {@link #storeAndEmptyRedo}
-   * @param appends are flushed before each other transaction
+   * @param commits are flushed before each other transaction
    */
-  RedoFiles redo(Runnable empty, DeferredAppends appends) {
-    deferred = appends;
+  RedoFiles redo(Runnable empty, DeferredCommits commits) {
+    deferred = commits;
     emptyRedo = empty;
     RedoFiles files = new RedoFiles(database.redo(), forced);
     redo = files;
@@ -314,15 +314,15 @@ public final class H2Transactions implements Transactions {
   }
 
   /**
-   * Runs work alone, after a flush of the deferred appends. None is added meanwhile, so no reader
+   * Runs work alone, after a flush of the deferred commits. None is added meanwhile, so no reader
    * waits for a long transaction or a store.
    */
   void exclusively(Runnable work) {
     lock();
     try {
-      DeferredAppends appends = deferred;
-      if (appends != null) {
-        appends.flush(transactions);
+      DeferredCommits commits = deferred;
+      if (commits != null) {
+        commits.flush(transactions);
       }
       work.run();
     } finally {
@@ -330,23 +330,23 @@ public final class H2Transactions implements Transactions {
     }
   }
 
-  /** As {@link DeferredAppends#add}. */
-  boolean defer(DeferredAppends appends, Position before, Changes commit) {
+  /** As {@link DeferredCommits#add}. */
+  boolean defer(DeferredCommits commits, Position before, Changes commit) {
     lock();
     try {
-      return appends.add(before, commit, transactions);
+      return commits.add(before, commit, transactions);
     } finally {
       writing.unlock();
     }
   }
 
-  /** Returns when this thread or another has flushed the appends. */
-  void flush(DeferredAppends appends) {
+  /** Returns when this thread or another has flushed the commits. */
+  void flush(DeferredCommits commits) {
     // Poll, because the holder of the lock flushes first, and may then keep it for long.
-    for (long polls = 0; !appends.isEmpty(); polls++) {
+    for (long polls = 0; !commits.isEmpty(); polls++) {
       if (tryLock(FLUSH_POLL)) {
         try {
-          appends.flush(transactions);
+          commits.flush(transactions);
           return;
         } finally {
           writing.unlock();
@@ -357,10 +357,10 @@ public final class H2Transactions implements Transactions {
     }
   }
 
-  void drop(DeferredAppends appends) {
+  void drop(DeferredCommits commits) {
     lock();
     try {
-      appends.drop();
+      commits.drop();
     } finally {
       writing.unlock();
     }

@@ -6,6 +6,7 @@ import io.parley.persistence.transaction.Deferred;
 import io.parley.persistence.transaction.Durability;
 import io.parley.persistence.transaction.SettingRow;
 import io.parley.persistence.transaction.Statements;
+import io.parley.replica.CellKey;
 import io.parley.replica.Changes;
 import io.parley.replica.InDoubtException;
 import io.parley.replica.StoreException;
@@ -30,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  * the number of its last commit. That number shows which commits it lacks after a crash, or after
  * it closed itself and was reopened.
  *
- * <p>A commit of entries alone goes only to this log at first; see {@link DeferredAppends}.
+ * <p>A commit of entries, counters or registers goes only to this log at first; see {@link
+ * DeferredCommits}.
  *
  * <p>The database also notes that a log is open, so a missing log is not taken for a clean stop.
  */
@@ -57,7 +59,7 @@ public final class RedoLog implements Durability, Deferred {
   private final H2Transactions database;
   private final RedoFiles files;
   private final BiConsumer<EntityManager, byte[]> redo;
-  private final DeferredAppends appends;
+  private final DeferredCommits commits;
 
   /** Null after a failure, when the position is unknown. */
   private @Nullable Position position;
@@ -72,7 +74,7 @@ public final class RedoLog implements Durability, Deferred {
 
   /**
    * @param redo replays a commit from its record
-   * @param tables writes the rows of deferred appends, on any thread
+   * @param tables writes the rows of deferred commits, on any thread
    */
   public RedoLog(
       H2Transactions database,
@@ -81,8 +83,8 @@ public final class RedoLog implements Durability, Deferred {
       BiConsumer<EntityManager, Changes> tables) {
     this.counter = counter;
     this.database = database;
-    this.appends = new DeferredAppends(counter, tables);
-    this.files = database.redo(this::empty, appends);
+    this.commits = new DeferredCommits(counter, tables);
+    this.files = database.redo(this::empty, commits);
     this.redo = redo;
     this.shortened = database.nanoTime();
   }
@@ -96,7 +98,7 @@ public final class RedoLog implements Durability, Deferred {
     database.prepare();
     position = counter.recover(this::replay);
     replayed = true;
-    appends.caughtUp();
+    commits.caughtUp();
     // On a full disk, the database at least stays readable.
     if (database.hasRoom()) {
       begin();
@@ -177,19 +179,19 @@ public final class RedoLog implements Durability, Deferred {
         });
     log(after, record);
     counter.acknowledge(after);
-    appends.caughtUp();
+    commits.caughtUp();
   }
 
   @Override
   public boolean defer(Changes commit, Supplier<byte[]> described) {
     // A recovery would change what the record builds on.
-    if (position == null || !DeferredAppends.suits(commit)) {
+    if (position == null || !DeferredCommits.suits(commit)) {
       return false;
     }
     byte[] record = described.get();
     Position before = begin();
     // Before the record, so that a store after the log's turn has all that the older file has.
-    if (!database.defer(appends, before, commit)) {
+    if (!database.defer(commits, before, commit)) {
       return false;
     }
     position = null;
@@ -218,7 +220,22 @@ public final class RedoLog implements Durability, Deferred {
 
   @Override
   public void flush() {
-    database.flush(appends);
+    database.flush(commits);
+  }
+
+  @Override
+  public boolean changes(CellKey key) {
+    return commits.changes(key);
+  }
+
+  @Override
+  public boolean addsRemovable() {
+    return commits.addsRemovable();
+  }
+
+  @Override
+  public boolean answers(String key) {
+    return commits.answers(key);
   }
 
   @Override
@@ -227,7 +244,7 @@ public final class RedoLog implements Durability, Deferred {
       flush();
     } catch (RuntimeException e) {
       // The replay brings them, or fails with the same cause.
-      database.drop(appends);
+      database.drop(commits);
     }
   }
 

@@ -87,7 +87,7 @@ record JpaIdentityIndex(Store store, IdentityPolicy policy, Reads reads, EntryLo
     for (int from = 0; from < all.length; from += HASHES_AT_ONCE) {
       Long[] some = Arrays.copyOfRange(all, from, Math.min(all.length, from + HASHES_AT_ONCE));
       reads
-          .withoutEntries()
+          .withoutFlush()
           .read("cut identities", em -> withHashes(em, some))
           .forEach(
               row ->

@@ -322,7 +322,7 @@ public final class LookupKeeper {
       if (!indexes.equals(open)) {
         throw behind();
       }
-      covered = reads.withoutEntries().read("the changed entries", ChangedEntries::rows);
+      covered = reads.withoutFlush().read("the changed entries", ChangedEntries::rows);
       frozen = indexes.freeze();
     } finally {
       writing.unlock();

@@ -4,6 +4,7 @@ import io.parley.crdt.Origin;
 import io.parley.crdt.PnCounter;
 import io.parley.crdt.VersionVector;
 import io.parley.persistence.JpaStore;
+import io.parley.persistence.cell.CellCache;
 import io.parley.persistence.cell.CellChecksum;
 import io.parley.persistence.cell.CellRow;
 import io.parley.persistence.log.OriginKey;
@@ -243,17 +244,18 @@ public final class NamedCellReader {
 
   /** All cells of a kind except tombstones. Only for kinds with few cells. */
   public List<NamedCell> live(CellKind<?> kind) {
-    return reads.read(
-        "cells of a kind",
-        em ->
-            CellRow.cells(
-                em,
-                origins,
-                em.createQuery(
-                        "select c from CellRow c where c.kind = :kind and c.sizeBytes is not null",
-                        CellRow.class)
-                    .setParameter("kind", kind.tag())
-                    .getResultList()));
+    return (CellCache.takes(kind) ? reads : reads.withoutFlush())
+        .read(
+            "cells of a kind",
+            em ->
+                CellRow.cells(
+                    em,
+                    origins,
+                    em.createQuery(
+                            "select c from CellRow c where c.kind = :kind and c.sizeBytes is not null",
+                            CellRow.class)
+                        .setParameter("kind", kind.tag())
+                        .getResultList()));
   }
 
   /** A row of {@link #REGISTERS}, whose content is cut. */

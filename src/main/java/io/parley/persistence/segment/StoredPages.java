@@ -26,7 +26,7 @@ public final class StoredPages implements Pages {
   private final Transactions transactions;
 
   public StoredPages(Reads reads, Transactions transactions) {
-    this.reads = reads.withoutEntries();
+    this.reads = reads.withoutFlush();
     this.transactions = transactions;
   }
 

@@ -1,10 +1,27 @@
 package io.parley.persistence.transaction;
 
-/** The entries that are committed, but not yet in the tables. Thread-safe. */
+import io.parley.replica.CellKey;
+
+/** The commits that are durable, but not yet in the tables. Thread-safe. */
 public interface Deferred {
   /** For a database that has each commit at once. */
   Deferred NONE = () -> {};
 
-  /** Returns once the tables have all entries that were committed before the call. */
+  /** Returns once the tables have all commits from before the call. */
   void flush();
+
+  /** Whether the tables lack a change to the cells of this name. */
+  default boolean changes(CellKey key) {
+    return false;
+  }
+
+  /** Whether the tables may lack a tombstone, or a value that expires. */
+  default boolean addsRemovable() {
+    return false;
+  }
+
+  /** Whether the tables lack the response under this idempotency key. */
+  default boolean answers(String key) {
+    return false;
+  }
 }

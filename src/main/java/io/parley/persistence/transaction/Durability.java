@@ -22,11 +22,11 @@ public interface Durability {
   void commit(Consumer<EntityManager> work, Supplier<byte[]> record);
 
   /**
-   * Commits new entries and nothing else, and may leave their rows for later.
+   * Commits changes whose rows no database would refuse, and may leave those rows for later.
    *
    * @return false if nothing was done, and they need {@link #commit}
    */
-  default boolean defer(Changes appends, Supplier<byte[]> record) {
+  default boolean defer(Changes changes, Supplier<byte[]> record) {
     return false;
   }
 

@@ -98,7 +98,7 @@ public record PostgresDatabase(
     String sql =
         "select 'off' not in (current_setting('fsync'), current_setting('synchronous_commit'))";
     return reads
-        .withoutEntries()
+        .withoutFlush()
         .read("its settings", em -> Statements.query(em, sql, row -> row.getBoolean(1)).get(0));
   }
 
@@ -108,7 +108,7 @@ public record PostgresDatabase(
         "select coalesce(sum(pg_total_relation_size(oid)), 0) from pg_class"
             + " where relkind = 'r' and starts_with(relname, 'parley_') and pg_table_is_visible(oid)";
     return reads
-        .withoutEntries()
+        .withoutFlush()
         .read("the size of tables", em -> Statements.query(em, sql, row -> row.getLong(1)).get(0));
   }
 

@@ -36,8 +36,8 @@ public record Reads(
     this(factory, null, e -> {}, () -> 0, Deferred.NONE);
   }
 
-  /** For tables that appends do not change, so that the reads need no flush. */
-  public Reads withoutEntries() {
+  /** For rows that no deferred commit changes. */
+  public Reads withoutFlush() {
     return new Reads(factory, counter, damage, prunings, Deferred.NONE);
   }
 

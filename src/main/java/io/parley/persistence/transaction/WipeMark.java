@@ -59,7 +59,8 @@ public enum WipeMark {
 
   /** Empty if no wipe is due. */
   public Optional<String> token(Reads reads) {
-    return reads.read("whether a wipe is due", em -> SettingRow.content(em, row));
+    // A commit that sets a mark is never deferred.
+    return reads.withoutFlush().read("whether a wipe is due", em -> SettingRow.content(em, row));
   }
 
   /** Clears the mark, unless it was set again since it had this token. */

@@ -10,7 +10,7 @@ public final class Rewrites implements LongSupplier {
   private final Reads reads;
 
   public Rewrites(Reads reads) {
-    this.reads = reads.withoutEntries();
+    this.reads = reads.withoutFlush();
   }
 
   @Override

@@ -15,7 +15,7 @@ public final class StoredResponses {
 
   /** The JSON of a response without the identities that its problems quote. */
   public static String withoutIdentities(String json) {
-    return CONFLICT.matcher(json).replaceAll(UNQUOTED);
+    return json.contains("\"detail\":") ? CONFLICT.matcher(json).replaceAll(UNQUOTED) : json;
   }
 
   /** Whether the request had an identity of an entry that the response does not name. */

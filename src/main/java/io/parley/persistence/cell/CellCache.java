@@ -1,0 +1,250 @@
+package io.parley.persistence.cell;
+
+import io.parley.replica.CellKey;
+import io.parley.replica.CellKind;
+import io.parley.replica.Changes;
+import io.parley.replica.CounterCell;
+import io.parley.replica.MaxCell;
+import io.parley.replica.NamedCell;
+import io.parley.replica.RegisterCell;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The committed cells of recently used counters, maxima and registers, within a limit on memory.
+ * Thread-safe.
+ *
+ * <p>The cache never shows an uncommitted write, and never an older value than the database has
+ * shown to anyone:
+ *
+ * <ul>
+ *   <li>The database may show a commit before the writer learns of it. So between {@link #writing}
+ *       and {@link #written}, a read of one of the commit's names waits, and then goes to the
+ *       database if the commit hangs.
+ *   <li>A commit may overtake a reader's query. So the reader reserves a {@link Slot} first, and a
+ *       commit removes the reservations of its names.
+ *   <li>The cache is empty and takes nothing while a commit's outcome is unknown, and while rows
+ *       change in any other way; see {@link #suspend}.
+ * </ul>
+ */
+@NullMarked
+public final class CellCache {
+  /** A name with more cells is not cached, because each commit would copy them all. */
+  static final int MAX_CELLS = 32;
+
+  /** A larger value is not cached, because it would displace many small ones. */
+  static final int MAX_CELL_BYTES = 16 * 1024;
+
+  /** The heap that a name and a cell take besides their text and values. */
+  private static final int OVERHEAD_BYTES = 160;
+
+  /** Longer than a usual commit, and short beside a reader's timeout. */
+  private static final Duration COMMIT_WAIT = Duration.ofMillis(10);
+
+  /** A reservation for a name, and then what the database has under it. */
+  static final class Slot {
+    private final CellKey key;
+    private @Nullable List<NamedCell> cells;
+    private boolean tooLarge;
+    private int bytes;
+
+    private Slot(CellKey key) {
+      this.key = key;
+    }
+
+    CellKey key() {
+      return key;
+    }
+  }
+
+  /** The counts are those of reads by name, since the node started. */
+  public record Statistics(long hits, long misses, long bytes) {}
+
+  /** The least recently used first. */
+  private final Map<CellKey, Slot> slots = new LinkedHashMap<>(16, 0.75f, true);
+
+  private final Set<CellKey> committing = new HashSet<>();
+  private boolean suspended = true;
+  private long maxBytes = Runtime.getRuntime().maxMemory() / 32;
+  private long bytes;
+  private long hits;
+  private long misses;
+
+  /** Replaces the limit, which is a 32nd of the heap, so that tests reach it with few names. */
+  public synchronized void limit(long bytes) {
+    maxBytes = bytes;
+    clear();
+  }
+
+  /** Whether the kind is one that programs read and write by name. */
+  public static boolean takes(CellKind<?> kind) {
+    int tag = kind.tag();
+    return tag == CounterCell.KIND.tag()
+        || tag == RegisterCell.KIND.tag()
+        || tag == MaxCell.KIND.tag();
+  }
+
+  /** The cells of a name; null if only the database can tell. */
+  synchronized @Nullable List<NamedCell> get(CellKey key) {
+    Slot slot = awaitCommit(key) ? slots.get(key) : null;
+    if (slot == null || slot.cells == null) {
+      return null;
+    }
+    hits++;
+    return slot.cells;
+  }
+
+  /** Counts names that are read from the database. */
+  synchronized void missed(int names) {
+    misses += names;
+  }
+
+  /** Returns false if a commit still changes the name. */
+  private boolean awaitCommit(CellKey key) {
+    if (!committing.contains(key)) {
+      return true;
+    }
+    long end = System.nanoTime() + COMMIT_WAIT.toNanos();
+    try {
+      while (committing.contains(key) && end - System.nanoTime() > 0) {
+        TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    return !committing.contains(key);
+  }
+
+  /** Call it before the query. Returns null if the cache has no use for the result. */
+  synchronized @Nullable Slot reserve(CellKey key) {
+    Slot known = slots.get(key);
+    if (suspended
+        || committing.contains(key)
+        || (known != null && (known.cells != null || known.tooLarge))) {
+      return null;
+    }
+    if (known != null) {
+      return known;
+    }
+    Slot slot = new Slot(key);
+    slots.put(key, slot);
+    weigh(slot);
+    return slot;
+  }
+
+  /**
+   * Keeps the result of a query, unless its reservation is gone.
+   *
+   * @param cells null if they exceed the limits
+   */
+  synchronized void fill(Slot slot, @Nullable List<? extends NamedCell> cells) {
+    // Another reader may have shared the reservation, and commits may have followed its result.
+    if (slot.equals(slots.get(slot.key)) && slot.cells == null && !slot.tooLarge) {
+      set(slot, cells);
+    }
+  }
+
+  private void set(Slot slot, @Nullable List<? extends NamedCell> cells) {
+    slot.cells = cells == null || !fit(cells) ? null : List.copyOf(cells);
+    slot.tooLarge = slot.cells == null;
+    weigh(slot);
+  }
+
+  private static boolean fit(List<? extends NamedCell> cells) {
+    boolean fit = cells.size() <= MAX_CELLS;
+    for (int i = 0; fit && i < cells.size(); i++) {
+      fit = cells.get(i).weight() <= MAX_CELL_BYTES;
+    }
+    return fit;
+  }
+
+  private void weigh(Slot slot) {
+    bytes -= slot.bytes;
+    slot.bytes = OVERHEAD_BYTES + 2 * slot.key.name().length();
+    for (NamedCell cell : slot.cells == null ? List.<NamedCell>of() : slot.cells) {
+      slot.bytes += OVERHEAD_BYTES + cell.weight();
+    }
+    bytes += slot.bytes;
+    for (Iterator<Slot> oldest = slots.values().iterator(); bytes > maxBytes; ) {
+      bytes -= oldest.next().bytes;
+      oldest.remove();
+    }
+  }
+
+  /** Call it before a commit, and then either {@link #written} or {@link #suspend}. */
+  public synchronized void writing(Changes changes) {
+    for (List<NamedCell> cells : List.of(changes.removed(), changes.put())) {
+      for (NamedCell cell : cells) {
+        if (takes(cell.kind())) {
+          committing.add(CellKey.of(cell));
+        }
+      }
+    }
+    for (CellKey key : committing) {
+      Slot slot = slots.get(key);
+      // A name with too many origins stays too large, but a large value may be replaced.
+      if (slot != null && slot.cells == null && !(slot.tooLarge && key.kind().ofEachOrigin())) {
+        bytes -= slot.bytes;
+        slots.remove(key);
+      }
+    }
+  }
+
+  /** Shows a commit. */
+  public synchronized void written(Changes changes) {
+    changes.removed().forEach(cell -> change(cell, false));
+    changes.put().forEach(cell -> change(cell, true));
+    resume();
+  }
+
+  private void change(NamedCell cell, boolean added) {
+    Slot slot = takes(cell.kind()) ? slots.get(CellKey.of(cell)) : null;
+    if (slot != null && slot.cells != null) {
+      List<NamedCell> cells = new ArrayList<>(slot.cells);
+      cells.removeIf(old -> old.version() == cell.version() && old.origin().equals(cell.origin()));
+      if (added) {
+        cells.add(cell);
+      }
+      set(slot, cells);
+    }
+  }
+
+  /** Empties the cache, and keeps it empty until {@link #resume}. */
+  public synchronized void suspend() {
+    suspended = true;
+    clear();
+    endCommit();
+  }
+
+  /** Call it when no change of the rows is under way or in doubt. */
+  public synchronized void resume() {
+    suspended = false;
+    endCommit();
+  }
+
+  private void endCommit() {
+    if (!committing.isEmpty()) {
+      committing.clear();
+      notifyAll();
+    }
+  }
+
+  /** Makes the next read of each name ask the database. */
+  public synchronized void clear() {
+    slots.clear();
+    bytes = 0;
+  }
+
+  public synchronized Statistics statistics() {
+    return new Statistics(hits, misses, bytes);
+  }
+}
