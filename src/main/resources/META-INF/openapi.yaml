@@ -3044,6 +3044,55 @@ paths:
           $ref: '#/components/responses/Unavailable'
         '507':
           $ref: '#/components/responses/LimitReached'
+  /api/v1/reads:
+    post:
+      operationId: readNames
+      tags:
+      - batch
+      summary: Read many counters, maxima and registers in one request
+      description: Changes nothing. It takes 1 to 256 names in up to 64 KiB. The names are read one after the other, so the result is no snapshot.
+      parameters:
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/NamesToRead'
+            example: {counters: [visits], registers: [motd]}
+      responses:
+        '200':
+          description: The result of each name
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ReadResults'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '413':
+          $ref: '#/components/responses/TooLarge'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
   /api/v1/batch:
     post:
       operationId: writeBatch
@@ -7953,7 +8002,7 @@ components:
                 description: Where clients reach that node, if it advertises an address
         features:
           type: array
-          description: 'What older nodes lack. `keys`: Idempotency-Key on every data write; `target`: Parley-Target; `watch-markers`: `synced` and `reset`; `streams`: streams, keys and identities; `groups`: consumer groups; `receipts`: signed heads, tiles and receipts; `retention`: retention, erasure, resets and expiry; `archive`: archive policies; `views`: views, and policies by pattern; `statements`: periods and their statements; `sinks`: delivery to webhooks and tables; `sites`: sites and their links'
+          description: 'What older nodes lack. `keys`: Idempotency-Key on every data write; `target`: Parley-Target; `watch-markers`: `synced` and `reset`; `streams`: streams, keys and identities; `groups`: consumer groups; `receipts`: signed heads, tiles and receipts; `retention`: retention, erasure, resets and expiry; `archive`: archive policies; `views`: views, and policies by pattern; `statements`: periods and their statements; `sinks`: delivery to webhooks and tables; `sites`: sites and their links; `reads`: POST /reads'
           items:
             type: string
         ready:
@@ -9379,6 +9428,39 @@ components:
           description: Likewise for Parley-Source-Sequence
           minimum: 1
       required: [op]
+    NamesToRead:
+      type: object
+      additionalProperties: false
+      properties:
+        counters:
+          type: array
+          items:
+            type: string
+        maxima:
+          type: array
+          items:
+            type: string
+        registers:
+          type: array
+          items:
+            type: string
+    ReadResults:
+      type: object
+      properties:
+        items:
+          type: array
+          description: The counters, then the maxima, then the registers, each in the order of the request
+          items:
+            type: object
+            properties:
+              status:
+                type: integer
+                description: The status of a single read, or 413 for a register whose value would take the response beyond 128 KiB of values
+              body:
+                type: object
+                description: The problem, or the item. A counter or maximum has `name` and `value`. A register has its listed fields, and its value in `base64`
+            required: [status, body]
+      required: [items]
     BatchAnswers:
       type: object
       properties:

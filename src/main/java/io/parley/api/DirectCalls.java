@@ -1,8 +1,15 @@
 package io.parley.api;
 
+import static java.util.Map.entry;
+
 import io.parley.api.batch.BatchResource;
+import io.parley.api.data.CounterResource;
+import io.parley.api.data.MaximumResource;
+import io.parley.api.data.ReadsResource;
+import io.parley.api.data.RegisterResource;
 import io.parley.api.http.MediaTypes;
 import io.parley.api.http.Paths;
+import io.parley.api.http.PercentEncoding;
 import io.parley.api.http.RequestBody;
 import io.parley.api.http.ServletResponses;
 import io.parley.api.log.StreamResource;
@@ -14,16 +21,22 @@ import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.Response;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Calls the resources of the most frequent requests directly: appends and batches. The way through
- * JAX-RS costs as much as an append's share of a commit. Only the plain spelling comes here. A
- * request with a query, or with another form of the path, reaches the same method by JAX-RS. This
- * is the last filter in {@code web.xml}, so all checks of the guard have run.
+ * Calls the resources of the most frequent requests directly: appends, batches, and reads and
+ * writes by name. The way through JAX-RS costs more than most of them. Only the plain spelling
+ * comes here. A request with a query, or with another form of the path, reaches the same method by
+ * JAX-RS. This is the last filter in {@code web.xml}, so all checks of the guard have run.
  */
 public class DirectCalls extends HttpFilter {
   private static final long serialVersionUID = 1;
@@ -31,43 +44,105 @@ public class DirectCalls extends HttpFilter {
 
   /** {@code web.xml} lists the same paths. */
   private static final Pattern DIRECT =
-      Pattern.compile(
-          Paths.BASE + "/(?:(?<batch>batch)|(?:log|streams/(?<stream>[\\w.-]+))/entries)");
+      Pattern.compile(Paths.BASE + "/([a-z]+)(?:/([\\w.:@%~-]+)(/[a-z]+)?)?");
+
+  /** Calls a resource with the name in the path. Returns null if the resource responds later. */
+  private interface Call {
+    @Nullable Response run(String name, HttpServletRequest request) throws IOException;
+  }
+
+  private interface Write {
+    void run(String name, InputStream body, HttpServletRequest request);
+  }
 
   @Inject private transient StreamResource streams;
   @Inject private transient BatchResource batches;
+  @Inject private transient ReadsResource reads;
+  @Inject private transient CounterResource counters;
+  @Inject private transient MaximumResource maxima;
+  @Inject private transient RegisterResource registers;
+
+  /** By method and path, with {@code *} for the name. */
+  private transient Map<String, Call> calls = Map.of();
+
+  @Override
+  public void init() {
+    calls =
+        Map.ofEntries(
+            entry(
+                "POST batch",
+                write((none, body, request) -> batches.write("false", body, request))),
+            entry("POST streams/*/entries", write(streams::append)),
+            entry(
+                "POST log/entries",
+                write((none, body, request) -> streams.appendToDefault(body, request))),
+            entry(
+                "POST reads",
+                json((none, request) -> reads.read(request.getInputStream(), request))),
+            entry("GET counters/*", json(counters::counter)),
+            entry("POST counters/*/increments", write(counters::increment)),
+            entry("POST counters/*/decrements", write(counters::decrement)),
+            entry("GET maxima/*", json(maxima::maximum)),
+            entry("POST maxima/*", write(maxima::raise)),
+            entry("GET registers/*", registers::value),
+            entry("PUT registers/*", write(registers::put)));
+  }
+
+  private static Call write(Write resource) {
+    return json(
+        (name, request) -> {
+          resource.run(name, request.getInputStream(), request);
+          return null;
+        });
+  }
+
+  private static Call json(Call resource) {
+    return (name, request) -> {
+      RequestContext.of(request).accept().require(PRODUCED);
+      return resource.run(name, request);
+    };
+  }
 
   @Override
   protected void doFilter(
       HttpServletRequest request, HttpServletResponse response, FilterChain chain)
       throws IOException, ServletException {
-    Matcher call = DIRECT.matcher(plainPost(request));
-    if (!call.matches()) {
+    Matcher path = DIRECT.matcher(plainPath(request));
+    Call call = path.matches() ? call(request.getMethod(), path) : null;
+    if (call == null) {
       chain.doFilter(request, response);
       return;
     }
+    Response result;
     try {
-      RequestContext.of(request).accept().require(PRODUCED);
-      if (call.group("stream") != null) {
-        streams.append(call.group("stream"), request.getInputStream(), request);
-      } else if (call.group("batch") == null) {
-        streams.appendToDefault(request.getInputStream(), request);
-      } else {
-        batches.write("false", request.getInputStream(), request);
-      }
+      String name = Objects.requireNonNullElse(path.group(2), "");
+      // The guard has refused a malformed escape.
+      result = call.run(PercentEncoding.decoded(name).orElseThrow(), request);
     } catch (RuntimeException e) {
       RequestBody.refused(request);
-      ServletResponses.write(response, request, Problems.of(e).response(request.getRequestURI()));
+      result = Problems.of(e).response(request.getRequestURI());
+    }
+    if (result != null) {
+      ServletResponses.write(response, request, result);
     }
   }
 
-  /** The path of a POST without a query, within the application; empty for other requests. */
-  private static String plainPost(HttpServletRequest request) {
+  private @Nullable Call call(String method, Matcher path) {
+    String first = method + " " + path.group(1);
+    if (path.group(2) == null) {
+      return calls.get(first);
+    }
+    String last = Objects.requireNonNullElse(path.group(3), "");
+    return calls.get(first + (path.group(1).equals("log") ? "/" + path.group(2) : "/*") + last);
+  }
+
+  /** The path within the application; empty if the request has a query or is a conditional read. */
+  private static String plainPath(HttpServletRequest request) {
     String uri = request.getRequestURI();
     String context = request.getContextPath();
-    return request.getMethod().equals("POST")
-            && request.getQueryString() == null
-            && uri.startsWith(context)
+    boolean mayBeUnchanged =
+        request.getMethod().equals("GET") && request.getHeader(HttpHeaders.IF_NONE_MATCH) != null;
+    return request.getQueryString() == null && !mayBeUnchanged && uri.startsWith(context)
         ? uri.substring(context.length())
         : "";
   }

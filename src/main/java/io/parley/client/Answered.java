@@ -27,7 +27,7 @@ record Answered(String body, @Nullable RefusedException refusal) {
     return all;
   }
 
-  private static Answered of(String item, HttpResponse<byte[]> response) {
+  static Answered of(String item, HttpResponse<byte[]> response) {
     JsonObject members = Json.members(item);
     int status = Integer.parseInt(members.json("status"));
     String body = members.json("body");

@@ -51,7 +51,6 @@ final class Calls {
    */
   private final Executor threads = Executors.newCachedThreadPool(Calls::daemon);
 
-  private final HttpClient client;
   private final Exchanges exchanges;
   private final Directory directory = new Directory();
   private final LocalTransport local;
@@ -59,9 +58,8 @@ final class Calls {
   private final SessionCursor session = new SessionCursor();
 
   Calls(Function<Executor, HttpClient> client, Supplier<String> authorization) {
-    this.client = client.apply(threads);
     this.local = new LocalTransport(threads, (node, timeout) -> status(node, "", timeout));
-    this.exchanges = new Exchanges(this.client, threads);
+    this.exchanges = new Exchanges(client, threads);
     this.authorization = authorization;
   }
 
@@ -139,13 +137,14 @@ final class Calls {
 
   /**
    * Reads from a node that has what this application has seen: by GET, or by POST if the body is
-   * not empty.
+   * not empty. That is a cursor or a JSON object.
    */
   CompletableFuture<HttpResponse<byte[]>> read(
       URI node, String path, String body, Duration forHeaders, Duration forAll) {
     HttpRequest.Builder request = request(node, path, forHeaders);
     if (!body.isEmpty()) {
-      request.header("Content-Type", "text/plain").POST(BodyPublishers.ofString(body));
+      String mediaType = body.startsWith("{") ? "application/json" : "text/plain";
+      request.header("Content-Type", mediaType).POST(BodyPublishers.ofString(body));
     }
     return inSession(request, forAll);
   }
@@ -261,7 +260,7 @@ final class Calls {
 
   private CompletableFuture<HttpResponse<byte[]>> send(
       HttpRequest.Builder request, BodyHandler<byte[]> handler) {
-    return authorised(request, ready -> client.sendAsync(ready, handler));
+    return authorised(request, ready -> exchanges.send(ready, handler));
   }
 
   private CompletableFuture<HttpResponse<byte[]>> authorised(

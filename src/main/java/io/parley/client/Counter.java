@@ -7,6 +7,12 @@ import java.util.function.Consumer;
 
 /** A number that all nodes can change concurrently. Its value is the sum of all changes. */
 public final class Counter {
+  private static final SharedReads.Reader<BigInteger> READER =
+      new SharedReads.Reader<>(
+          SharedReads.Type.COUNTER,
+          response -> value(Calls.json(response)),
+          item -> new BigInteger(item.text("value")));
+
   private final Nodes nodes;
   private final String name;
 
@@ -39,11 +45,9 @@ public final class Counter {
   }
 
   String adding(long change) {
-    return "{\"op\":\"%s\",\"name\":%s,\"by\":\"%s\"}"
-        .formatted(
-            change > 0 ? "increment" : "decrement",
-            Json.quoted(name),
-            BigInteger.valueOf(change).abs());
+    return (change > 0 ? "{\"op\":\"increment\"" : "{\"op\":\"decrement\"")
+        + (",\"name\":" + Json.quoted(name))
+        + (",\"by\":\"" + Long.toUnsignedString(Math.abs(change)) + "\"}");
   }
 
   /**
@@ -70,14 +74,12 @@ public final class Counter {
 
   /** The value at the node that answers; 0 if nobody has counted yet. */
   public BigInteger value() {
-    return Outcome.of(valueAsync());
+    return nodes.named().read(READER, name).orElse(BigInteger.ZERO);
   }
 
   /** As {@link #value}, without waiting. */
   public CompletableFuture<BigInteger> valueAsync() {
-    return nodes
-        .find("counters/" + Nodes.segment(name))
-        .thenApply(answer -> answer.map(found -> value(Calls.json(found))).orElse(BigInteger.ZERO));
+    return nodes.named().readAsync(READER, name).thenApply(found -> found.orElse(BigInteger.ZERO));
   }
 
   /**

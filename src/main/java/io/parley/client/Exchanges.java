@@ -4,33 +4,59 @@ import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Sends requests by blocking calls on pooled threads. {@link HttpClient#sendAsync} ignores the
- * client's executor for the response, and on two processors starts a thread for each. Thread-safe.
+ * Sends requests through the JDK's HTTP client, with as few changes of thread as it allows. They
+ * take more time than a node does for a small request. Thread-safe.
+ *
+ * <p>Most requests are blocking calls on pooled threads, because {@link HttpClient#sendAsync}
+ * ignores the client's executor for the response, and on two processors starts a thread for each.
+ * Their client has no threads but its selector, which only ever fills byte arrays. Streams may
+ * block, and so have a client with a pool.
  */
 final class Exchanges {
   /** Further requests are sent asynchronously, so that they hold no thread while they wait. */
   private static final int MAX_THREADS = 16;
 
+  private final Function<Executor, HttpClient> clients;
   private final HttpClient client;
   private final Executor threads;
   private final Semaphore free = new Semaphore(MAX_THREADS);
+  private @Nullable HttpClient pooled;
 
-  Exchanges(HttpClient client, Executor threads) {
-    this.client = client;
+  /**
+   * @param clients gives a client that uses this executor
+   */
+  Exchanges(Function<Executor, HttpClient> clients, Executor threads) {
+    this.clients = clients;
+    this.client = clients.apply(Runnable::run);
     this.threads = threads;
+  }
+
+  /** Sends a request whose response may be consumed slowly, or by the application's code. */
+  CompletableFuture<HttpResponse<byte[]>> send(HttpRequest request, BodyHandler<byte[]> handler) {
+    return pooled().sendAsync(request, handler);
+  }
+
+  private synchronized HttpClient pooled() {
+    if (pooled == null) {
+      pooled = clients.apply(threads);
+    }
+    return pooled;
   }
 
   /** Cancelling the result aborts the request. */
   CompletableFuture<HttpResponse<byte[]>> send(HttpRequest request) {
     if (!free.tryAcquire()) {
-      return client.sendAsync(request, BodyHandlers.ofByteArray());
+      return send(request, BodyHandlers.ofByteArray());
     }
     CompletableFuture<HttpResponse<byte[]>> response = new CompletableFuture<>();
     FutureTask<Boolean> task = new FutureTask<>(() -> exchange(request, response));

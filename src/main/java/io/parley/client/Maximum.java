@@ -9,6 +9,12 @@ import java.util.function.Consumer;
  * A number that only rises, until it is reset. Its value is the greatest that any node was given.
  */
 public final class Maximum {
+  private static final SharedReads.Reader<OptionalLong> READER =
+      new SharedReads.Reader<>(
+          SharedReads.Type.MAXIMUM,
+          response -> OptionalLong.of(parse(Calls.json(response))),
+          item -> OptionalLong.of(item.number("value")));
+
   private final Nodes nodes;
   private final String name;
 
@@ -64,14 +70,15 @@ public final class Maximum {
 
   /** The value at the responding node; empty if it was never raised, or was reset. */
   public OptionalLong value() {
-    return Outcome.of(valueAsync());
+    return nodes.named().read(READER, name).orElse(OptionalLong.empty());
   }
 
   /** As {@link #value}, without waiting. */
   public CompletableFuture<OptionalLong> valueAsync() {
     return nodes
-        .find("maxima/" + Nodes.segment(name))
-        .thenApply(found -> found.stream().map(Calls::json).mapToLong(Maximum::parse).findAny());
+        .named()
+        .readAsync(READER, name)
+        .thenApply(found -> found.orElse(OptionalLong.empty()));
   }
 
   /** As {@link Counter#watch}. A maximum that was never raised is reported as empty. */

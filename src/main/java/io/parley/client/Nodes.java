@@ -48,6 +48,7 @@ final class Nodes {
   private final Semaphore room;
   private final int capacity;
   private final Watches watches;
+  private final SharedReads sharedReads;
   private final AtomicBoolean closed;
   final LossWarnings losses;
 
@@ -69,6 +70,7 @@ final class Nodes {
     this.closed = new AtomicBoolean();
     this.losses = new LossWarnings();
     this.levels = new ConcurrentHashMap<>(Map.of(lanes.level(), lanes));
+    this.sharedReads = new SharedReads(this);
   }
 
   private Nodes(Nodes client, Lanes lanes) {
@@ -82,6 +84,7 @@ final class Nodes {
     this.closed = client.closed;
     this.losses = client.losses;
     this.levels = client.levels;
+    this.sharedReads = client.sharedReads;
   }
 
   /** The same client with another level for its writes. */
@@ -108,6 +111,11 @@ final class Nodes {
   /** What the application watches. */
   Watches watches() {
     return watches;
+  }
+
+  /** Reads counters, maxima and registers. */
+  SharedReads named() {
+    return sharedReads;
   }
 
   /** The first node that is up, moving on by one node per failure. */
@@ -232,6 +240,21 @@ final class Nodes {
     return read(path, "", false, Read::isOver, choice(), 0, System.nanoTime() + timeout.toNanos());
   }
 
+  /**
+   * Like {@link #read(String)}, for a read that has begun.
+   *
+   * @param attempts how many of the chosen nodes were asked already
+   */
+  CompletableFuture<HttpResponse<byte[]>> read(
+      String path, List<Lane> choice, int attempts, long end) {
+    return read(path, "", false, Read::isOver, choice, attempts, end);
+  }
+
+  /** Asks one node once. */
+  CompletableFuture<Read> attempt(Lane lane, String path, String body, long end) {
+    return attempt(lane, path, body, false, 0, end);
+  }
+
   /** Like {@link #read(String)}, after a cursor of the feed. An empty one is the beginning. */
   CompletableFuture<HttpResponse<byte[]>> readAfter(String path, String cursor) {
     if (cursor.length() > MAX_URL_CURSOR) {
@@ -271,8 +294,30 @@ final class Nodes {
       List<Lane> choice,
       int attempt,
       long end) {
-    Lane lane = choice.get(attempt % choice.size());
     int round = Math.min(attempt / choice.size(), MAX_DOUBLINGS);
+    return attempt(choice.get(attempt % choice.size()), path, body, large, round, end)
+        .thenCompose(
+            read -> {
+              if (isOver.test(read)) {
+                return read.outcome();
+              }
+              if (System.nanoTime() - end > 0) {
+                return CompletableFuture.failedFuture(
+                    UnavailableException.of(
+                        "no node has answered in time", lanes(), read.trouble()));
+              }
+              boolean all = (attempt + 1) % choice.size() == 0;
+              if (all && read.isBehind()) {
+                calls.forget();
+              }
+              return calls
+                  .after(all ? PAUSE : Duration.ZERO)
+                  .thenCompose(later -> read(path, body, large, isOver, choice, attempt + 1, end));
+            });
+  }
+
+  private CompletableFuture<Read> attempt(
+      Lane lane, String path, String body, boolean large, int round, long end) {
     long turn = turn(round).toNanos();
     long left = end - System.nanoTime();
     Duration patience = Duration.ofNanos(Math.max(1_000_000, Math.min(turn, left)));
@@ -291,24 +336,6 @@ final class Nodes {
                 lane.failedToAnswer();
               }
               return new Read(answer, failure);
-            })
-        .thenCompose(
-            read -> {
-              if (isOver.test(read)) {
-                return read.outcome();
-              }
-              if (System.nanoTime() - end > 0) {
-                return CompletableFuture.failedFuture(
-                    UnavailableException.of(
-                        "no node has answered in time", lanes(), read.trouble()));
-              }
-              boolean all = (attempt + 1) % choice.size() == 0;
-              if (all && read.isBehind()) {
-                calls.forget();
-              }
-              return calls
-                  .after(all ? PAUSE : Duration.ZERO)
-                  .thenCompose(later -> read(path, body, large, isOver, choice, attempt + 1, end));
             });
   }
 

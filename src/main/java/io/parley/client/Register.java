@@ -1,5 +1,6 @@
 package io.parley.client;
 
+import io.parley.text.internal.UsualTime;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
@@ -68,14 +69,16 @@ public final class Register<T> {
    * The value at the node that answers; empty if it was never written, was deleted or has expired.
    */
   public Optional<Stored<T>> get() {
-    return Outcome.of(getAsync());
+    return nodes.named().read(reader(), name);
   }
 
   /** As {@link #get}, without waiting. */
   public CompletableFuture<Optional<Stored<T>>> getAsync() {
-    return nodes
-        .find("registers/" + Nodes.segment(name))
-        .thenApply(answer -> answer.map(this::stored));
+    return nodes.named().readAsync(reader(), name);
+  }
+
+  private SharedReads.Reader<Stored<T>> reader() {
+    return new SharedReads.Reader<>(SharedReads.Type.REGISTER, this::stored, this::shown);
   }
 
   private Stored<T> stored(HttpResponse<byte[]> answer) {
@@ -83,8 +86,8 @@ public final class Register<T> {
     return new Stored<>(
         codec.decode(answer.body()),
         tag.substring(1, tag.length() - 1),
-        Instant.parse(answer.headers().firstValue("Parley-Timestamp").orElseThrow()),
-        answer.headers().firstValue("Parley-Expires").map(Instant::parse));
+        time(answer.headers().firstValue("Parley-Timestamp").orElseThrow()),
+        answer.headers().firstValue("Parley-Expires").map(Register::time));
   }
 
   /** Writes a value unconditionally. Returns the stamp of the write. */
@@ -138,12 +141,10 @@ public final class Register<T> {
   }
 
   private String line(T value, String condition) {
-    return "{\"op\":\"put\",\"name\":%s,\"base64\":\"%s\",\"mediaType\":%s%s}"
-        .formatted(
-            Json.quoted(name),
-            Base64.getEncoder().encodeToString(codec.encode(value)),
-            Json.quoted(codec.mediaType()),
-            condition + (isExpiring() ? ",\"expires\":" + Json.quoted(expires) : ""));
+    return ("{\"op\":\"put\",\"name\":" + Json.quoted(name))
+        + (",\"base64\":\"" + Base64.getEncoder().encodeToString(codec.encode(value)))
+        + ("\",\"mediaType\":" + Json.quoted(codec.mediaType()) + condition)
+        + (isExpiring() ? ",\"expires\":" + Json.quoted(expires) + "}" : "}");
   }
 
   private CompletableFuture<String> write(String line) {
@@ -176,8 +177,13 @@ public final class Register<T> {
     return new Stored<>(
         codec.decode(event.payload()),
         event.text("stamp"),
-        Instant.parse(event.text("timestamp")),
-        event.find("expires").map(Instant::parse));
+        time(event.text("timestamp")),
+        event.find("expires").map(Register::time));
+  }
+
+  private static Instant time(String text) {
+    Instant usual = UsualTime.parse(text);
+    return usual == null ? Instant.parse(text) : usual;
   }
 
   static String stamp(String written) {

@@ -47,6 +47,7 @@ final class Route {
 
   private volatile String node;
   private volatile @Nullable Target target;
+  private volatile boolean takesSharedReads;
   private @Nullable CompletableFuture<Boolean> probing;
   private volatile long nextRefresh = System.nanoTime();
 
@@ -171,6 +172,7 @@ final class Route {
             features.contains("keys"),
             features.contains("streams"),
             features.contains("retention"));
+    takesSharedReads = features.contains("reads");
     misses = 0;
     return true;
   }
@@ -208,6 +210,11 @@ final class Route {
   /** Adds no ids to appends until the next probe, because an older node has responded. */
   synchronized void withoutStreams(Target tried) {
     target = new Target(tried.address(), tried.name(), tried.hasKeys());
+  }
+
+  /** Whether the node is known to read many names in one request. */
+  boolean takesSharedReads() {
+    return takesSharedReads;
   }
 
   /** Whether the node is known to refuse streams, entry keys and identities. */

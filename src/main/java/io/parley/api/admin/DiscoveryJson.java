@@ -26,7 +26,7 @@ public final class DiscoveryJson {
     JsonArrayBuilder nodes = Json.array();
     addresses.forEach((id, address) -> nodes.add(with(address, Json.object().add("node", id))));
     JsonArrayBuilder features =
-        Json.array().add("keys").add("target").add("watch-markers").add("receipts");
+        Json.array().add("keys").add("target").add("watch-markers").add("receipts").add("reads");
     if (node.acceptsStreams()) {
       features.add("streams");
     }

@@ -22,10 +22,12 @@ import io.parley.node.state.EventLog;
 import io.parley.node.state.Part;
 import io.parley.node.state.Value;
 import io.parley.node.writer.Write;
+import io.parley.replica.CellKey;
 import io.parley.replica.Entry;
 import io.parley.replica.NewEntry;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.ws.rs.core.Response;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -62,13 +64,14 @@ record BatchLine<T>(
       DataTypes.ALL.stream().flatMap(type -> type.batchOps().stream()).toList();
   private static final List<String> OPS =
       Stream.concat(Stream.of(APPEND), DATA_OPS.stream().map(DataType.BatchOp::name)).toList();
+  private static final String ONE_OF_OPS = "one of " + OPS;
 
   /**
    * Reads one line, which is JSON; throws a {@link RequestException} if it is not a valid write.
    */
   static BatchLine<?> read(byte[] line, DataServices data, Caller caller) {
     JsonFields fields = JsonFields.ofLine(line, "json");
-    String op = fields.text(OP, "one of " + OPS).orElse("");
+    String op = fields.text(OP, ONE_OF_OPS).orElse("");
     if (op.equals(APPEND)) {
       return append(fields, data, caller);
     }
@@ -90,7 +93,8 @@ record BatchLine<T>(
             () -> {
               caller.rights().requireAppend(stream);
               return data.log().appending(List.of(entry), key, caller.tenant());
-            });
+            },
+            null);
     boolean plain = key == null && EventLog.isPlain(entry) && caller.rights().mayAppend(stream);
     return new BatchLine<>(
         part,
@@ -114,11 +118,15 @@ record BatchLine<T>(
 
   private static BatchLine<?> named(
       DataType.BatchOp op, JsonFields fields, DataServices data, Caller caller) {
-    fields.requireOnly(
-        Stream.of(List.of(OP, NAME), op.fields(), List.of(KEY)).flatMap(List::stream).toList());
-    Supplier<DataWrite<?>> write = op.parse(data, name(fields), fields, caller.rights());
+    List<String> known = new ArrayList<>(List.of(OP, NAME));
+    known.addAll(op.fields());
+    known.add(KEY);
+    fields.requireOnly(known);
+    String name = name(fields);
+    Supplier<DataWrite<?>> write = op.parse(data, name, fields, caller.rights());
     String key = key(fields, caller);
-    Part<Supplier<JsonObjectBuilder>> part = part(() -> write.get().under(key, data));
+    Part<Supplier<JsonObjectBuilder>> part =
+        part(() -> write.get().under(key, data), new CellKey(op.kind(), name));
     return new BatchLine<>(part, done -> Response.Status.OK, Supplier::get, Optional.empty());
   }
 
@@ -130,7 +138,7 @@ record BatchLine<T>(
   }
 
   /** A write that is refused while it is read gets its answer in its turn, like any other. */
-  private static <T> Part<T> part(Supplier<Write<T>> write) {
+  private static <T> Part<T> part(Supplier<Write<T>> write, @Nullable CellKey name) {
     Write<T> ready;
     try {
       ready = write.get();
@@ -142,7 +150,7 @@ record BatchLine<T>(
               },
               REFUSAL_BYTES);
     }
-    return new Part<>(ready);
+    return new Part<>(ready, name);
   }
 
   private static String name(JsonFields fields) {

@@ -13,7 +13,7 @@ import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
 import io.parley.api.response.AsyncResponses;
 import io.parley.api.response.DataWrite;
-import io.parley.api.response.Responses;
+import io.parley.api.response.JsonBody;
 import io.parley.api.route.RequestContext;
 import io.parley.api.session.IdempotencyKey;
 import io.parley.api.text.Json;
@@ -48,7 +48,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Many small writes of any kind in one request and one commit. */
@@ -100,11 +99,11 @@ public class BatchResource {
             all,
             request.getRequestURI()),
         request,
-        answer -> Responses.json(answer.get()));
+        answer -> Response.ok(answer.bytes(), MediaType.APPLICATION_JSON_TYPE).build());
   }
 
   /** Writes a batch. The result builds the answer, so that the caller's thread does that work. */
-  public static CompletionStage<Supplier<JsonObjectBuilder>> write(
+  public static CompletionStage<JsonBody> write(
       DataServices data,
       Caller caller,
       byte[] body,
@@ -115,7 +114,7 @@ public class BatchResource {
     return write(data, caller, body, split(data.settings(), body), key, atomic, instance);
   }
 
-  private static CompletionStage<Supplier<JsonObjectBuilder>> write(
+  private static CompletionStage<JsonBody> write(
       DataServices data,
       Caller caller,
       byte[] body,
@@ -138,7 +137,7 @@ public class BatchResource {
             });
   }
 
-  private static CompletionStage<Supplier<JsonObjectBuilder>> commit(
+  private static CompletionStage<JsonBody> commit(
       DataServices data,
       Caller caller,
       byte[] body,
@@ -151,7 +150,7 @@ public class BatchResource {
       List<NewEntry> entries = lines.stream().map(line -> line.plain().orElseThrow()).toList();
       return data.log()
           .append(entries, key)
-          .<Supplier<JsonObjectBuilder>>thenApply(appended -> () -> answer(appended))
+          .<JsonBody>thenApply(appended -> () -> answer(appended))
           .exceptionallyCompose(
               failure ->
                   // A hard limit judges each line alone, and a repeat then finds the key so used.
@@ -164,7 +163,7 @@ public class BatchResource {
     return commitLines(data, caller, body, lines, key, atomic, instance);
   }
 
-  private static CompletionStage<Supplier<JsonObjectBuilder>> commitLines(
+  private static CompletionStage<JsonBody> commitLines(
       DataServices data,
       Caller caller,
       byte[] body,
@@ -181,9 +180,10 @@ public class BatchResource {
           caller.rights().isRestricted()
               ? List.of("batch", atomic, body, RightsFormat.text(caller.rights()))
               : List.of("batch", atomic, body);
-      return new DataWrite<>(
-              data.batches().inOneCommit(parts, atomic), done -> answer(lines, instance), request)
-          .commit(key, data);
+      DataWrite<?> write =
+          new DataWrite<>(
+              data.batches().inOneCommit(parts, atomic), done -> answer(lines, instance), request);
+      return data.batches().commit(write.remembered(key, data)).thenApply(JsonBody::of);
     }
     return (atomic ? data.batches().writeAll(parts) : data.batches().write(parts))
         .thenApply(done -> () -> answer(lines, instance));

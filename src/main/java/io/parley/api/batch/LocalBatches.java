@@ -15,7 +15,6 @@ import io.parley.api.session.IdempotencyKey;
 import io.parley.api.session.ReplicationLevel;
 import io.parley.api.session.Sessions;
 import io.parley.api.session.Target;
-import io.parley.api.text.Json;
 import io.parley.node.DataServices;
 import io.parley.node.NodeStatus;
 import io.parley.node.Service;
@@ -29,7 +28,6 @@ import jakarta.ejb.Singleton;
 import jakarta.ejb.TransactionManagement;
 import jakarta.ejb.TransactionManagementType;
 import jakarta.inject.Inject;
-import jakarta.json.JsonObjectBuilder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -123,21 +121,20 @@ public class LocalBatches {
       Caller caller, byte[] body, @Nullable String key, Optional<ReplicationLevel> level) {
     metrics.get().counter("parley.local.batches").increment();
     try {
-      JsonObjectBuilder answer =
+      byte[] answer =
           BatchResource.write(data.get(), caller, body, key, false, INSTANCE)
               .toCompletableFuture()
               .get(AsyncResponses.WAIT.toSeconds(), TimeUnit.SECONDS)
-              .get();
+              .bytes();
       if (level.isEmpty()) {
-        return answer(200, MediaTypes.JSON, Json.bytes(answer));
+        return answer(200, MediaTypes.JSON, answer);
       }
       Replication.Holders holders =
           replication
               .of(level.get())
               .toCompletableFuture()
               .get(AsyncResponses.WAIT.toSeconds(), TimeUnit.SECONDS);
-      Map<String, String> response =
-          answer(holders.enough() ? 200 : 202, MediaTypes.JSON, Json.bytes(answer));
+      Map<String, String> response = answer(holders.enough() ? 200 : 202, MediaTypes.JSON, answer);
       response.put("nodes", String.join(", ", holders.nodes()));
       return response;
     } catch (ExecutionException e) {

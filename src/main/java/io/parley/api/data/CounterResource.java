@@ -4,6 +4,7 @@ import io.parley.access.Rights;
 import io.parley.api.http.Names;
 import io.parley.api.http.RequestBody;
 import io.parley.api.response.DataWrites;
+import io.parley.api.response.Responses;
 import io.parley.api.route.RequestContext;
 import io.parley.node.DataServices;
 import io.parley.node.Service;
@@ -18,10 +19,8 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
 import java.io.InputStream;
 import java.util.List;
 
@@ -58,48 +57,43 @@ public class CounterResource {
   @POST
   @Path("{name}/increments")
   public void increment(
-      @PathParam("name") String name,
-      InputStream body,
-      @Context HttpHeaders headers,
-      @Context UriInfo uri,
-      @Context HttpServletRequest request) {
+      @PathParam("name") String name, InputStream body, @Context HttpServletRequest request) {
     Names.check(name);
-    long by = by(body, headers);
+    long by = by(body, request);
     Rights rights = RequestContext.of(request).caller().rights();
     writes.respond(
-        NameRights.write(rights, name, DataTypes.COUNTER.adding(data.get(), name, by)), uri);
+        NameRights.write(rights, name, DataTypes.COUNTER.adding(data.get(), name, by)),
+        request,
+        Responses::json);
   }
 
   /** Takes away from a counter. */
   @POST
   @Path("{name}/decrements")
   public void decrement(
-      @PathParam("name") String name,
-      InputStream body,
-      @Context HttpHeaders headers,
-      @Context UriInfo uri,
-      @Context HttpServletRequest request) {
+      @PathParam("name") String name, InputStream body, @Context HttpServletRequest request) {
     Names.check(name);
-    long by = by(body, headers);
+    long by = by(body, request);
     Rights rights = RequestContext.of(request).caller().rights();
     writes.respond(
-        NameRights.write(rights, name, DataTypes.COUNTER.adding(data.get(), name, -by)), uri);
+        NameRights.write(rights, name, DataTypes.COUNTER.adding(data.get(), name, -by)),
+        request,
+        Responses::json);
   }
 
   /** Resets a counter, which is then unknown until its next write. */
   @DELETE
   @Path("{name}")
-  public void reset(
-      @PathParam("name") String name, @Context UriInfo uri, @Context HttpServletRequest request) {
+  public void reset(@PathParam("name") String name, @Context HttpServletRequest request) {
     Names.check(name);
     Rights rights = RequestContext.of(request).caller().rights();
     writes.respond(
         NameRights.write(rights, name, DataTypes.COUNTER.resetting(data.get(), name)),
-        uri,
+        request,
         Resets::response);
   }
 
-  private static long by(InputStream body, HttpHeaders headers) {
-    return CounterType.by(RequestBody.fields(body, headers, List.of("by")));
+  private static long by(InputStream body, HttpServletRequest request) {
+    return CounterType.by(RequestBody.fields(body, request, List.of("by")));
   }
 }

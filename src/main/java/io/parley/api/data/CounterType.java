@@ -40,7 +40,11 @@ public final class CounterType implements DataType<PnCounter> {
     return List.of(
         batchOp("increment", 1),
         batchOp("decrement", -1),
-        new BatchOp(RESET, List.of(), (data, name, fields) -> () -> resetting(data, name)));
+        new BatchOp(
+            CounterCell.KIND,
+            RESET,
+            List.of(),
+            (data, name, fields) -> () -> resetting(data, name)));
   }
 
   @Override
@@ -59,6 +63,11 @@ public final class CounterType implements DataType<PnCounter> {
   @Override
   public JsonObjectBuilder json(String name, PnCounter counter) {
     return CounterJson.of(name, counter);
+  }
+
+  @Override
+  public JsonObjectBuilder withValue(String name, PnCounter counter) {
+    return CounterJson.brief(name, counter);
   }
 
   @Override
@@ -100,6 +109,7 @@ public final class CounterType implements DataType<PnCounter> {
   /** A line responds with only the name and value, because the rest may be long. */
   private static BatchOp batchOp(String op, int sign) {
     return new BatchOp(
+        CounterCell.KIND,
         op,
         List.of("by"),
         (data, name, fields) -> {

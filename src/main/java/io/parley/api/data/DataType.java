@@ -31,9 +31,10 @@ public interface DataType<V> {
   /**
    * A write that a batch line can ask for.
    *
+   * @param kind of the cells that it writes
    * @param fields those besides {@code op}, {@code name} and {@code key}
    */
-  record BatchOp(String name, List<String> fields, Parser parser) {
+  record BatchOp(CellKind<?> kind, String name, List<String> fields, Parser parser) {
     /**
      * Parses a line. The supplier throws a {@link ForbiddenException} unless the rights allow it.
      */
@@ -74,6 +75,16 @@ public interface DataType<V> {
 
   /** The response to a single write. */
   JsonObjectBuilder json(String name, V state);
+
+  /** The item as {@link NamedReads} shows it. */
+  default JsonObjectBuilder withValue(String name, V state) {
+    return json(name, state);
+  }
+
+  /** The size of a value that can be large. */
+  default int valueBytes(V state) {
+    return 0;
+  }
 
   /** Why the item has no value any more; empty if it has one. */
   default Optional<String> deletion(V state) {

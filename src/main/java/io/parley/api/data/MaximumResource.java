@@ -4,6 +4,7 @@ import io.parley.access.Rights;
 import io.parley.api.http.Names;
 import io.parley.api.http.RequestBody;
 import io.parley.api.response.DataWrites;
+import io.parley.api.response.Responses;
 import io.parley.api.route.RequestContext;
 import io.parley.node.DataServices;
 import io.parley.node.Service;
@@ -18,10 +19,8 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
 import java.io.InputStream;
 import java.util.List;
 
@@ -57,28 +56,25 @@ public class MaximumResource {
   @POST
   @Path("{name}")
   public void raise(
-      @PathParam("name") String name,
-      InputStream body,
-      @Context HttpHeaders headers,
-      @Context UriInfo uri,
-      @Context HttpServletRequest request) {
+      @PathParam("name") String name, InputStream body, @Context HttpServletRequest request) {
     Names.check(name);
-    long value = MaximumType.value(RequestBody.fields(body, headers, List.of("value")));
+    long value = MaximumType.value(RequestBody.fields(body, request, List.of("value")));
     Rights rights = RequestContext.of(request).caller().rights();
     writes.respond(
-        NameRights.write(rights, name, DataTypes.MAXIMUM.raising(data.get(), name, value)), uri);
+        NameRights.write(rights, name, DataTypes.MAXIMUM.raising(data.get(), name, value)),
+        request,
+        Responses::json);
   }
 
   /** Resets a maximum, which is then unknown until its next write. */
   @DELETE
   @Path("{name}")
-  public void reset(
-      @PathParam("name") String name, @Context UriInfo uri, @Context HttpServletRequest request) {
+  public void reset(@PathParam("name") String name, @Context HttpServletRequest request) {
     Names.check(name);
     Rights rights = RequestContext.of(request).caller().rights();
     writes.respond(
         NameRights.write(rights, name, DataTypes.MAXIMUM.resetting(data.get(), name)),
-        uri,
+        request,
         Resets::response);
   }
 }

@@ -37,8 +37,9 @@ public final class MaximumType implements DataType<MaxCell> {
   @Override
   public List<BatchOp> batchOps() {
     return List.of(
-        new BatchOp("raise", List.of("value"), this::raiseLine),
-        new BatchOp(RESET, List.of(), (data, name, fields) -> () -> resetting(data, name)));
+        new BatchOp(MaxCell.KIND, "raise", List.of("value"), this::raiseLine),
+        new BatchOp(
+            MaxCell.KIND, RESET, List.of(), (data, name, fields) -> () -> resetting(data, name)));
   }
 
   @Override

@@ -37,7 +37,6 @@ import jakarta.ws.rs.core.EntityTag;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
 import java.io.InputStream;
 import java.util.Collections;
 import java.util.List;
@@ -73,13 +72,10 @@ public class RegisterResource {
   /** The value. */
   @GET
   @Path("{name}")
-  public Response value(
-      @PathParam("name") String name,
-      @Context HttpHeaders headers,
-      @Context HttpServletRequest request) {
+  public Response value(@PathParam("name") String name, @Context HttpServletRequest request) {
     RequestContext.of(request).caller().rights().requireReadName(Names.check(name));
     RegisterCell cell = DataTypes.REGISTER.require(data.get(), name);
-    Response response = StoredBytes.of(cell).read(headers, request);
+    Response response = StoredBytes.of(cell).read(request);
     return cell.expires() == 0
         ? response
         : Response.fromResponse(response)
@@ -94,26 +90,22 @@ public class RegisterResource {
   @Path("{name}")
   @Produces(MediaType.APPLICATION_JSON)
   public void put(
-      @PathParam("name") String name,
-      InputStream body,
-      @Context HttpHeaders headers,
-      @Context UriInfo uri,
-      @Context HttpServletRequest request) {
+      @PathParam("name") String name, InputStream body, @Context HttpServletRequest request) {
     Names.check(name);
-    String mediaType = MediaTypes.ofBody(headers.getHeaderString(HttpHeaders.CONTENT_TYPE));
+    String mediaType = MediaTypes.ofBody(request.getHeader(HttpHeaders.CONTENT_TYPE));
     Rights rights = RequestContext.of(request).caller().rights();
-    Precondition precondition = precondition(rights, name, headers);
+    Precondition precondition = precondition(rights, name, request);
     Expiry expiry = expiry(request);
     byte[] value =
         RequestBody.read(
-            body, headers, data.get().settings().get(LimitSettings.MAX_VALUE), "parley.max-value");
+            body, request, data.get().settings().get(LimitSettings.MAX_VALUE), "parley.max-value");
     writes.respond(
         NameRights.write(
             rights,
             name,
             DataTypes.REGISTER.putting(
                 data.get(), name, new Value(mediaType, value), precondition, expiry)),
-        uri,
+        request,
         RegisterResource::written);
   }
 
@@ -121,23 +113,19 @@ public class RegisterResource {
   @DELETE
   @Path("{name}")
   @Produces(MediaType.APPLICATION_JSON)
-  public void delete(
-      @PathParam("name") String name,
-      @Context HttpHeaders headers,
-      @Context UriInfo uri,
-      @Context HttpServletRequest request) {
+  public void delete(@PathParam("name") String name, @Context HttpServletRequest request) {
     Names.check(name);
     Rights rights = RequestContext.of(request).caller().rights();
-    Precondition precondition = precondition(rights, name, headers);
+    Precondition precondition = precondition(rights, name, request);
     writes.respond(
         NameRights.write(rights, name, DataTypes.REGISTER.deleting(data.get(), name, precondition)),
-        uri,
+        request,
         RegisterResource::written);
   }
 
   /** A precondition is a read: its outcome tells whether the register exists, and its stamp. */
-  private static Precondition precondition(Rights rights, String name, HttpHeaders headers) {
-    Precondition precondition = EntityTags.precondition(headers);
+  private static Precondition precondition(Rights rights, String name, HttpServletRequest request) {
+    Precondition precondition = EntityTags.precondition(request);
     if (!precondition.equals(Precondition.NONE)) {
       rights.requireReadName(name);
     }

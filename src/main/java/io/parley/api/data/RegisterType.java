@@ -21,6 +21,7 @@ import io.parley.replica.RegisterCell;
 import io.parley.replica.Stamp;
 import jakarta.json.JsonObjectBuilder;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -52,10 +53,12 @@ public final class RegisterType implements DataType<RegisterCell> {
   public List<BatchOp> batchOps() {
     return List.of(
         new BatchOp(
+            RegisterCell.KIND,
             "put",
             List.of("json", "text", "base64", "mediaType", EXPIRES, IF_MATCH, IF_NONE_MATCH),
             this::putLine),
-        new BatchOp("delete", List.of(IF_MATCH, IF_NONE_MATCH), this::deleteLine));
+        new BatchOp(
+            RegisterCell.KIND, "delete", List.of(IF_MATCH, IF_NONE_MATCH), this::deleteLine));
   }
 
   @Override
@@ -88,6 +91,18 @@ public final class RegisterType implements DataType<RegisterCell> {
     return value == null ? json : json.add("mediaType", cell.mediaType()).add("size", value.length);
   }
 
+  /** Always in base64, because only that keeps every byte. */
+  @Override
+  public JsonObjectBuilder withValue(String name, RegisterCell cell) {
+    return json(name, cell)
+        .add("base64", Base64.getEncoder().encodeToString(Objects.requireNonNull(cell.value())));
+  }
+
+  @Override
+  public int valueBytes(RegisterCell cell) {
+    return Objects.requireNonNull(cell.value()).length;
+  }
+
   @Override
   public Optional<String> deletion(RegisterCell cell) {
     if (cell.isExpiry()) {
@@ -101,7 +116,7 @@ public final class RegisterType implements DataType<RegisterCell> {
   @Override
   public Optional<byte[]> event(DataServices data, String name) {
     return read(data, name)
-        .map(cell -> withValue(stamped(singular(), name, cell.stamp(), cell.expires()), cell));
+        .map(cell -> withPayload(stamped(singular(), name, cell.stamp(), cell.expires()), cell));
   }
 
   /** Older clients need a stamp, and report an empty one only if they have shown another. */
@@ -118,7 +133,7 @@ public final class RegisterType implements DataType<RegisterCell> {
     for (String name : names.items()) {
       RegisterCell cell = read(data, name).filter(one -> !one.deleted()).orElse(null);
       if (cell != null) {
-        items.add(withValue(json(name, cell), cell));
+        items.add(withPayload(json(name, cell), cell));
         bytes += Objects.requireNonNull(cell.value()).length;
       }
       if (bytes >= PageBudget.PAGE_BYTES) {
@@ -131,7 +146,7 @@ public final class RegisterType implements DataType<RegisterCell> {
     return Paging.bytes(items, item -> item, rest);
   }
 
-  private static byte[] withValue(JsonObjectBuilder head, RegisterCell cell) {
+  private static byte[] withPayload(JsonObjectBuilder head, RegisterCell cell) {
 
     byte[] value = cell.value();
     String mediaType = cell.mediaType();

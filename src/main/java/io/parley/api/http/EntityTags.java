@@ -5,7 +5,9 @@ import io.parley.api.problem.RequestException;
 import io.parley.api.text.Quoted;
 import io.parley.node.state.Precondition;
 import io.parley.node.state.Precondition.Stamps;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.core.HttpHeaders;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -34,6 +36,13 @@ public final class EntityTags {
     return precondition(
         headers.getRequestHeader(HttpHeaders.IF_MATCH),
         headers.getRequestHeader(HttpHeaders.IF_NONE_MATCH));
+  }
+
+  /** The same, also outside JAX-RS. */
+  public static Precondition precondition(HttpServletRequest request) {
+    return precondition(
+        Collections.list(request.getHeaders(HttpHeaders.IF_MATCH)),
+        Collections.list(request.getHeaders(HttpHeaders.IF_NONE_MATCH)));
   }
 
   public static Precondition precondition(List<String> ifMatch, List<String> ifNoneMatch) {

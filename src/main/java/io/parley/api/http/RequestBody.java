@@ -21,6 +21,8 @@ public final class RequestBody {
   /** A body of a few fields needs no more. */
   private static final int MAX_FIELDS_BYTES = 64 * 1024;
 
+  private static final String FIELDS_LIMIT = "the bound of a JSON object";
+
   private static final int CHUNK = 16 * 1024;
 
   /** More than a server buffers before the application reads the body. */
@@ -118,15 +120,26 @@ public final class RequestBody {
     return JsonFields.parse(json(body, headers, max), known);
   }
 
+  /** As {@link #fields(InputStream, HttpHeaders, List)}, also outside JAX-RS. */
+  public static JsonFields fields(
+      InputStream body, HttpServletRequest request, List<String> known) {
+    byte[] bytes = read(body, request, MAX_FIELDS_BYTES, FIELDS_LIMIT);
+    return JsonFields.parse(requireJson(bytes, request.getHeader(HttpHeaders.CONTENT_TYPE)), known);
+  }
+
   /** Reads a body that must have a media type of JSON, without parsing it. */
   public static byte[] json(InputStream body, HttpHeaders headers) {
     return json(body, headers, MAX_FIELDS_BYTES);
   }
 
   private static byte[] json(InputStream body, HttpHeaders headers, int max) {
-    byte[] bytes = read(body, headers, max, "the bound of a JSON object");
+    return requireJson(
+        read(body, headers, max, FIELDS_LIMIT), headers.getHeaderString(HttpHeaders.CONTENT_TYPE));
+  }
+
+  private static byte[] requireJson(byte[] bytes, @Nullable String contentType) {
     if (bytes.length > 0) {
-      String mediaType = MediaTypes.ofBody(headers.getHeaderString(HttpHeaders.CONTENT_TYPE));
+      String mediaType = MediaTypes.ofBody(contentType);
       String essence = MediaTypes.essence(mediaType);
       if (!essence.equals(MediaTypes.JSON) && !essence.equals(MediaTypes.MERGE_PATCH)) {
         throw new RequestException(

@@ -31,7 +31,6 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.HashMap;
@@ -212,14 +211,13 @@ public class EntryResource {
   public Response payload(
       @PathParam("origin") String originText,
       @PathParam("sequence") String sequenceText,
-      @Context HttpHeaders headers,
       @Context HttpServletRequest request) {
     Origin origin = Origin.parse(originText);
     long sequence = EntryAccess.sequence(sequenceText);
     ReplicaState state = node.state();
     Entry found = readable(find(state, origin, sequence), request);
     Entry entry = EntryAccess.withBody(state, data.get().wholeLog().resolve(found));
-    Response response = StoredBytes.of(entry).read(headers, request);
+    Response response = StoredBytes.of(entry).read(request);
     PayloadHeaders.of(entry).forEach(response.getHeaders()::add);
     return response;
   }

@@ -10,8 +10,6 @@ import io.parley.node.writer.Write;
 import io.parley.persistence.wipe.RequestHash;
 import io.parley.persistence.wipe.StoredResponses;
 import jakarta.json.JsonObjectBuilder;
-import jakarta.json.JsonReader;
-import java.io.StringReader;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -35,13 +33,18 @@ public record DataWrite<T>(Write<T> write, Function<T, JsonObjectBuilder> json, 
     if (key == null) {
       return map(write, result -> () -> json.apply(result));
     }
+    return map(remembered(key, data), JsonBody::of);
+  }
+
+  /** The write under a key. Its result is the body, as the first request and each retry get it. */
+  public Write<String> remembered(String key, DataServices data) {
     Write<String> rendered =
         map(
             write,
             result ->
                 StoredResponses.withoutIdentities(
                     new String(Json.bytes(json.apply(result)), UTF_8)));
-    return map(data.log().keys().once(key, fingerprint(), rendered), body -> () -> parse(body));
+    return data.log().keys().once(key, fingerprint(), rendered);
   }
 
   public CompletionStage<Supplier<JsonObjectBuilder>> commit(
@@ -70,11 +73,5 @@ public record DataWrite<T>(Write<T> write, Function<T, JsonObjectBuilder> json, 
         request.stream()
             .map(part -> String.valueOf(part instanceof byte[] bytes ? bytes.length : part))
             .collect(Collectors.joining("\n")));
-  }
-
-  private static JsonObjectBuilder parse(String body) {
-    try (JsonReader reader = Json.PROVIDER.createReader(new StringReader(body))) {
-      return Json.PROVIDER.createObjectBuilder(reader.readObject());
-    }
   }
 }

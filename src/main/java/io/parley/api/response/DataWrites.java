@@ -24,6 +24,17 @@ public class DataWrites {
     respond(write, uri, Responses::json);
   }
 
+  /** As {@link #respond(DataWrite, UriInfo, Function)}, also without JAX-RS or a request scope. */
+  public void respond(
+      DataWrite<?> write,
+      HttpServletRequest request,
+      Function<JsonObjectBuilder, Response> response) {
+    responses.when(
+        write.commit(IdempotencyKey.of(request), data.get()),
+        request,
+        json -> response.apply(json.get()));
+  }
+
   /**
    * Responds with more than the JSON.
    *

@@ -43,11 +43,11 @@ public record StoredBytes(
   }
 
   /** Answers a read, honouring the Accept header and preconditions. */
-  public Response read(HttpHeaders headers, HttpServletRequest request) {
+  public Response read(HttpServletRequest request) {
     String sent = sendable(mediaType);
     RequestContext.of(request).accept().require(List.of(sent));
     Response.ResponseBuilder response =
-        EntityTags.unchanged(EntityTags.precondition(headers), tag)
+        EntityTags.unchanged(EntityTags.precondition(request), tag)
             ? Response.notModified()
             : raw(sent, bytes);
     return response

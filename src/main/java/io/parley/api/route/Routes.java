@@ -93,6 +93,7 @@ public final class Routes {
               .accepts("PUT", EXPIRES)
               .with(Trait.CONDITIONAL, "v1/registers/*"),
           dataType("maxima/**", "POST", "DELETE"),
+          path("reads", READER).allow(READER, "POST").readOnly().cells().indexed(),
           path("watch/**", READER).with(Trait.EVENT_STREAM, "v1/watch").indexed(),
           path("batch/**", ADMIN).allow(WRITER, "POST").accepts(NODES).gzip().indexed(),
           path("checkpoints", READER).accepts(NODES).indexed(),

@@ -32,6 +32,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
 
 /**
  * Sessions across nodes. Each response carries its node's versions. If a request sends them back,
@@ -50,7 +51,8 @@ public class Sessions {
    */
   private static final int MAX_CHARS = 2000;
 
-  private static final String VERSION = "[1-9][0-9]{0,17}";
+  private static final Pattern VERSION = Pattern.compile("[1-9][0-9]{0,17}");
+  private static final Pattern SEPARATOR = Pattern.compile("[ ,]+");
 
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(2);
 
@@ -120,9 +122,9 @@ public class Sessions {
     VersionVector all = VersionVector.empty();
     String items = String.join(" ", cursors).strip();
     // A node without writes sends an empty cursor.
-    for (String item : items.isEmpty() ? new String[0] : items.split("[ ,]+", -1)) {
+    for (String item : items.isEmpty() ? new String[0] : SEPARATOR.split(items, -1)) {
       int equals = item.indexOf('=');
-      if (equals < 0 || !item.substring(equals + 1).matches(VERSION)) {
+      if (equals < 0 || !VERSION.matcher(item.substring(equals + 1)).matches()) {
         throw malformed(item);
       }
       try {

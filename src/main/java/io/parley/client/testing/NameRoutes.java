@@ -3,7 +3,9 @@ package io.parley.client.testing;
 import io.parley.api.data.DataType;
 import io.parley.api.data.DataTypes;
 import io.parley.api.data.NamedList;
+import io.parley.api.data.NamedReads;
 import io.parley.api.data.WatchQuery;
+import io.parley.api.http.JsonFields;
 import io.parley.api.http.QueryFlag;
 import io.parley.api.stream.CellEvents;
 import io.parley.api.stream.WatchFilter;
@@ -33,6 +35,12 @@ final class NameRoutes {
     return cell.expires() == 0
         ? reply
         : reply.with("Parley-Expires", Times.rfc3339(cell.expires()));
+  }
+
+  static Reply reads(MemoryNode node, Call call) {
+    return Reply.json(
+        NamedReads.of(JsonFields.parse(call.body(), NamedReads.FIELDS))
+            .read(node.data(), Routes.CALLER.rights(), call.path()));
   }
 
   static Reply list(DataType<?> type, MemoryNode node, Call call) {

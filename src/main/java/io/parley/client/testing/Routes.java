@@ -49,6 +49,7 @@ final class Routes {
     }
     // A register responds with its bytes instead.
     routes.put("GET registers/*", NameRoutes::register);
+    routes.put("POST reads", NameRoutes::reads);
     routes.put("GET watch", NameRoutes::watch);
     routes.put("POST checkpoints", checkpoints::open);
     routes.put("GET checkpoints", checkpoints::list);

@@ -6,6 +6,7 @@ import io.parley.node.error.UnconfirmedException;
 import io.parley.node.writer.Operation;
 import io.parley.node.writer.Write;
 import io.parley.node.writer.Writes;
+import io.parley.replica.CellKey;
 import io.parley.replica.Limits;
 import io.parley.replica.WriteBatch;
 import java.time.Duration;
@@ -46,6 +47,7 @@ public final class BatchService {
   private static List<Part<?>> stage(List<Part<?>> parts, WriteBatch batch) {
     int staged = 0;
     long end = System.nanoTime() + TURN_NANOS;
+    prefetch(parts, batch);
     while (staged < parts.size()
         && batch.replacedBytes() <= Limits.MAX_REPLACED_BYTES
         && System.nanoTime() - end < 0) {
@@ -118,6 +120,7 @@ public final class BatchService {
 
   private static void stageAll(List<Part<?>> parts, WriteBatch batch, boolean atomic) {
     long before = batch.replacedBytes();
+    prefetch(parts, batch);
     for (int i = 0; i < parts.size(); i++) {
       if (batch.replacedBytes() - before > Limits.MAX_REPLACED_BYTES) {
         throw new PartRefusedException(
@@ -137,6 +140,17 @@ public final class BatchService {
                 throw new PartRefusedException(index, why);
               });
     }
+  }
+
+  private static void prefetch(List<Part<?>> parts, WriteBatch batch) {
+    List<CellKey> names = new ArrayList<>(parts.size());
+    for (Part<?> part : parts) {
+      CellKey name = part.name();
+      if (name != null) {
+        names.add(name);
+      }
+    }
+    batch.prefetch(names);
   }
 
   private static List<Hash> identities(List<Part<?>> parts) {

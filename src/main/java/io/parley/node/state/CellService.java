@@ -6,6 +6,7 @@ import io.parley.node.error.ReplicationException;
 import io.parley.node.writer.Operation;
 import io.parley.node.writer.Write;
 import io.parley.node.writer.Writes;
+import io.parley.replica.CellKey;
 import io.parley.replica.CellKind;
 import io.parley.replica.NamedCell;
 import io.parley.replica.ReplicaState;
@@ -55,6 +56,11 @@ public final class CellService {
   /** This node's cells of the given kind and name. */
   public <C extends NamedCell> List<C> read(CellKind<C> kind, String name) {
     return store.named(kind, name);
+  }
+
+  /** As {@link Store#prefetch}. */
+  public void prefetch(List<CellKey> names) {
+    store.prefetch(names);
   }
 
   /** The single cell of the given kind and name. */

@@ -2,6 +2,7 @@ package io.parley.node.state;
 
 import io.parley.merkle.Hash;
 import io.parley.node.writer.Write;
+import io.parley.replica.CellKey;
 import io.parley.replica.DamagedException;
 import io.parley.replica.StoreException;
 import io.parley.replica.WriteBatch;
@@ -13,12 +14,25 @@ import org.jspecify.annotations.Nullable;
 /** One of several writes that commit together, and its outcome. Used once. */
 public final class Part<T> {
   private final Write<T> write;
+  private final @Nullable CellKey name;
   private @Nullable T result;
   private @Nullable RuntimeException refusal;
 
   /** Creates a part with no outcome yet. */
   public Part(Write<T> write) {
+    this(write, null);
+  }
+
+  /**
+   * @param name the name whose cells it reads, if any
+   */
+  public Part(Write<T> write, @Nullable CellKey name) {
     this.write = write;
+    this.name = name;
+  }
+
+  @Nullable CellKey name() {
+    return name;
   }
 
   List<Hash> identities() {

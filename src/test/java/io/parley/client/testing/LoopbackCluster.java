@@ -21,6 +21,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.NullMarked;
 
 /** Two nodes in memory behind a real port, for programs that bring their own HTTP client. */
@@ -31,9 +32,15 @@ public final class LoopbackCluster implements AutoCloseable {
   private final HttpServer server;
   private volatile HttpHandler unscripted = this::serve;
 
+  /** Serves one request at a time. */
   public LoopbackCluster() throws IOException {
+    this(Runnable::run);
+  }
+
+  public LoopbackCluster(Executor threads) throws IOException {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext("/", this::handle);
+    server.setExecutor(threads);
     server.start();
   }
 
@@ -103,7 +110,8 @@ public final class LoopbackCluster implements AutoCloseable {
   /** Serves a request as usual. */
   public void serve(HttpExchange exchange) throws IOException {
     Reply reply = call(exchange);
-    for (String name : List.of("Content-Type", "Parley-Key", "ETag", "Parley-Timestamp")) {
+    for (String name :
+        List.of("Content-Type", "Parley-Key", "ETag", "Parley-Timestamp", "Parley-Expires")) {
       reply
           .headers()
           .firstValue(name)

@@ -61,6 +61,33 @@ class ApiBatchIT extends ApiTest {
   }
 
   @Test
+  void manyNamesAreReadInOneRequestEachWithItsOwnStatus() {
+    String name = NAMES + "r";
+    write(
+        "{\"op\":\"increment\",\"name\":\"" + name + "\",\"by\":5}",
+        "{\"op\":\"put\",\"name\":\"" + name + "\",\"json\":[1, 2]}",
+        "{\"op\":\"put\",\"name\":\"" + name + ".large\",\"text\":\"" + "x".repeat(99_000) + "\"}");
+    String names =
+        "{'registers':['@.large','@.large','@'],'maxima':['@'],'counters':['@']}"
+            .replace('\'', '"')
+            .replace("@", name);
+
+    List<JsonObject> items =
+        api.post("/reads", JSON, names)
+            .is(200)
+            .json()
+            .getJsonArray("items")
+            .getValuesAs(JsonObject.class);
+
+    assertEquals(List.of(200, 404, 200, 413, 200), statuses(items));
+    assertEquals("5", items.get(0).getJsonObject("body").getString("value"));
+    assertEquals("WzEsIDJd", items.get(4).getJsonObject("body").getString("base64"));
+    api.post("/reads", JSON, "{}").is(400);
+    api.post("/reads", JSON, "{\"counters\":[\"\"]}").is(400);
+    api.post("/reads", JSON, "{\"counters\":[" + "\"a\",".repeat(256) + "\"a\"]}").is(400);
+  }
+
+  @Test
   void anAtomicOneIsWrittenAsAWholeOrNotAtAll() {
     String name = NAMES + "a";
     String count = "{\"op\":\"increment\",\"name\":\"" + name + "\"}\n";

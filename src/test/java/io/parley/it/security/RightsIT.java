@@ -403,6 +403,25 @@ class RightsIT extends ApiTest {
   }
 
   @Test
+  void aReadOfManyNamesChecksEachName() {
+    writeNames(own);
+    writeNames(hidden);
+    String names = "['%s','%s','%s.unknown']".formatted(own, hidden, hidden);
+
+    Answer response =
+        call(
+                Tokens.restricted("readNames=" + own),
+                "POST",
+                "/reads",
+                "{'counters':%1$s,'maxima':%1$s,'registers':%1$s}".formatted(names))
+            .is(200);
+
+    assertEquals(
+        List.of(200, 403, 403, 200, 403, 403, 200, 403, 403),
+        items(response.json()).stream().map(item -> item.getInt("status")).toList());
+  }
+
+  @Test
   void aBatchChecksEachLine() {
     String caller = Tokens.restricted("appendStreams=%1$s writeNames=%1$s".formatted(own));
     String batch =

@@ -138,6 +138,7 @@ class ReleasedApiIT extends ApiTest {
         """;
     shapes.call("POST", "/batch?atomic=true", LINES, writes);
     shapes.call("POST", "/batch", LINES, writes + "{\"op\":\"unknown\"}\n");
+    shapes.json("POST", "/reads", "{'counters':['@.c'],'maxima':['@.c'],'registers':['@.c']}");
     shapes.json("POST", "/batch#append", "[{'op':'append','stream':'@','id':'1','text':'a'}]");
     shapes.json("POST", "/batch#counter", "[{'op':'resetCounter','name':'@.c'}]");
     shapes.json("POST", "/batch#maximum", "[{'op':'resetMaximum','name':'@.c'}]");

@@ -176,7 +176,7 @@ final class CallerTarget implements Target {
   }
 
   private JsonObject post(
-      String text, Function<byte[], CompletionStage<Supplier<JsonObjectBuilder>>> route) {
+      String text, Function<byte[], CompletionStage<? extends Supplier<JsonObjectBuilder>>> route) {
     // Each batch has a context of its own, or the memory of all would stay reserved until the end.
     RequestContext batch = new RequestContext("POST", "", call.path());
     batch.setCaller(caller);

@@ -1,0 +1,36 @@
+package io.parley.api.response;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.parley.api.text.Json;
+import jakarta.json.JsonObjectBuilder;
+import jakarta.json.JsonReader;
+import java.io.StringReader;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+
+/** The body of a response, which is built when it is asked for. */
+@NullMarked
+@FunctionalInterface
+public interface JsonBody extends Supplier<JsonObjectBuilder> {
+  default byte[] bytes() {
+    return Json.bytes(get());
+  }
+
+  /** A body that is text already, and is parsed only for a caller that needs its members. */
+  static JsonBody of(String text) {
+    return new JsonBody() {
+      @Override
+      public JsonObjectBuilder get() {
+        try (JsonReader reader = Json.PROVIDER.createReader(new StringReader(text))) {
+          return Json.PROVIDER.createObjectBuilder(reader.readObject());
+        }
+      }
+
+      @Override
+      public byte[] bytes() {
+        return text.getBytes(UTF_8);
+      }
+    };
+  }
+}

@@ -1,0 +1,217 @@
+package io.parley.client;
+
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets concurrent reads of counters, maxima and registers share a request. Thread-safe.
+ *
+ * <p>A read is sent at once while few others are open. Otherwise it waits until they have ended, or
+ * for {@link #LONGEST_WAIT}, and then goes with all that have gathered. It never joins a request
+ * that has begun, and the request has the session's latest cursor, so a caller reads its own
+ * writes.
+ *
+ * <p>A shared request gets one attempt, and settles only values and unknown names. Every other read
+ * is repeated alone, so that each caller has its own errors, retries and timeout.
+ */
+final class SharedReads {
+  /** Up to this many callers read in parallel, and none of them waits. */
+  private static final int FEW = 4;
+
+  /** Keeps a slow response or link from delaying the other reads by more. */
+  private static final Duration LONGEST_WAIT = Duration.ofMillis(10);
+
+  /** The longest names of this many reads fit in the 64 KiB that a node takes. */
+  private static final int MAX_NAMES = 64;
+
+  /** The types of items, in the order in which a node responds. */
+  enum Type {
+    COUNTER("counters"),
+    MAXIMUM("maxima"),
+    REGISTER("registers");
+
+    private final String path;
+
+    Type(String path) {
+      this.path = path;
+    }
+  }
+
+  /**
+   * How to read an item of one type.
+   *
+   * @param alone converts the response to its own request
+   * @param shared converts its part of a shared response
+   */
+  record Reader<T>(
+      Type type, Function<HttpResponse<byte[]>, T> alone, Function<JsonObject, T> shared) {}
+
+  /** What a node has sent. The caller's thread converts it, because that may run a codec. */
+  private record Found(@Nullable HttpResponse<byte[]> response, String item) {
+    <T> T by(Reader<T> reader) {
+      return response == null
+          ? reader.shared().apply(Json.members(item))
+          : reader.alone().apply(response);
+    }
+  }
+
+  /**
+   * @param end the deadline, by {@link System#nanoTime}
+   */
+  private record Wanted(
+      Type type, String name, long end, CompletableFuture<Optional<Found>> result) {}
+
+  private final Nodes nodes;
+  private final Deque<Wanted> waiting = new ArrayDeque<>();
+  private int open;
+  private boolean timerSet;
+
+  SharedReads(Nodes nodes) {
+    this.nodes = nodes;
+  }
+
+  /** The item; empty if there is none of this name. */
+  <T> Optional<T> read(Reader<T> reader, String name) {
+    return Outcome.of(add(reader.type(), name)).map(found -> found.by(reader));
+  }
+
+  /** As {@link #read}. Each result gets its own thread, because a callback may block. */
+  <T> CompletableFuture<Optional<T>> readAsync(Reader<T> reader, String name) {
+    return add(reader.type(), name)
+        .thenApplyAsync(item -> item.map(found -> found.by(reader)), nodes.calls().threads());
+  }
+
+  private CompletableFuture<Optional<Found>> add(Type type, String name) {
+    long end = System.nanoTime() + nodes.timeout().toNanos();
+    Wanted wanted = new Wanted(type, name, end, new CompletableFuture<>());
+    List<Wanted> due;
+    synchronized (this) {
+      waiting.add(wanted);
+      due = take(false);
+    }
+    send(due);
+    return wanted.result();
+  }
+
+  /** The reads to send now. They count as open until {@link #ended}. */
+  private synchronized List<Wanted> take(boolean overdue) {
+    timerSet &= !overdue;
+    if (waiting.isEmpty()) {
+      return List.of();
+    }
+    boolean waitedEnough =
+        overdue
+            && waiting.element().end() - System.nanoTime()
+                <= nodes.timeout().minus(LONGEST_WAIT).toNanos();
+    if (open < FEW || waitedEnough || waiting.size() >= MAX_NAMES) {
+      List<Wanted> due = new ArrayList<>(waiting);
+      waiting.clear();
+      open += due.size();
+      return due;
+    }
+    if (!timerSet) {
+      timerSet = true;
+      var unused = nodes.calls().after(LONGEST_WAIT).thenRun(() -> send(take(true)));
+    }
+    return List.of();
+  }
+
+  private void ended(int reads) {
+    List<Wanted> due;
+    synchronized (this) {
+      open -= reads;
+      due = take(false);
+    }
+    send(due);
+  }
+
+  private void send(List<Wanted> reads) {
+    if (reads.isEmpty()) {
+      return;
+    }
+    List<Lane> choice = nodes.choice();
+    if (reads.size() == 1 || !choice.get(0).route().takesSharedReads()) {
+      reads.forEach(one -> sendAlone(one, choice, 0, () -> ended(1)));
+      return;
+    }
+    long end = reads.get(0).end();
+    reads.sort(Comparator.comparing(Wanted::type));
+    var unused =
+        nodes
+            .attempt(choice.get(0), "reads", body(reads), end)
+            .exceptionally(failure -> new Read(null, failure))
+            .thenAccept(
+                read -> {
+                  ended(reads.size());
+                  settle(reads, choice, read);
+                });
+  }
+
+  private void sendAlone(Wanted one, List<Lane> choice, int attempts, Runnable ended) {
+    String path = one.type().path + "/" + Nodes.segment(one.name());
+    var unused =
+        Nodes.ifKnown(nodes.read(path, choice, attempts, one.end()))
+            .whenComplete(
+                (response, failure) -> {
+                  ended.run();
+                  if (failure == null) {
+                    one.result().complete(response.map(found -> new Found(found, "")));
+                  } else {
+                    one.result().completeExceptionally(failure);
+                  }
+                });
+  }
+
+  private static String body(List<Wanted> reads) {
+    StringBuilder body = new StringBuilder();
+    Type type = null;
+    for (Wanted one : reads) {
+      if (one.type() == type) {
+        body.append(',');
+      } else {
+        body.append(type == null ? "{\"" : "],\"").append(one.type().path).append("\":[");
+        type = one.type();
+      }
+      body.append(Json.quoted(one.name()));
+    }
+    return body.append("]}").toString();
+  }
+
+  private void settle(List<Wanted> reads, List<Lane> choice, Read read) {
+    HttpResponse<byte[]> response = read.answer();
+    if (response != null && read.isSuccess()) {
+      try {
+        settle(reads, response);
+      } catch (RuntimeException malformed) {
+        // The reads that are left are repeated below.
+      }
+    }
+    for (Wanted one : reads) {
+      if (!one.result().isDone()) {
+        // A node that has failed or is behind is not asked again before the others.
+        sendAlone(one, choice, read.isOver() ? 0 : 1, () -> {});
+      }
+    }
+  }
+
+  private static void settle(List<Wanted> reads, HttpResponse<byte[]> response) {
+    List<String> items = Calls.object(response).items("items");
+    for (int i = 0; items.size() == reads.size() && i < items.size(); i++) {
+      Answered item = Answered.of(items.get(i), response);
+      if (item.refusal() == null) {
+        reads.get(i).result().complete(Optional.of(new Found(null, item.body())));
+      } else if (item.refusal().type().equals(Calls.UNKNOWN_NAME)) {
+        reads.get(i).result().complete(Optional.empty());
+      }
+    }
+  }
+}
