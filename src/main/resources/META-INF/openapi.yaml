@@ -562,6 +562,12 @@ paths:
         schema:
           type: boolean
           default: false
+      - name: pages
+        in: query
+        description: '`true` sends the items in events named `page`, which mark the points between atomic batches, and no `synced`. Nodes before 1.2.0 refuse it'
+        schema:
+          type: boolean
+          default: false
       - name: registers
         in: query
         description: 'All registers whose names have this prefix; empty: all'
@@ -597,7 +603,8 @@ paths:
             `mediaType` and the value as `json`, `text` or `base64`; or `"deleted":true`, with `"expired":true` after its `expires`. An old deletion has an empty `stamp`, and no `origin` or `timestamp`.
             A reset counter has `"deleted":true` and the value 0; a reset maximum has it without a value. The event `synced` ends the current values. The event `reset` says to discard
             all values, because this node lacks a write that the client may have seen, or the client may have missed a deletion. Not every event has an id. A comment about every 15 s
-            keeps the stream alive.'
+            keeps the stream alive. A `page` is `{"items":[],"consistent":true,"cutOff":false}`. If it is `consistent`, the items so far are the values after one commit of this node.
+            `cutOff` says that this node and the peers that it reaches are no majority of the cluster.'
           content:
             text/event-stream:
               schema:

@@ -13,21 +13,24 @@ import java.util.concurrent.Executor;
 final class CommitObserver implements WriterObserver {
   private final RunningNode node;
   private final ClusterUsers clusterUsers;
+  private final CellFeed feed;
   private final Executor executor;
   private final List<Runnable> commitListeners = new CopyOnWriteArrayList<>();
 
   /**
    * @param node need not be complete before the first commit
    */
-  CommitObserver(RunningNode node, ClusterUsers clusterUsers, Executor executor) {
+  CommitObserver(RunningNode node, ClusterUsers clusterUsers, CellFeed feed, Executor executor) {
     this.node = node;
     this.clusterUsers = clusterUsers;
+    this.feed = feed;
     this.executor = executor;
   }
 
   @Override
   public void committed(Changes changes, ReplicaState state, int writes, long commitNanos) {
-    // First, because the sweep must not miss a commit.
+    // These come first, because neither the feed nor the sweep may miss a commit.
+    feed.committed(changes, state);
     node.checkpoints.committed(changes);
     clusterUsers.committed(changes);
     node.platform.committed(changes);
@@ -45,6 +48,11 @@ final class CommitObserver implements WriterObserver {
       }
     }
     commitListeners.forEach(executor::execute);
+  }
+
+  @Override
+  public void refreshed(ReplicaState state) {
+    feed.refreshed(state);
   }
 
   @Override

@@ -99,6 +99,7 @@ public class Node implements NodeStatus {
   @Produces final Service<NodeErasures> erasures = () -> running().erasures;
   @Produces final Service<WipeStatus> wipe = () -> running()::isWipePending;
   @Produces final Service<CommitEvents> commits = () -> running()::onCommit;
+  @Produces final Service<CellFeed> cellFeed = () -> running().cellFeed;
   @Produces final Service<PrometheusMeterRegistry> metrics = () -> running().metrics.registry();
 
   /**
@@ -183,6 +184,11 @@ public class Node implements NodeStatus {
   public Optional<ReplicaLag> lag() {
     RunningNode node = running;
     return node == null ? Optional.empty() : node.monitor.lastLag();
+  }
+
+  @Override
+  public boolean isCutOff() {
+    return NodeStatus.lacksMajority(running().writer.status().peers());
   }
 
   @Override

@@ -1,7 +1,9 @@
 package io.parley.node;
 
+import io.parley.gossip.Peer;
 import io.parley.node.monitor.ReplicaLag;
 import io.parley.replica.ReplicaState;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -40,6 +42,20 @@ public interface NodeStatus {
   /** Empty unless the node is running, and was far behind its peers at the last check. */
   default Optional<ReplicaLag> lag() {
     return Optional.empty();
+  }
+
+  /** Whether this node and the peers that it reaches are no majority of the cluster. */
+  boolean isCutOff();
+
+  /** The rule of {@link #isCutOff}. A member that has never spoken is not part of the cluster. */
+  static boolean lacksMajority(List<Peer> peers) {
+    int margin = 1;
+    for (Peer peer : peers) {
+      if (peer.expected()) {
+        margin += peer.state() == Peer.State.LIVE ? 1 : -1;
+      }
+    }
+    return margin <= 0;
   }
 
   /** The state as of the last commit. */

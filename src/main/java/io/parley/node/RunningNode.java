@@ -100,6 +100,7 @@ final class RunningNode implements AutoCloseable {
   final Access access;
   final TokenTask tokens;
   final AuditTrail audit;
+  final CellFeed cellFeed;
   private final CommitObserver commits;
   final Housekeeping housekeeping;
   final NodeMonitor monitor;
@@ -155,7 +156,8 @@ final class RunningNode implements AutoCloseable {
 
     this.metrics = new Metrics();
     this.signOn = SignOn.of(settings, executor.getThreadFactory(), metrics.registry());
-    this.commits = new CommitObserver(this, clusterUsers, executor);
+    this.cellFeed = new CellFeed(store, CellFeed.MAX_BYTES);
+    this.commits = new CommitObserver(this, clusterUsers, cellFeed, executor);
 
     SecureRandom entropy = new SecureRandom();
     Map<String, String> changed = storedSettings.all();

@@ -6,12 +6,15 @@ import io.parley.api.text.Json;
 import io.parley.crdt.PnCounter;
 import io.parley.node.DataServices;
 import io.parley.node.NodeStatus;
+import io.parley.node.state.CounterService;
 import io.parley.node.writer.Write;
 import io.parley.persistence.query.NamedCellReader;
 import io.parley.persistence.query.NamedPage;
 import io.parley.replica.CellKind;
 import io.parley.replica.CounterCell;
 import io.parley.replica.Counters;
+import io.parley.replica.NamedCell;
+import io.parley.replica.ReplicaState;
 import jakarta.json.JsonObjectBuilder;
 import java.util.List;
 import java.util.Optional;
@@ -67,9 +70,9 @@ public final class CounterType implements DataType<PnCounter> {
   }
 
   @Override
-  public Optional<byte[]> event(DataServices data, String name) {
-    return data.counters()
-        .value(name)
+  public Optional<byte[]> event(
+      DataServices data, String name, List<? extends NamedCell> cells, ReplicaState state) {
+    return CounterService.value(name, DataType.cellsOf(CounterCell.KIND, cells), state)
         .map(
             value ->
                 Json.bytes(Json.object().add(singular(), name).add("value", value.toString())));

@@ -13,6 +13,8 @@ import io.parley.node.error.UnknownNameException;
 import io.parley.persistence.query.NamedCellReader;
 import io.parley.persistence.query.NamedPage;
 import io.parley.replica.CellKind;
+import io.parley.replica.NamedCell;
+import io.parley.replica.ReplicaState;
 import jakarta.json.JsonObjectBuilder;
 import java.util.List;
 import java.util.Optional;
@@ -85,11 +87,16 @@ public interface DataType<V> {
     return List.of();
   }
 
-  /** The JSON that watchers receive; empty if {@link #read} is. */
-  default Optional<byte[]> event(DataServices data, String name) {
-    return read(data, name)
-        .map(state -> json(name, state).remove("name"))
-        .map(json -> Json.bytes(Json.object().add(singular(), name).addAll(json)));
+  /**
+   * The JSON that watchers receive for an item that has these cells in a state; empty if {@link
+   * #read} would be.
+   */
+  Optional<byte[]> event(
+      DataServices data, String name, List<? extends NamedCell> cells, ReplicaState state);
+
+  /** Gives the cells that {@link #event} receives the type of their kind. */
+  static <C extends NamedCell> List<C> cellsOf(CellKind<C> kind, List<? extends NamedCell> cells) {
+    return cells.stream().map(kind.type()::cast).toList();
   }
 
   /** The JSON that watchers receive for an item that was reset, or whose tombstone is purged. */

@@ -10,6 +10,8 @@ import io.parley.persistence.query.NamedCellReader;
 import io.parley.persistence.query.NamedPage;
 import io.parley.replica.CellKind;
 import io.parley.replica.MaxCell;
+import io.parley.replica.NamedCell;
+import io.parley.replica.ReplicaState;
 import jakarta.json.JsonObjectBuilder;
 import java.util.List;
 import java.util.Optional;
@@ -57,6 +59,14 @@ public final class MaximumType implements DataType<MaxCell> {
   @Override
   public JsonObjectBuilder json(String name, MaxCell cell) {
     return Json.object().add("name", name).add("value", Long.toString(cell.value()));
+  }
+
+  @Override
+  public Optional<byte[]> event(
+      DataServices data, String name, List<? extends NamedCell> cells, ReplicaState state) {
+    return MaxCell.greatest(DataType.cellsOf(MaxCell.KIND, cells))
+        .map(cell -> Long.toString(cell.value()))
+        .map(value -> Json.bytes(Json.object().add(singular(), name).add("value", value)));
   }
 
   public static long value(JsonFields fields) {

@@ -17,7 +17,9 @@ import io.parley.persistence.query.NamedCellReader;
 import io.parley.persistence.query.NamedPage;
 import io.parley.persistence.query.RegisterHead;
 import io.parley.replica.CellKind;
+import io.parley.replica.NamedCell;
 import io.parley.replica.RegisterCell;
+import io.parley.replica.ReplicaState;
 import io.parley.replica.Stamp;
 import jakarta.json.JsonObjectBuilder;
 import java.util.ArrayList;
@@ -99,8 +101,10 @@ public final class RegisterType implements DataType<RegisterCell> {
   }
 
   @Override
-  public Optional<byte[]> event(DataServices data, String name) {
-    return read(data, name)
+  public Optional<byte[]> event(
+      DataServices data, String name, List<? extends NamedCell> cells, ReplicaState state) {
+    return data.registers()
+        .shown(DataType.cellsOf(RegisterCell.KIND, cells).stream().findFirst())
         .map(cell -> withValue(stamped(singular(), name, cell.stamp(), cell.expires()), cell));
   }
 

@@ -5,6 +5,7 @@ import io.parley.api.http.Names;
 import io.parley.api.http.QueryFlag;
 import io.parley.api.problem.RequestException;
 import io.parley.api.stream.WatchFilter;
+import io.parley.api.stream.WatchFormat;
 import io.parley.api.stream.Watchable;
 import io.parley.api.text.Json;
 import io.parley.crdt.VersionVector;
@@ -13,6 +14,7 @@ import io.parley.persistence.query.NamedCellReader;
 import io.parley.persistence.query.NamedPage;
 import io.parley.replica.CellKind;
 import io.parley.replica.NamedCell;
+import io.parley.replica.ReplicaState;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +25,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Which items a caller wants to watch: by name or by prefix. */
-public record WatchQuery(List<Selection> selections, boolean synced) {
+public record WatchQuery(List<Selection> selections, WatchFormat format) {
   /** What is asked of one type. */
   public record Selection(DataType<?> type, Set<String> names, Set<String> prefixes) {
     private Selection within(Rights rights) {
@@ -43,6 +45,7 @@ public record WatchQuery(List<Selection> selections, boolean synced) {
   }
 
   static final String SYNCED = "synced";
+  static final String PAGES = "pages";
 
   /** Limits names and prefixes, because every change is checked against each of them. */
   private static final int MAX = 64;
@@ -56,7 +59,8 @@ public record WatchQuery(List<Selection> selections, boolean synced) {
                     new Selection(
                         type, names(query, type.singular()), prefixes(query, type.plural())))
             .toList();
-    boolean synced = QueryFlag.of(SYNCED, given(query, SYNCED).findFirst().orElse(null));
+    WatchFormat single = flag(query, SYNCED) ? WatchFormat.SYNCED_DATA : WatchFormat.PLAIN;
+    WatchFormat format = flag(query, PAGES) ? WatchFormat.PAGES : single;
     int all = selections.stream().mapToInt(one -> one.names.size() + one.prefixes.size()).sum();
     if (all < 1 || all > MAX) {
       List<String> parameters =
@@ -66,12 +70,12 @@ public record WatchQuery(List<Selection> selections, boolean synced) {
       throw RequestException.invalid(
           "query: got %d names and prefixes, want 1 to %d of %s".formatted(all, MAX, parameters));
     }
-    return new WatchQuery(selections, synced);
+    return new WatchQuery(selections, format);
   }
 
   /** Narrows the prefixes to what a caller may read, and refuses an exact name outside that. */
   WatchQuery within(Rights rights) {
-    return new WatchQuery(selections.stream().map(one -> one.within(rights)).toList(), synced);
+    return new WatchQuery(selections.stream().map(one -> one.within(rights)).toList(), format);
   }
 
   /** Binds the query to a node's data. */
@@ -119,20 +123,23 @@ public record WatchQuery(List<Selection> selections, boolean synced) {
     }
 
     @Override
-    public Optional<String> json(String name) {
-      return type.event(data, name)
-          .or(() -> deleted(name))
+    public Optional<String> json(String name, List<? extends NamedCell> cells, ReplicaState state) {
+      return type.event(data, name, cells, state)
+          .or(() -> deleted(name, cells))
           .map(json -> new String(json, StandardCharsets.UTF_8));
     }
 
-    private Optional<byte[]> deleted(String name) {
-      List<? extends NamedCell> cells = data.cells().read(kind(), name);
+    private Optional<byte[]> deleted(String name, List<? extends NamedCell> cells) {
       boolean deleted =
           cells.isEmpty()
               ? reader != null && reader.mayBePurged(kind(), name)
               : cells.stream().noneMatch(NamedCell::live);
       return deleted ? Optional.of(Json.bytes(type.deletedEvent(name))) : Optional.empty();
     }
+  }
+
+  private static boolean flag(Map<String, List<String>> query, String parameter) {
+    return QueryFlag.of(parameter, given(query, parameter).findFirst().orElse(null));
   }
 
   private static Set<String> names(Map<String, List<String>> query, String parameter) {

@@ -46,6 +46,7 @@ public class WatchResource {
       @QueryParam("registers") List<String> registers,
       @QueryParam("after") String after,
       @QueryParam(WatchQuery.SYNCED) String synced,
+      @QueryParam(WatchQuery.PAGES) String pages,
       @HeaderParam(HttpHeaders.LAST_EVENT_ID_HEADER) String lastEventId,
       @Context SseEventSink sink,
       @Context Sse sse,
@@ -63,7 +64,7 @@ public class WatchResource {
             ? Optional.empty()
             : Optional.of(seen),
         after != null,
-        asked.synced(),
+        asked.format(),
         request);
   }
 
@@ -79,6 +80,7 @@ public class WatchResource {
       @QueryParam("registers") List<String> registers,
       @QueryParam("after") String after,
       @QueryParam(WatchQuery.SYNCED) String synced,
+      @QueryParam(WatchQuery.PAGES) String pages,
       @HeaderParam(HttpHeaders.LAST_EVENT_ID_HEADER) String lastEventId) {
     FeedCursor.position(after, lastEventId);
     return Response.ok().type(MediaType.SERVER_SENT_EVENTS_TYPE).build();

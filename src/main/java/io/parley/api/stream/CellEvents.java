@@ -2,22 +2,23 @@ package io.parley.api.stream;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.node.CellFeed;
 import io.parley.node.state.CellService;
 import io.parley.persistence.query.NamedPage;
+import io.parley.replica.CellKind;
 import io.parley.replica.CellKinds;
 import io.parley.replica.NamedCell;
-import io.parley.replica.OriginState;
 import io.parley.replica.ReplicaState;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,16 +38,28 @@ import org.jspecify.annotations.Nullable;
  * <p>Older clients ignore {@code reset} and keep their values, so the deletions that they missed
  * follow it too. If this node cannot name them all, the stream clears the client's id and ends.
  * Every client discards its values when it reconnects without an id.
+ *
+ * <p>Changes come from two places. A stream that is behind attaches to the {@link CellFeed}, scans
+ * the store up to that point, and reads each changed name. From then on it sends the feed's cuts,
+ * and reads nothing from the store unless the feed detaches it.
+ *
+ * <p>The client's values are <b>consistent</b> if they are those after one commit. Reads of the
+ * store may see later commits than the stream's position, so that is the case once the position
+ * covers all that they can have seen. The first cut after those reads achieves this, however busy
+ * the node is, and so does every further cut.
  */
 public final class CellEvents implements EventSource {
+  static final String RESET = "reset";
+
   private static final int PAGE = 50;
+
+  /** A page that is sent as one event costs less, and so may have more items. */
+  private static final int LARGE_PAGE = 500;
 
   /** A page ends once it reaches this size. */
   private static final int PAGE_CHARS = 128 * 1024;
 
-  /** Limits on reads and on changed names. At either limit, the stream yields to others. */
-  private static final int MAX_READS = 16;
-
+  /** A scan pauses once it has found this many names. */
   private static final int MAX_CHANGED = 1024;
 
   /** Names that follow {@code after} that are still to be listed. */
@@ -60,9 +73,12 @@ public final class CellEvents implements EventSource {
     CHANGES
   }
 
-  private final List<WatchFilter> watched;
+  private final Map<CellKind<?>, WatchFilter> watched;
   private final Supplier<ReplicaState> state;
   private final CellService cells;
+  private final CellScan scan;
+  private final CellFeed.Follower follower;
+  private final int pageItems;
   private final Deque<Listing> listings = new ArrayDeque<>();
   private final Set<Changed> changed = new LinkedHashSet<>();
   private final Runnable later;
@@ -100,16 +116,23 @@ public final class CellEvents implements EventSource {
   private boolean synced;
   private long entries = -1;
 
-  /** Whether the last scan left cells unread, and at which origin it stopped. */
+  /** Whether the last scan left cells unread. */
   private boolean unread;
 
-  private @Nullable Origin stopped;
+  /** Where the follower was attached, until the scan has got there. */
+  private @Nullable ReplicaState attachedAt;
+
+  /** Whether the stream is within one of the feed's cuts. */
+  private boolean inCut;
+
+  /** Whether this page has read values or names from the store. */
+  private boolean readStore;
 
   /**
    * From the beginning, or after a cursor.
    *
+   * @param watched at most one filter for each kind
    * @param after what the client has seen
-   * @param syncedData whether {@code synced} has data, which older clients could take for an item
    * @param inUrl whether {@code after} is in the URL, where an empty id would not remove it
    * @param cells all of {@code state}
    * @param later asks for another page in a moment, also when there are no more now
@@ -118,15 +141,19 @@ public final class CellEvents implements EventSource {
       List<WatchFilter> watched,
       Optional<VersionVector> after,
       boolean inUrl,
-      boolean syncedData,
+      WatchFormat format,
       Supplier<ReplicaState> state,
       CellService cells,
+      CellFeed feed,
       Runnable later) {
-    this.watched = watched;
+    this.watched = WatchFilter.byKind(watched);
     this.state = state;
     this.cells = cells;
     this.later = later;
-    this.syncedData = syncedData;
+    this.scan = new CellScan(cells);
+    this.follower = WatchFilter.follower(feed, watched);
+    this.pageItems = format == WatchFormat.PAGES ? LARGE_PAGE : PAGE;
+    this.syncedData = format != WatchFormat.PLAIN;
     // A client that asks for the data of "synced" knows "reset" too.
     this.clearsId = !syncedData && !inUrl;
     ReplicaState now = state.get();
@@ -142,6 +169,8 @@ public final class CellEvents implements EventSource {
   }
 
   private void startOver(ReplicaState now, Phase next) {
+    follower.detach();
+    inCut = false;
     phase = next;
     listed = now.version();
     shown = listed;
@@ -151,7 +180,7 @@ public final class CellEvents implements EventSource {
     unread = !position.covers(listed);
     entries = now.entries();
     listings.clear();
-    for (WatchFilter one : watched) {
+    for (WatchFilter one : watched.values()) {
       one.names().forEach(name -> changed.add(new Changed(one.kind(), name)));
       one.prefixes().forEach(prefix -> listings.add(new Listing(one.kind(), prefix, "")));
     }
@@ -161,8 +190,8 @@ public final class CellEvents implements EventSource {
     resetDue = true;
     sent = sent.minimum(now.version());
     position = position.minimum(now.version());
-    purges = purges(now);
-    for (WatchFilter one : watched) {
+    purges = CellScan.purges(now);
+    for (WatchFilter one : watched.values()) {
       Optional<List<String>> purged = one.kind().purgedAfter(sent);
       unnamed |= purged.isEmpty();
       purged.orElse(List.of()).forEach(name -> add(one, name));
@@ -175,7 +204,7 @@ public final class CellEvents implements EventSource {
 
   /** A listing by prefix leaves out deleted items, whereas exact names are all sent. */
   private boolean hasPrefixes() {
-    return watched.stream().anyMatch(one -> !one.prefixes().isEmpty());
+    return watched.values().stream().anyMatch(one -> !one.prefixes().isEmpty());
   }
 
   /** Reconciliation lasts while a peer is unreachable, so the stream does not wait for its end. */
@@ -203,10 +232,10 @@ public final class CellEvents implements EventSource {
     List<Event> events = new ArrayList<>();
     if (resetDue) {
       resetDue = false;
-      events.add(Event.ofMarker("reset", idOfSent(), true));
+      events.add(Event.ofMarker(RESET, idOfSent(), true));
     }
-    shown = shown.merge(page.isEmpty() ? position : cells.visibleState().version());
-    boolean complete = changed.isEmpty() && listings.isEmpty();
+    shown = shown.merge(readStore ? cells.visibleState().version() : position);
+    boolean complete = isComplete();
     for (int i = 0; i < page.size(); i++) {
       String json = page.get(i);
       // The first id does not advance the client, but records what it may see in this page.
@@ -228,6 +257,21 @@ public final class CellEvents implements EventSource {
     return new EventPage(events, unread || !complete || reconciledMore());
   }
 
+  /** Whether all changes up to the position are in the pages so far. */
+  private boolean isComplete() {
+    return changed.isEmpty() && listings.isEmpty() && !inCut;
+  }
+
+  /** Whether the pages so far leave the client with the values after one commit. */
+  boolean isConsistent() {
+    return synced && isComplete() && !unread && position.covers(shown);
+  }
+
+  @Override
+  public void close() {
+    follower.close();
+  }
+
   private VersionVector id(VersionVector reached) {
     return unreconciled || (unnamed && clearsId)
         ? VersionVector.EMPTY
@@ -240,53 +284,101 @@ public final class CellEvents implements EventSource {
 
   /** The next page of current values. */
   private List<String> values() {
-    if (changed.isEmpty() && listings.isEmpty()) {
-      scan();
-    } else {
-      // The wake-up for changes since the last scan may have been used already.
+    readStore = false;
+    if (!isComplete() || !findChanges()) {
+      // The wake-up for the changes that this page leaves out may have been used already.
       later.run();
     }
-    boolean room = changed.size() < PAGE;
-    for (int i = 0; i < MAX_READS && !listings.isEmpty() && changed.size() < PAGE; i++) {
+    boolean room = changed.size() < pageItems;
+    for (int i = 0;
+        i < CellScan.MAX_READS && !listings.isEmpty() && changed.size() < pageItems;
+        i++) {
       list(listings.remove());
     }
     if (room && !listings.isEmpty()) {
       // A long listing would otherwise fall behind the purges, and start over for ever.
-      scan();
+      scanTo(state.get());
     }
     List<String> page = new ArrayList<>();
     int chars = 0;
     // Hold back the last event while others may follow, because it carries the id.
-    while ((changed.size() > 1 || (changed.size() == 1 && listings.isEmpty()))
-        && page.size() < PAGE
+    while ((inCut || changed.size() > (listings.isEmpty() ? 0 : 1))
+        && page.size() < pageItems
         && chars < PAGE_CHARS) {
-      Changed next = changed.iterator().next();
-      changed.remove(next);
-      Optional<String> json = next.kind().json(next.name());
+      Optional<String> json = inCut ? nextOfCut() : nextOfStore();
       json.ifPresent(page::add);
       chars += json.map(String::length).orElse(0);
     }
     return page;
   }
 
+  /** Finds the next changes, and returns whether they include the latest commit. */
+  private boolean findChanges() {
+    ReplicaState now = state.get();
+    unreconciled |= !now.isReconciled();
+    if (!follower.isAttached()) {
+      attachedAt = follower.attach(now);
+    }
+    if (attachedAt != null) {
+      scanTo(attachedAt);
+      attachedAt = unread ? attachedAt : null;
+      return false;
+    }
+    // An earlier cut would take back values that were read from the store.
+    Optional<ReplicaState> end = follower.cut(shown);
+    end.ifPresent(cut -> shown = shown.merge(cut.version()));
+    inCut = end.isPresent();
+    return inCut;
+  }
+
+  private Optional<String> nextOfCut() {
+    Optional<CellFeed.Item> next = follower.poll();
+    Optional<ReplicaState> reached = follower.reached();
+    if (reached.isPresent()) {
+      position = position.merge(reached.get().version());
+      entries = reached.get().entries();
+    }
+    inCut = next.isPresent() && reached.isEmpty();
+    return next.flatMap(
+        item ->
+            Objects.requireNonNull(watched.get(item.name().kind()))
+                .kind()
+                .json(item.name().text(), item.cells(), item.state()));
+  }
+
+  private Optional<String> nextOfStore() {
+    Changed next = changed.iterator().next();
+    changed.remove(next);
+    readStore = true;
+    return next.kind().json(next.name(), cells.read(next.kind().kind(), next.name()), state.get());
+  }
+
   private void list(Listing listing) {
-    NamedPage<String> names = listing.kind().names(listing.prefix(), listing.after(), PAGE);
+    readStore = true;
+    NamedPage<String> names = listing.kind().names(listing.prefix(), listing.after(), pageItems);
     names.items().forEach(name -> changed.add(new Changed(listing.kind(), name)));
     names
         .next()
         .ifPresent(name -> listings.addFirst(new Listing(listing.kind(), listing.prefix(), name)));
   }
 
-  private void scan() {
+  /** Collects some of the names that changed between the position and a state. */
+  private void scanTo(ReplicaState end) {
+    unreconciled |= !end.isReconciled();
+    if (end.entries() != entries) {
+      entries = end.entries();
+      watched.values().forEach(one -> one.ofTheLog().forEach(name -> add(one, name)));
+    }
     VersionVector from = position;
-    unread = readChanges();
+    position = scan.read(from, end.version(), this::found, () -> changed.size() >= MAX_CHANGED);
+    unread = !position.covers(end.version());
     Set<Origin> scanned = position.above(from).keySet();
     if (!scanned.isEmpty()) {
       // After the scan, because a purge may have overtaken it.
       ReplicaState now = cells.visibleState();
       VersionVector known = from.merge(purges);
       if (withdrawn
-          || scanned.stream().anyMatch(origin -> purged(now.of(origin)) > known.get(origin))) {
+          || scanned.stream().anyMatch(one -> CellScan.purged(now.of(one)) > known.get(one))) {
         unnamed |= withdrawn && hasPrefixes();
         withdrawn = false;
         reset(now);
@@ -294,62 +386,12 @@ public final class CellEvents implements EventSource {
     }
   }
 
-  /** A node that is still catching up with a peer's purge resets once, when it has reached it. */
-  private static long purged(OriginState origin) {
-    long purged = origin.pruning().purgedVersion();
-    return purged <= origin.version() ? purged : 0;
-  }
-
-  private static VersionVector purges(ReplicaState now) {
-    return VersionVector.of(
-        now.origins().values().stream()
-            .collect(Collectors.toMap(OriginState::origin, CellEvents::purged)));
-  }
-
-  /** Collects changes after the position, and returns whether more remain. */
-  private boolean readChanges() {
-    ReplicaState now = state.get();
-    unreconciled |= !now.isReconciled();
-    if (now.entries() != entries) {
-      entries = now.entries();
-      watched.forEach(one -> one.kind().ofTheLog().forEach(name -> add(one, name)));
+  private void found(NamedCell cell) {
+    withdrawn |= CellKinds.traits(cell.kind()).withdrawsWrites(cell);
+    WatchFilter one = watched.get(cell.kind());
+    if (one != null && !(cell.live() && cell.version() <= listed.get(cell.origin()))) {
+      add(one, cell.name());
     }
-    int reads = 0;
-    for (Origin origin : inTurn(now.version().above(position).keySet())) {
-      while (position.get(origin) < now.version(origin)) {
-        if (reads == MAX_READS || changed.size() >= MAX_CHANGED) {
-          stopped = origin;
-          return true;
-        }
-        position = position.with(origin, read(origin, position.get(origin), now.version(origin)));
-        reads++;
-      }
-    }
-    // The same versions, but the next comparison skips what has not changed.
-    position = position.merge(now.version());
-    return false;
-  }
-
-  /** Rotates the origins, so that a busy one cannot starve the others. */
-  private List<Origin> inTurn(Set<Origin> sorted) {
-    List<Origin> turn = new ArrayList<>(sorted);
-    Collections.rotate(turn, -(turn.indexOf(stopped) + 1));
-    return turn;
-  }
-
-  /** Reads some of an origin's changes, and returns the version reached. */
-  private long read(Origin origin, long after, long upTo) {
-    List<NamedCell> written = cells.writtenBy(origin, after, upTo);
-    for (NamedCell cell : written) {
-      withdrawn |= CellKinds.traits(cell.kind()).withdrawsWrites(cell);
-      if (cell.live() && cell.version() <= listed.get(origin)) {
-        continue;
-      }
-      watched.stream()
-          .filter(one -> one.kind().kind().equals(cell.kind()))
-          .forEach(one -> add(one, cell.name()));
-    }
-    return written.isEmpty() ? upTo : written.get(written.size() - 1).version();
   }
 
   private void add(WatchFilter one, String name) {

@@ -10,6 +10,9 @@ public interface EventSource {
   /** The next events. Called once the previous page has been sent. */
   EventPage next();
 
+  /** Releases what it holds. Any thread may call this, also during {@link #next}. */
+  default void close() {}
+
   /**
    * A page of events.
    *

@@ -30,6 +30,16 @@ final class EventStream {
   /** A longer id would dwarf its event, and no client could send it back. */
   private static final int MAX_ID_ORIGINS = 2048;
 
+  /** When commits wake a stream. */
+  enum Pace {
+    /** After each commit. */
+    EAGER,
+    /** At once, but after a short pause if it has just been woken. */
+    PROMPT,
+    /** Periodically. */
+    CALM
+  }
+
   private final SseEventSink sink;
   private final UndertowConnection connection;
   private final Sse sse;
@@ -47,11 +57,10 @@ final class EventStream {
   private volatile long sendingSince;
 
   private final AtomicInteger beats = new AtomicInteger();
-  private final boolean calm;
+  private final Pace pace;
   private volatile boolean started;
 
   /**
-   * @param calm whether the stream is woken periodically instead of after each commit
    * @param readers reads and sends pages
    * @param ends closes the connection, which may block until the client has read everything
    */
@@ -60,7 +69,7 @@ final class EventStream {
       UndertowConnection connection,
       Sse sse,
       EventSource source,
-      boolean calm,
+      Pace pace,
       Caller caller,
       StreamReaders readers,
       Executor ends,
@@ -69,7 +78,7 @@ final class EventStream {
     this.connection = connection;
     this.sse = sse;
     this.source = source;
-    this.calm = calm;
+    this.pace = pace;
     this.caller = caller;
     this.readers = readers;
     this.task = new SerialTask(readers, this::sendPage, failure -> close());
@@ -82,8 +91,8 @@ final class EventStream {
     return caller.name();
   }
 
-  boolean isCalm() {
-    return calm;
+  Pace pace() {
+    return pace;
   }
 
   /**
@@ -128,6 +137,7 @@ final class EventStream {
   void close() {
     if (!closed.getAndSet(true)) {
       onClose.accept(this);
+      source.close();
       ends.execute(this::closeSink);
     }
   }

@@ -5,7 +5,9 @@ import io.parley.api.route.RequestContext;
 import io.parley.api.server.Scheduler;
 import io.parley.api.server.StreamEnds;
 import io.parley.api.server.UndertowConnection;
+import io.parley.api.stream.EventStream.Pace;
 import io.parley.crdt.VersionVector;
+import io.parley.node.CellFeed;
 import io.parley.node.CommitEvents;
 import io.parley.node.NodeStatus;
 import io.parley.node.Service;
@@ -54,6 +56,14 @@ public class EventStreams {
    */
   private static final Duration TICK = Duration.ofMillis(100);
 
+  /**
+   * The least pause between two wake-ups of the watches that take pages. With many of them it grows
+   * by {@link #PAUSE_FOR_EACH} up to a tick, so that their writes cannot occupy the node.
+   */
+  private static final Duration PAUSE = Duration.ofMillis(10);
+
+  private static final Duration PAUSE_FOR_EACH = Duration.ofMillis(1);
+
   /** Headroom for streams that were admitted concurrently and can no longer be refused. */
   private static final int AT_ONCE = 64;
 
@@ -77,6 +87,7 @@ public class EventStreams {
   @Inject private Service<Settings> settings;
 
   @Inject private Service<CellService> cells;
+  @Inject private Service<CellFeed> feed;
   @Inject private Service<CommitEvents> commits;
 
   @Inject private Scheduler scheduler;
@@ -92,6 +103,11 @@ public class EventStreams {
 
   private boolean closed;
   private final AtomicBoolean changed = new AtomicBoolean();
+  private final AtomicBoolean promptDue = new AtomicBoolean();
+
+  /** When the pause after the last prompt wake-up ends, by {@link System#nanoTime}. */
+  private volatile long pauseEnd = System.nanoTime();
+
   private final Semaphore waiting = new Semaphore(MAX_WAITING);
 
   /**
@@ -158,7 +174,7 @@ public class EventStreams {
 
   /** Opens a stream of entries that lasts while the caller's login is valid. */
   public void openLog(SseEventSink sink, Sse sse, EventSource entries, HttpServletRequest request) {
-    open(sink, sse, entries, false, request);
+    open(sink, sse, entries, Pace.EAGER, request);
   }
 
   /**
@@ -166,7 +182,6 @@ public class EventStreams {
    *
    * @param after what the client has seen; empty: nothing
    * @param inUrl whether {@code after} is in the URL
-   * @param syncedData whether {@code synced} has data, which older clients could take for an item
    */
   public void openWatch(
       SseEventSink sink,
@@ -174,19 +189,20 @@ public class EventStreams {
       List<WatchFilter> watched,
       Optional<VersionVector> after,
       boolean inUrl,
-      boolean syncedData,
+      WatchFormat format,
       HttpServletRequest request) {
-    open(
-        sink,
-        sse,
+    CellEvents events =
         new CellEvents(
-            watched, after, inUrl, syncedData, node::state, cells.get(), () -> changed.set(true)),
-        true,
-        request);
+            watched, after, inUrl, format, node::state, cells.get(), feed.get(), this::wakeWatches);
+    if (format == WatchFormat.PAGES) {
+      open(sink, sse, new PagedEvents(events, node::isCutOff), Pace.PROMPT, request);
+    } else {
+      open(sink, sse, events, Pace.CALM, request);
+    }
   }
 
   private void open(
-      SseEventSink sink, Sse sse, EventSource source, boolean calm, HttpServletRequest request) {
+      SseEventSink sink, Sse sse, EventSource source, Pace pace, HttpServletRequest request) {
     Caller caller = RequestContext.of(request).caller();
     EventStream stream =
         new EventStream(
@@ -194,7 +210,7 @@ public class EventStreams {
             UndertowConnection.of(request),
             sse,
             source,
-            calm,
+            pace,
             caller,
             readers,
             ends,
@@ -207,7 +223,7 @@ public class EventStreams {
       streams.add(stream);
       if (streams.size() == 1) {
         Future<?> beats = scheduler.every(KEEP_ALIVE, this::beatAll);
-        Future<?> checks = scheduler.every(CHECK_EVERY, this::endOutdated);
+        Future<?> checks = scheduler.every(CHECK_EVERY, this::check);
         Future<?> ticks = scheduler.every(TICK, this::tick);
         alarms =
             List.of(
@@ -225,14 +241,39 @@ public class EventStreams {
   }
 
   private void committed() {
+    wakeWatches();
+    with(Pace.EAGER).forEach(EventStream::wake);
+  }
+
+  private List<EventStream> with(Pace pace) {
+    return all().stream().filter(stream -> stream.pace() == pace).toList();
+  }
+
+  /** Wakes each watch as soon as its pace allows. */
+  private void wakeWatches() {
     changed.set(true);
-    all().stream().filter(stream -> !stream.isCalm()).forEach(EventStream::wake);
+    if (!promptDue.getAndSet(true)) {
+      long left = pauseEnd - System.nanoTime();
+      if (left > 0) {
+        var unused = scheduler.after(Duration.ofNanos(left), this::wakePrompt);
+      } else {
+        wakePrompt();
+      }
+    }
+  }
+
+  private void wakePrompt() {
+    long forAll = with(Pace.PROMPT).size() * PAUSE_FOR_EACH.toNanos();
+    pauseEnd = System.nanoTime() + Math.min(Math.max(PAUSE.toNanos(), forAll), TICK.toNanos());
+    promptDue.set(false);
+    // Listed again, because a stream that has just opened may have asked for this wake-up.
+    with(Pace.PROMPT).forEach(EventStream::wake);
   }
 
   private void tick() {
     readers.replaceWaiting();
     if (changed.getAndSet(false)) {
-      all().stream().filter(EventStream::isCalm).forEach(EventStream::wake);
+      with(Pace.CALM).forEach(EventStream::wake);
     }
   }
 
@@ -241,8 +282,10 @@ public class EventStreams {
   }
 
   /** Ends streams whose user was removed, whose token expired, or whose client stopped reading. */
-  private void endOutdated() {
+  private void check() {
     all().forEach(EventStream::endIfOutdated);
+    // No commit announces that the node was cut off.
+    with(Pace.PROMPT).forEach(EventStream::wake);
   }
 
   private synchronized void remove(EventStream stream) {

@@ -3,6 +3,8 @@ package io.parley.api.stream;
 import io.parley.crdt.VersionVector;
 import io.parley.persistence.query.NamedPage;
 import io.parley.replica.CellKind;
+import io.parley.replica.NamedCell;
+import io.parley.replica.ReplicaState;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,6 +24,6 @@ public interface Watchable {
   /** The names of the items that change with every log entry. */
   List<String> ofTheLog();
 
-  /** The item's current value as JSON without line breaks; empty if it does not exist. */
-  Optional<String> json(String name);
+  /** The item with these cells as JSON without line breaks; empty if it does not exist. */
+  Optional<String> json(String name, List<? extends NamedCell> cells, ReplicaState state);
 }

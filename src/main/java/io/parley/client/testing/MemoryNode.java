@@ -8,11 +8,13 @@ import io.parley.app.threshold.service.Thresholds;
 import io.parley.app.view.service.View;
 import io.parley.app.view.service.Views;
 import io.parley.crdt.Origin;
+import io.parley.crdt.OriginMap;
 import io.parley.crdt.VersionVector;
 import io.parley.local.LocalNetwork;
 import io.parley.local.LocalNode;
 import io.parley.local.MemoryStore;
 import io.parley.local.MemoryTiles;
+import io.parley.node.CellFeed;
 import io.parley.node.DataServices;
 import io.parley.node.NodeStatus;
 import io.parley.node.Platform;
@@ -31,6 +33,7 @@ import io.parley.replica.Changes;
 import io.parley.replica.Entry;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.NamedCell;
+import io.parley.replica.OriginState;
 import io.parley.replica.RegisterCell;
 import io.parley.replica.ReplicaState;
 import io.parley.segment.MemoryPages;
@@ -58,6 +61,7 @@ final class MemoryNode implements NodeStatus {
   private final MemoryStore store = new MemoryStore();
   private final MemoryKeys keys = new MemoryKeys();
   private final KeptStates keptStates = new KeptStates(store, () -> 0);
+  private final CellFeed feed = new CellFeed(store, CellFeed.MAX_BYTES);
   private final LocalNetwork network;
   private final LocalNode local;
   private final Writes writer;
@@ -95,8 +99,22 @@ final class MemoryNode implements NodeStatus {
     this.erasures =
         platform.erasures(applications.components().erasureSteps(), Marks.in(new HashMap<>()));
     // They have read nothing yet, so they do not need the commits of joining.
-    store.afterCommit(committed.andThen(applications::committed).andThen(erasures::committed));
+    store.afterCommit(
+        committed
+            .andThen(applications::committed)
+            .andThen(erasures::committed)
+            .andThen(this::tellWatches));
     local.holdFor(applications.components().holds());
+  }
+
+  /** The store reports a commit before the replica has taken its state. */
+  private void tellWatches(Changes changes) {
+    ReplicaState before = local.state();
+    OriginMap<OriginState> after = before.states();
+    for (OriginState changed : changes.origins()) {
+      after = after.with(changed.origin(), changed);
+    }
+    feed.committed(changes, new ReplicaState(changes.current(), after, before.checkpoints()));
   }
 
   private static boolean causesCleaning(NamedCell cell) {
@@ -130,6 +148,10 @@ final class MemoryNode implements NodeStatus {
 
   MemoryStore store() {
     return store;
+  }
+
+  CellFeed feed() {
+    return feed;
   }
 
   KeptStates keptStates() {
@@ -231,6 +253,11 @@ final class MemoryNode implements NodeStatus {
   @Override
   public ReplicaState state() {
     return writer.state();
+  }
+
+  @Override
+  public boolean isCutOff() {
+    return NodeStatus.lacksMajority(local.status().peers());
   }
 
   @Override

@@ -174,7 +174,7 @@ final class MemoryNodes {
       clean();
     }
     states.settle();
-    streams.removeIf(OpenStream::isClosed);
+    streams.removeIf(OpenStream::releaseIfClosed);
     streams.forEach(OpenStream::send);
     notifyAll();
     scheduleTick();

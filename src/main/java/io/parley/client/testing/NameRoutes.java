@@ -6,7 +6,9 @@ import io.parley.api.data.NamedList;
 import io.parley.api.data.WatchQuery;
 import io.parley.api.http.QueryFlag;
 import io.parley.api.stream.CellEvents;
+import io.parley.api.stream.PagedEvents;
 import io.parley.api.stream.WatchFilter;
+import io.parley.api.stream.WatchFormat;
 import io.parley.api.text.Times;
 import io.parley.node.DataServices;
 import io.parley.persistence.query.NamedPage;
@@ -51,9 +53,18 @@ final class NameRoutes {
     DataServices data = node.data();
     List<WatchFilter> filters =
         query.filters(data, (type, prefix, after, max) -> names(node, type, prefix, after, max));
-    return Reply.stream(
+    CellEvents events =
         new CellEvents(
-            filters, Optional.empty(), false, query.synced(), node::state, data.cells(), () -> {}));
+            filters,
+            Optional.empty(),
+            false,
+            query.format(),
+            node::state,
+            data.cells(),
+            node.feed(),
+            () -> {});
+    return Reply.stream(
+        query.format() == WatchFormat.PAGES ? new PagedEvents(events, node::isCutOff) : events);
   }
 
   /** The names after {@code after} that have a value, in the order of a real node's lists. */

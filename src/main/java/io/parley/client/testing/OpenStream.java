@@ -9,8 +9,13 @@ import java.util.concurrent.SubmissionPublisher;
 
 /** Server-sent events on their way to one client. */
 record OpenStream(EventSource source, SubmissionPublisher<List<ByteBuffer>> body) {
-  boolean isClosed() {
-    return !body.hasSubscribers();
+  /** Closes the source if the client has gone, and returns whether it has. */
+  boolean releaseIfClosed() {
+    boolean closed = !body.hasSubscribers();
+    if (closed) {
+      source.close();
+    }
+    return closed;
   }
 
   /** Queues the new events. They need no ids, because a stream in memory never breaks. */

@@ -42,13 +42,21 @@ public final class CounterService {
 
   /** Only the value. For the log's own counters this costs nothing for each origin. */
   public Optional<BigInteger> value(String name) {
+    return value(name, cells.read(CounterCell.KIND, name), writer.state());
+  }
+
+  /** The same, from the counter's cells in a state. */
+  public static Optional<BigInteger> value(
+      String name, List<CounterCell> shares, ReplicaState state) {
     if (!Counters.reserved(name)) {
-      return read(name).map(PnCounter::value);
+      return shares.stream().anyMatch(CounterCell::live)
+          ? Optional.of(Counters.of(name, shares, state).value())
+          : Optional.empty();
     }
     return Optional.of(
-        cells.read(CounterCell.KIND, name).stream()
+        shares.stream()
             .map(cell -> BigInteger.valueOf(cell.share().increments() - cell.share().decrements()))
-            .reduce(BigInteger.valueOf(writer.state().entries()), BigInteger::add));
+            .reduce(BigInteger.valueOf(state.entries()), BigInteger::add));
   }
 
   /**

@@ -36,6 +36,11 @@ public final class RegisterService {
     return asOf(time.getAsLong(), store.only(RegisterCell.KIND, name));
   }
 
+  /** What {@link #read} makes of a stored cell. */
+  public Optional<RegisterCell> shown(Optional<RegisterCell> stored) {
+    return asOf(time.getAsLong(), stored);
+  }
+
   private static Optional<RegisterCell> asOf(long now, Optional<RegisterCell> stored) {
     return stored.map(cell -> cell.isExpired(now) ? cell.expiry(cell.stamp()) : cell);
   }

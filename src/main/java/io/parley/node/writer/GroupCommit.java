@@ -93,6 +93,7 @@ public final class GroupCommit {
   /** Shows what an administrator changed between turns. */
   void refresh() {
     state = gossip.state();
+    observer.refreshed(state);
   }
 
   /** Returns the answers to the callers, also if the commit failed. */
@@ -153,6 +154,8 @@ public final class GroupCommit {
     try {
       ClockReading reading = clock.read();
       batch = committer.begin(reading);
+      // Beginning may have reloaded what an in-doubt commit wrote, which no observer has seen.
+      observer.refreshed(gossip.state());
       clock.goBy(reading, batch.now());
       String refusal = draining;
       if (refusal != null) {

@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.api.stream.CellEvents;
 import io.parley.api.stream.EventSource;
+import io.parley.api.stream.WatchFormat;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.node.CellFeed;
 import io.parley.replica.CounterCell;
 import io.parley.replica.Counters;
 import io.parley.replica.ForkComparison;
@@ -30,12 +32,14 @@ import org.junit.jupiter.api.io.TempDir;
 class WatchedDeletionsTest {
   private Optional<VersionVector> lastId = Optional.empty();
   private ValuesNode node;
+  private CellFeed feed;
   private boolean syncedData = true;
   @TempDir private Path folder;
 
   @BeforeEach
   void open() {
     node = new ValuesNode(folder, Map.of());
+    feed = new CellFeed(node.replica.store(), CellFeed.MAX_BYTES);
   }
 
   @AfterEach
@@ -94,7 +98,7 @@ class WatchedDeletionsTest {
     write(batch -> Counters.reset(batch, "c1"));
     purge(node.replica);
     node.close();
-    node = new ValuesNode(folder, Map.of());
+    open();
 
     assertEquals(List.of("reset", one("c2"), "synced"), read(counters(beforeThePurge)));
     assertEquals(List.of("synced"), read(counters(lastId)));
@@ -206,13 +210,16 @@ class WatchedDeletionsTest {
 
   private CellEvents watch(Map<String, List<String>> query, Optional<VersionVector> after) {
     var filters = WatchQuery.of(query).filters(node.data, node::names, node.reader);
+    WatchFormat format = syncedData ? WatchFormat.SYNCED_DATA : WatchFormat.PLAIN;
     return new CellEvents(
-        filters, after, false, syncedData, node::state, node.data.cells(), () -> {});
+        filters, after, false, format, node::state, node.data.cells(), feed, () -> {});
   }
 
   private List<String> read(CellEvents stream) {
     List<String> texts = new ArrayList<>();
     EventSource.EventPage page;
+    // The feed hears of no commit here, so each stream has to find the changes in the store.
+    feed.refreshed(node.state());
     do {
       page = stream.next();
       for (EventSource.Event event : page.events()) {

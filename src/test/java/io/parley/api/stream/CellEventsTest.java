@@ -1,6 +1,7 @@
 package io.parley.api.stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.Trials;
@@ -20,7 +21,9 @@ import io.parley.persistence.query.NamedPage;
 import io.parley.persistence.query.RegisterHead;
 import io.parley.replica.CellKind;
 import io.parley.replica.CounterCell;
+import io.parley.replica.NamedCell;
 import io.parley.replica.RegisterCell;
+import io.parley.replica.ReplicaState;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -30,6 +33,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -92,8 +96,13 @@ class CellEventsTest {
     }
 
     @Override
-    public Optional<String> json(String name) {
-      return at.read(kind, name);
+    public Optional<String> json(String name, List<? extends NamedCell> cells, ReplicaState state) {
+      return kind.equals(CounterCell.KIND)
+          ? CounterService.value(name, cells.stream().map(CounterCell.class::cast).toList(), state)
+              .map(value -> name + "=" + value)
+          : cells.stream()
+              .findFirst()
+              .map(cell -> name + "=" + (cell.live() ? cell.version() : ""));
     }
   }
 
@@ -115,9 +124,10 @@ class CellEventsTest {
             new WatchFilter(new Kind(at, RegisterCell.KIND), Set.of("r7"), Set.of("r1"))),
         after,
         false,
-        false,
+        WatchFormat.PLAIN,
         at.node.writer::state,
         at.cells,
+        at.node.feed,
         () -> later = true);
   }
 
@@ -274,6 +284,25 @@ class CellEventsTest {
     }
   }
 
+  @Test
+  void aCommitWhoseOutcomeTheWriterMissedIsFoundInTheStore() {
+    CellEvents changes = watchOne("n1", Optional.empty());
+    for (int i = 1; i <= 2; i++) {
+      texts(changes);
+      count("n1", "c1");
+    }
+    assertEquals(List.of("c1=2"), texts(changes));
+    CheckpointNodes.Member n1 = nodes.node("n1");
+    n1.afterTransaction(
+        () -> {
+          n1.afterTransaction(() -> {});
+          throw new IllegalStateException("the connection broke during the commit");
+        });
+    assertThrows(CompletionException.class, () -> count("n1", "c1"));
+    count("n1", "other");
+    assertEquals(List.of("c1=3"), texts(changes));
+  }
+
   private void count(String node, String name) {
     services.get(node).commit(services.get(node).counters.incrementing(name, 1));
   }
@@ -295,9 +324,10 @@ class CellEventsTest {
         List.of(new WatchFilter(counters, Set.of("c1"), Set.of())),
         after,
         false,
-        false,
+        WatchFormat.PLAIN,
         at.node.writer::state,
         at.cells,
+        at.node.feed,
         () -> later = true);
   }
 

@@ -107,6 +107,25 @@ class ApiStreamIT extends ApiTest {
     api.get(watch + "&synced=yes").is(400);
   }
 
+  @Test
+  void pagesMarkConsistentPoints() throws Exception {
+    String name = RUN + "-paged";
+    String watch = "/watch?counters=" + name + "&pages=true";
+    String line = "{\"op\":\"increment\",\"name\":\"" + name + "%s\"}\n";
+    String item = "{\"counter\":\"" + name + "%s\",\"value\":\"1\"}";
+    try (BufferedReader events = reader(api.stream(watch))) {
+      assertEquals(
+          List.of("event: page", "id", "data: {\"items\":[],\"consistent\":true,\"cutOff\":false}"),
+          fields(events));
+      api.post("/batch?atomic=true", LINES, line.formatted("a") + line.formatted("b")).is(200);
+      String page = fields(events).get(2);
+      assertTrue(page.contains(item.formatted("a")) && page.contains(item.formatted("b")), page);
+      assertTrue(page.contains("\"consistent\":true"), page);
+    }
+    api.call("HEAD", watch, null).is(200);
+    api.get("/watch?counters=" + name + "&pages=yes").is(400);
+  }
+
   /** The lines of the next named event, without the id's value. */
   private static List<String> fields(BufferedReader events) throws Exception {
     return CompletableFuture.supplyAsync(

@@ -13,6 +13,7 @@ import io.parley.gossip.PushMessage;
 import io.parley.gossip.Transport;
 import io.parley.hazelcast.ReceivedTransfer;
 import io.parley.merkle.Hash;
+import io.parley.node.CellFeed;
 import io.parley.node.ReportedTransactions;
 import io.parley.node.config.LimitSettings;
 import io.parley.node.config.Settings;
@@ -226,6 +227,7 @@ public final class CheckpointNodes implements AutoCloseable {
     final Watched cells;
     final Watched chunks;
     public final JpaStore store;
+    public final CellFeed feed;
     public final Writer writer;
     public final NodeCheckpoints checkpoints;
     public Consumer<Changes> onCommit = changes -> {};
@@ -246,6 +248,7 @@ public final class CheckpointNodes implements AutoCloseable {
       cells = new Watched(local);
       chunks = new Watched(local);
       store = new JpaStore(database.factory(), cells);
+      feed = new CellFeed(store, CellFeed.MAX_BYTES);
       Replica replica =
           Replica.open(name, store, incarnation, Replicas.MAX_AHEAD, new SplittableRandom(1));
       Gossip gossip =
@@ -338,8 +341,14 @@ public final class CheckpointNodes implements AutoCloseable {
     private final class Observer implements WriterObserver {
       @Override
       public void committed(Changes changes, ReplicaState state, int writes, long commitNanos) {
+        feed.committed(changes, state);
         checkpoints.committed(changes);
         onCommit.accept(changes);
+      }
+
+      @Override
+      public void refreshed(ReplicaState state) {
+        feed.refreshed(state);
       }
 
       @Override
@@ -347,6 +356,11 @@ public final class CheckpointNodes implements AutoCloseable {
     }
 
     // ---- test actions ----
+
+    /** Runs an action after each transaction of the store, before the writer learns its outcome. */
+    public void afterTransaction(Runnable action) {
+      cells.after(action);
+    }
 
     public CheckpointView open(String id, boolean automatic, String... expected) {
       return checkpoints
