@@ -26,6 +26,17 @@ public final class Counters {
   }
 
   /**
+   * Their values in memory, which follow the cluster. A counter that was reset has none. It returns
+   * at once, so the map is empty and stale at first.
+   */
+  public LiveMap<BigInteger> map() {
+    return new LiveMap<>(
+        nodes,
+        Selector.prefix(Selector.Kind.COUNTER, prefix),
+        event -> new BigInteger(event.text("value")));
+  }
+
+  /**
    * As {@link Counter#watch}, for each counter that exists or is created. Reports name and value.
    */
   public Watch watch(BiConsumer<String, BigInteger> listener) {

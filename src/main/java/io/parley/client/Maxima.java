@@ -25,6 +25,14 @@ public final class Maxima {
     return new Listing(nodes, "maxima", prefix).read(Maximum::parse);
   }
 
+  /** As {@link Counters#map}. */
+  public LiveMap<Long> map() {
+    return new LiveMap<>(
+        nodes,
+        Selector.prefix(Selector.Kind.MAXIMUM, prefix),
+        event -> Long.valueOf(event.text("value")));
+  }
+
   /**
    * As {@link Maximum#watch}, for each maximum that exists or is created. Reports name and value.
    */

@@ -48,6 +48,7 @@ final class Nodes {
   private final Semaphore room;
   private final int capacity;
   private final Watches watches;
+  private final Watches liveMaps;
   private final AtomicBoolean closed;
   final LossWarnings losses;
 
@@ -65,7 +66,8 @@ final class Nodes {
     this.timeout = timeout;
     this.capacity = capacity;
     this.room = new Semaphore(capacity);
-    this.watches = new Watches(calls, this::choose);
+    this.watches = Watches.forCallbacks(calls, this::choose);
+    this.liveMaps = Watches.forLiveMaps(calls, this::choose);
     this.closed = new AtomicBoolean();
     this.losses = new LossWarnings();
     this.levels = new ConcurrentHashMap<>(Map.of(lanes.level(), lanes));
@@ -79,6 +81,7 @@ final class Nodes {
     this.capacity = client.capacity;
     this.room = client.room;
     this.watches = client.watches;
+    this.liveMaps = client.liveMaps;
     this.closed = client.closed;
     this.losses = client.losses;
     this.levels = client.levels;
@@ -108,6 +111,11 @@ final class Nodes {
   /** What the application watches. */
   Watches watches() {
     return watches;
+  }
+
+  /** The live maps, which no callback can hold up. */
+  Watches liveMaps() {
+    return liveMaps;
   }
 
   /** The first node that is up, moving on by one node per failure. */
@@ -338,5 +346,6 @@ final class Nodes {
     closed.set(true);
     levels.values().forEach(Lanes::close);
     watches.close();
+    liveMaps.close();
   }
 }

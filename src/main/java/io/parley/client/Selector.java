@@ -1,5 +1,7 @@
 package io.parley.client;
 
+import java.util.Optional;
+
 /** What a watch asks for: one name, or all names with a prefix. */
 record Selector(Kind kind, String text, boolean isPrefix) {
   private static final int MAX_NAME = 200;
@@ -32,6 +34,16 @@ record Selector(Kind kind, String text, boolean isPrefix) {
 
   static Selector prefix(Kind kind, String prefix) {
     return new Selector(kind, prefix, true);
+  }
+
+  /** The name in an item's event; empty if the item is of an unknown kind. */
+  static Optional<Selector> of(JsonObject item) {
+    for (Kind kind : Kind.values()) {
+      if (item.has(kind.member)) {
+        return Optional.of(name(kind, item.text(kind.member)));
+      }
+    }
+    return Optional.empty();
   }
 
   /** Checks the text here, because a node's refusal would end all other watches too. */

@@ -5,7 +5,6 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
 
 /**
  * Watches a name or a prefix until closed. Closing returns at once. A running callback finishes,
@@ -14,15 +13,36 @@ import java.util.function.BiConsumer;
 public final class Watch implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(Watches.class.getName());
 
+  /** Gets a watch's changes, one call at a time. */
+  interface Listener {
+    /** Takes a name and its event, or nothing if it is not set. */
+    void changed(String name, Optional<JsonObject> event);
+
+    /** Says that the changes so far may be shown together. */
+    default void consistent() {}
+  }
+
+  /** What a stream tells its watches. */
+  enum Signal {
+    /** An item of a page, which is to be shown at the next {@link #SYNCED}. */
+    PAGED_ITEM,
+    /** An item from a node that marks no consistent points, which is to be shown at once. */
+    SINGLE_ITEM,
+    /** All values have come, or all changes up to a consistent point. */
+    SYNCED,
+    /** All values will come again. */
+    RESET
+  }
+
   private final Watches all;
   private final Selector selector;
-  private final BiConsumer<String, Optional<JsonObject>> listener;
+  private final Listener listener;
 
   /** The identity of each value that the listener holds, by name. */
   private final Map<String, String> held = new HashMap<>();
 
   /** The held names that the stream has not shown since its start or its last reset. */
-  private final Set<String> unconfirmed = new HashSet<>();
+  private Set<String> unconfirmed = new HashSet<>();
 
   private long stream;
 
@@ -33,13 +53,8 @@ public final class Watch implements AutoCloseable {
 
   /**
    * @param firstStream the number of the first stream whose query includes this watch
-   * @param listener gets a name and its event, or nothing if it is not set
    */
-  Watch(
-      Watches all,
-      Selector selector,
-      long firstStream,
-      BiConsumer<String, Optional<JsonObject>> listener) {
+  Watch(Watches all, Selector selector, long firstStream, Listener listener) {
     this.all = all;
     this.selector = selector;
     this.stream = firstStream;
@@ -61,20 +76,25 @@ public final class Watch implements AutoCloseable {
   }
 
   /**
-   * Takes a marker or an event of a selected name, and reports what has changed. Not thread-safe.
+   * Takes a signal, and reports what has changed. Not thread-safe.
    *
    * @param number the stream's number; an abandoned stream may deliver late
+   * @param event the event of a selected name, if the signal is an item
    */
-  void accept(long number, String type, JsonObject event) {
+  void accept(long number, Signal signal, JsonObject event) {
     if (number < stream) {
       return;
     }
-    if (number > stream || type.equals("reset")) {
+    if (number > stream || signal == Signal.RESET) {
       stream = number;
       synced = 0;
-      unconfirmed.addAll(held.keySet());
+      unconfirmed = new HashSet<>(held.keySet());
     }
-    if (event.has(selector.kind().member)) {
+    if (signal == Signal.SYNCED) {
+      // All current values have come, so the node has none of these.
+      unconfirmed.forEach(this::unset);
+      unconfirmed = new HashSet<>();
+    } else if (signal != Signal.RESET) {
       String name = event.text(selector.kind().member);
       unconfirmed.remove(name);
       if (event.has("deleted")) {
@@ -82,10 +102,11 @@ public final class Watch implements AutoCloseable {
       } else {
         set(name, event);
       }
-    } else if (type.equals("synced")) {
-      // All current values have come, so the node has none of these.
-      unconfirmed.forEach(this::unset);
-      unconfirmed.clear();
+    }
+    if (signal == Signal.SYNCED || signal == Signal.SINGLE_ITEM) {
+      listener.consistent();
+    }
+    if (signal == Signal.SYNCED) {
       synced = number;
     }
   }
@@ -107,7 +128,7 @@ public final class Watch implements AutoCloseable {
   private void report(String name, Optional<JsonObject> event) {
     try {
       if (!closed && !all.isClosed()) {
-        listener.accept(name, event);
+        listener.changed(name, event);
       }
     } catch (RuntimeException e) {
       LOG.log(System.Logger.Level.WARNING, "A watch's listener failed for " + name, e);

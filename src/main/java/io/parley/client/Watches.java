@@ -1,5 +1,6 @@
 package io.parley.client;
 
+import io.parley.client.Watch.Signal;
 import io.parley.client.internal.HostServer;
 import java.net.URI;
 import java.net.http.HttpResponse;
@@ -15,14 +16,16 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves all of an application's watches from one stream of one node. If the stream ends or goes
- * silent, it starts over at another node. Unchanged values are not reported again. Thread-safe.
+ * Serves any number of watches from one stream of one node. If the stream ends or goes silent, it
+ * starts over at another node. Unchanged values are not reported again. Thread-safe.
+ *
+ * <p>Callbacks get their changes through a {@link Backlog}, which holds the stream up when it is
+ * full. Live maps therefore have another stream, whose reader updates them itself.
  */
 final class Watches {
   private static final System.Logger LOG = System.getLogger(Watches.class.getName());
@@ -43,11 +46,14 @@ final class Watches {
 
   private static final Duration SILENT = Duration.ofSeconds(40);
   private static final Duration LOOK = Duration.ofSeconds(1);
+  private static final long BACKLOG_CHARS = 4 << 20;
+  private static final int INVALID = 400;
   private static final int DOUBLINGS = 6;
   private static final long SHORTEST_PAUSE = 50;
 
   private final Calls calls;
   private final IntFunction<URI> node;
+  private final @Nullable Backlog backlog;
   private final Map<Selector, List<Watch>> watches = new LinkedHashMap<>();
   private final Set<Selector> prefixes = new LinkedHashSet<>();
 
@@ -64,6 +70,10 @@ final class Watches {
    */
   private boolean onlyPrefixes;
 
+  /** Whether the next request leaves out the parameter for pages, which a node has just refused. */
+  private boolean withoutPages;
+
+  private volatile boolean cutOff;
   private boolean due;
   private volatile boolean closed;
   private int failures;
@@ -72,16 +82,25 @@ final class Watches {
   /** When a whole burst is allowed again, by {@link System#nanoTime}. */
   private long burstRestored = System.nanoTime();
 
+  private Watches(Calls calls, IntFunction<URI> node, @Nullable Backlog backlog) {
+    this.calls = calls;
+    this.node = node;
+    this.backlog = backlog;
+  }
+
   /**
    * @param node chooses a node, given the number of failures
    */
-  Watches(Calls calls, IntFunction<URI> node) {
-    this.calls = calls;
-    this.node = node;
+  static Watches forCallbacks(Calls calls, IntFunction<URI> node) {
+    return new Watches(calls, node, new Backlog(calls.threads(), BACKLOG_CHARS));
+  }
+
+  static Watches forLiveMaps(Calls calls, IntFunction<URI> node) {
+    return new Watches(calls, node, null);
   }
 
   /** Adds a {@link Watch} that reports the selected values to {@code listener}. */
-  synchronized Watch add(Selector selector, BiConsumer<String, Optional<JsonObject>> listener) {
+  synchronized Watch add(Selector selector, Watch.Listener listener) {
     selector.requireValid();
     if (closed) {
       throw new IllegalStateException("watch: it was closed");
@@ -102,6 +121,11 @@ final class Watches {
 
   synchronized boolean isOpen(long number) {
     return stream != null && number == streams;
+  }
+
+  /** What the node has last said about its peers. */
+  boolean isCutOff() {
+    return cutOff;
   }
 
   boolean isClosed() {
@@ -155,6 +179,7 @@ final class Watches {
     // Outside the lock, because this may call the application.
     URI asked = node.apply(failed);
     String query;
+    boolean pages;
     EventLines silent = null;
     EventLines lines;
     synchronized (this) {
@@ -167,8 +192,11 @@ final class Watches {
               watches.keySet().stream()
                   .map(one -> onlyPrefixes ? Selector.prefix(one.kind(), one.text()) : one)
                   .toList());
+      pages = !withoutPages;
+      withoutPages = false;
       long number = ++streams;
-      lines = new EventLines(() -> begun(number), (type, event) -> tell(number, type, event));
+      WatchEvents events = new WatchEvents((signal, item) -> tell(number, signal, item), backlog);
+      lines = new EventLines(() -> begun(number), (type, data) -> read(number, events, type, data));
       if (before == null) {
         before = stream;
       } else {
@@ -179,9 +207,10 @@ final class Watches {
     if (silent != null) {
       silent.end();
     }
-    CompletableFuture<HttpResponse<byte[]>> answer = calls.events(asked, "watch?" + query, lines);
+    CompletableFuture<HttpResponse<byte[]>> answer =
+        calls.events(asked, "watch?" + query + (pages ? "&pages=true" : ""), lines);
     lines.of(answer);
-    var unused = answer.whenComplete((end, failure) -> ended(lines, asked, end));
+    var unused = answer.whenComplete((end, failure) -> ended(lines, asked, pages, end));
     lookLater(lines);
   }
 
@@ -200,30 +229,39 @@ final class Watches {
     }
   }
 
-  private void tell(long number, String type, String event) {
-    JsonObject members = Json.members(event.isBlank() ? "{}" : event.strip());
-    List<Watch> told;
+  private void read(long number, WatchEvents events, String type, String data) {
+    JsonObject event = Json.members(data.isBlank() ? "{}" : data.strip());
     synchronized (this) {
       if (number == streams) {
         failures = 0;
+        cutOff = type.equals("reset") ? cutOff : event.isTrue("cutOff");
       }
-      told =
-          selecting(members).flatMap(one -> watches.getOrDefault(one, List.of()).stream()).toList();
+    }
+    events.read(type, event, data.length());
+  }
+
+  private void tell(long number, Signal signal, JsonObject event) {
+    List<Watch> told = new ArrayList<>();
+    synchronized (this) {
+      boolean forAll = signal == Signal.SYNCED || signal == Signal.RESET;
+      for (Selector selector : forAll ? watches.keySet() : selecting(event)) {
+        told.addAll(watches.getOrDefault(selector, List.of()));
+      }
     }
     synchronized (telling) {
-      told.forEach(watch -> watch.accept(number, type, members));
+      told.forEach(watch -> watch.accept(number, signal, event));
     }
   }
 
-  /** The selectors that match an event. A marker has no name, and is for all. */
-  private Stream<Selector> selecting(JsonObject event) {
-    for (Selector.Kind kind : Selector.Kind.values()) {
-      if (event.has(kind.member)) {
-        Selector name = Selector.name(kind, event.text(kind.member));
-        return Stream.concat(Stream.of(name), prefixes.stream().filter(one -> one.covers(name)));
-      }
+  /** The selectors that match an item. */
+  private List<Selector> selecting(JsonObject item) {
+    List<Selector> matching = new ArrayList<>();
+    Optional<Selector> name = Selector.of(item);
+    if (name.isPresent()) {
+      matching.add(name.get());
+      prefixes.stream().filter(one -> one.covers(name.get())).forEach(matching::add);
     }
-    return watches.keySet().stream();
+    return matching;
   }
 
   private void lookLater(EventLines lines) {
@@ -244,13 +282,20 @@ final class Watches {
             });
   }
 
-  private void ended(EventLines lines, URI asked, @Nullable HttpResponse<byte[]> answer) {
+  private void ended(
+      EventLines lines, URI asked, boolean pages, @Nullable HttpResponse<byte[]> answer) {
     long pause;
     synchronized (this) {
       if (lines != stream) {
         return;
       }
       stream = null;
+      if (pages && answer != null && answer.statusCode() == INVALID) {
+        // The node is older, and has not failed. The stream after this one asks for pages again.
+        withoutPages = true;
+        openLater(0);
+        return;
+      }
       onlyPrefixes |=
           answer != null
               && answer.statusCode() == Calls.FORBIDDEN

@@ -37,7 +37,8 @@ import org.junit.jupiter.api.Test;
 
 /** The contract without any waiting, and what only the cluster in memory promises. */
 class InMemoryClusterTest
-    implements StreamsContract,
+    implements LiveMapsContract,
+        StreamsContract,
         ProcessorsContract,
         ReceiptsContract,
         RetentionContract,

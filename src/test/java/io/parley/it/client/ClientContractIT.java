@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.parley.client.Parley;
 import io.parley.client.testing.CloudEventsContract;
 import io.parley.client.testing.CorrectionsContract;
+import io.parley.client.testing.LiveMapsContract;
 import io.parley.client.testing.ProcessorsContract;
 import io.parley.client.testing.ReceiptsContract;
 import io.parley.client.testing.RetentionContract;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Tag;
 @Tag(Tier.DEFAULT)
 class ClientContractIT extends ClusterTest
     implements StreamsContract,
+        LiveMapsContract,
         ProcessorsContract,
         ReceiptsContract,
         RetentionContract,

@@ -6,10 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.client.Codec;
 import io.parley.client.Counter;
+import io.parley.client.LiveMap;
 import io.parley.client.Parley;
 import io.parley.client.RefusedException;
 import io.parley.it.Tier;
 import io.parley.it.api.ApiTest;
+import io.parley.it.support.Eventually;
+import java.math.BigInteger;
 import java.net.URI;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -19,7 +22,7 @@ import org.junit.jupiter.api.Test;
 @Tag(Tier.FULL)
 class ClientRightsIT extends ApiTest {
   @Test
-  void aUserWhoMayOnlyWriteUsesABatch() {
+  void aUserWhoMayOnlyWriteUsesABatch() throws InterruptedException {
     String name = "blind-" + System.nanoTime();
     String user =
         """
@@ -44,6 +47,10 @@ class ClientRightsIT extends ApiTest {
       assertEquals(2, server.client().counter(name));
       parley.register(name, Codec.text()).put("hidden");
       assertEquals(Map.of(), parley.registers("", Codec.text()).list());
+      try (LiveMap<BigInteger> counters = parley.counters("blind-").map()) {
+        assertTrue(counters.awaitCurrent(Eventually.DEADLINE));
+        assertEquals(Map.of(), counters);
+      }
       assertEquals(
           403,
           assertThrows(RefusedException.class, () -> parley.log().append("b", Codec.text()))

@@ -1,0 +1,66 @@
+package io.parley.client;
+
+import io.parley.client.Watch.Signal;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns the events of one stream into signals for its watches. A node sends pages, and an older one
+ * sends each item as an event. For one thread at a time.
+ */
+final class WatchEvents {
+  private static final JsonObject NO_ITEM = new JsonObject(Map.of());
+
+  /** Signals with equal keys may replace each other, which they must not do across a reset. */
+  private record Key(WatchEvents stream, long resets, Optional<Selector> name) {}
+
+  private final BiConsumer<Signal, JsonObject> tell;
+  private final @Nullable Backlog backlog;
+  private long resets;
+
+  /**
+   * @param backlog delivers the signals; null delivers each of them at once
+   */
+  WatchEvents(BiConsumer<Signal, JsonObject> tell, @Nullable Backlog backlog) {
+    this.tell = tell;
+    this.backlog = backlog;
+  }
+
+  /**
+   * @param length the length of the event's text
+   */
+  void read(String type, JsonObject event, int length) {
+    switch (type) {
+      case "page" -> page(event);
+      case "synced" -> deliver(new Object(), Signal.SYNCED, NO_ITEM, 0);
+      case "reset" -> {
+        resets++;
+        deliver(new Object(), Signal.RESET, NO_ITEM, 0);
+      }
+      default -> deliver(new Object(), Signal.SINGLE_ITEM, event, length);
+    }
+  }
+
+  private void page(JsonObject page) {
+    for (String text : page.items("items")) {
+      JsonObject item = Json.members(text);
+      Optional<Selector> name = Selector.of(item);
+      if (name.isPresent()) {
+        deliver(new Key(this, resets, name), Signal.PAGED_ITEM, item, text.length());
+      }
+    }
+    if (page.isTrue("consistent")) {
+      deliver(new Key(this, resets, Optional.empty()), Signal.SYNCED, NO_ITEM, 0);
+    }
+  }
+
+  private void deliver(Object key, Signal signal, JsonObject item, int length) {
+    if (backlog == null) {
+      tell.accept(signal, item);
+    } else {
+      backlog.add(key, length, () -> tell.accept(signal, item));
+    }
+  }
+}
