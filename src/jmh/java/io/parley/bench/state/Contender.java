@@ -48,6 +48,9 @@ final class Contender implements AutoCloseable {
         Map.of(
             "parley.run.nodes",
             Integer.toString(MEMBERS),
+            // The default of a million leaves no room beside a million registers.
+            "parley.max-names",
+            "100000000",
             "parley.run.database",
             database.name().toLowerCase(Locale.ROOT));
     cluster = ServerNode.launch(folder, war, settings).awaitReady();

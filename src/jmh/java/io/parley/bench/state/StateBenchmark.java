@@ -103,15 +103,15 @@ public final class StateBenchmark {
     double remoteReads = 0;
     for (Load load : LOADS) {
       double[] rates = medians(all, load);
-      rows.add(rates(on + load.label(), rates[0], release, rates[1], load.floor()));
-      rows.add(rates(on + load.label(), rates[0], hazelcast, rates[2], load.goal()));
+      report(rates(on + load.label(), rates[0], release, rates[1], load.floor()));
+      report(rates(on + load.label(), rates[0], hazelcast, rates[2], load.goal()));
       remoteReads = load.call().equals("get") ? Math.max(remoteReads, rates[2]) : remoteReads;
     }
     for (int i = 0; i < LOADS.size(); i++) {
       double our = firstMinute.getOrDefault(ours, new double[0])[i];
       for (Contender other : List.of(release, hazelcast)) {
         double their = firstMinute.getOrDefault(other, new double[0])[i];
-        rows.add(
+        report(
             Row.toCompare(
                 on + LOADS.get(i).label() + ", in the first minute",
                 perSecond(our),
@@ -122,14 +122,14 @@ public final class StateBenchmark {
     double[] delays = ours.run("watch " + WATCHED_WRITES);
     for (Contender other : List.of(release, hazelcast)) {
       double[] theirs = other.run("watch " + WATCHED_WRITES);
-      rows.add(
+      report(
           Row.toCompare(
               on + "until a watcher at another node sees a write, median and 99 %",
               milliseconds(delays),
               other.name() + " " + milliseconds(theirs),
               Row.number(delays[0] / theirs[0])));
     }
-    rows.add(
+    report(
         rates(
             on + "reads from a live view",
             ours.rate("live", 2, TURN),
@@ -157,19 +157,25 @@ public final class StateBenchmark {
   private void manyNames(String on, Contender ours) throws IOException, InterruptedException {
     String with = on + String.format(Locale.ROOT, "%,d registers, ", names);
     double before = ours.liveHeap();
-    rows.add(
+    report(
         Row.toCompare(with + "creating them", perSecond(ours.run("fill " + names)[0]), "", ""));
     for (String call : List.of("put", "get")) {
       double rate = ours.rate(call + "-many", 64, TURN.multipliedBy(5));
-      rows.add(Row.toCompare(with + "`" + call + "` at random", perSecond(rate), "", ""));
+      report(Row.toCompare(with + "`" + call + "` at random", perSecond(rate), "", ""));
     }
     double after = ours.liveHeap();
-    rows.add(
+    report(
         Row.toCompare(
             with + "live heap",
             Row.number(after) + " MiB",
             "before " + Row.number(before) + " MiB",
             Row.number(after / before)));
+  }
+
+  /** Prints the row at once, because a run is long and a later part may fail. */
+  private void report(Row row) {
+    System.out.println(String.join(" | ", row.line(), row.ours(), row.baseline(), row.ratio()));
+    rows.add(row);
   }
 
   private static Row rates(String line, double ours, Contender other, double theirs, double least) {

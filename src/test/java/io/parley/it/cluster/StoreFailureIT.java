@@ -56,7 +56,9 @@ public class StoreFailureIT extends ClusterTest {
         server,
         way,
         () -> {
-          // First, because an append needs only H2's redo log until a failure is known.
+          // First, because small writes need only H2's redo log until a failure is known.
+          checkRefused(
+              node.call("POST", "/log/entries", "application/x-ndjson", "{}\n".repeat(512)));
           checkRefused(node.call("POST", "/counters/" + counter + "/increments", null, null));
           checkRefused(node.call("POST", "/log/entries", NodeClient.JSON, "{\"id\":\"never\"}"));
           checkRefused(node.call("PUT", "/registers/" + counter, "text/plain", "never"));
