@@ -1525,11 +1525,20 @@
                 <copy file="src/cli/THIRD-PARTY.txt" todir="${project.build.directory}/cli-notices" overwrite="true">
                   <filterchain><expandproperties/></filterchain>
                 </copy>
+                <delete dir="${project.build.directory}/picocli"/>
+                <unzip src="${info.picocli:picocli:jar}" dest="${project.build.directory}/picocli">
+                  <patternset includes="picocli/**"/>
+                </unzip>
+                <java sourcefile="src/cli/ModernClasses.java" jvm="${java.home}/bin/java" fork="true" failonerror="true"
+                      classpath="${org.ow2.asm:asm:jar}${path.separator}${info.picocli:picocli:jar}">
+                  <jvmarg value="-XX:TieredStopAtLevel=1"/>
+                  <arg file="${project.build.directory}/picocli"/>
+                </java>
                 <jar destfile="${project.build.directory}/parley-cli.jar" update="false">
                   <fileset dir="${project.build.outputDirectory}" includes="io/parley/app/load/**,io/parley/app/site/SiteCopy.class,io/parley/app/statement/**,io/parley/app/view/**,io/parley/archive/**,io/parley/cli/**,io/parley/concurrent/LruMap.class,io/parley/entry/**,io/parley/json/**,io/parley/segment/**,io/parley/text/**,io/parley/verify/**"
                            excludes="io/parley/app/*/http/**,io/parley/app/*/service/**"/>
                   <zipfileset src="${project.build.directory}/parley-core.jar" includes="io/**"/>
-                  <zipfileset src="${info.picocli:picocli:jar}" includes="picocli/**"/>
+                  <fileset dir="${project.build.directory}/picocli"/>
                   <zipfileset src="${com.google.code.gson:gson:jar}" includes="com/**,META-INF/maven/**"/>
                   <zipfileset src="${jakarta.json:jakarta.json-api:jar}" includes="jakarta/**,META-INF/maven/**"/>
                   <zipfileset src="${jakarta.json:jakarta.json-api:jar}" includes="META-INF/NOTICE.md" fullpath="META-INF/json-p/NOTICE-api.md"/>

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Saves the classes that a typical command loads, so that all commands start sooner. Commands only
- * read the archive, so any number of them can run at once.
+ * Saves the classes that short commands load, so that all commands start sooner. Commands only read
+ * the archive, so any number of them can run at once.
  */
 final class ClassArchive {
   /** The PATH may have another Java, or none. */
@@ -57,8 +57,9 @@ final class ClassArchive {
           new ProcessBuilder(
               JAVA,
               "-XX:ArchiveClassesAtExit=" + archive,
-              "-jar",
+              "-cp",
               jar.toString(),
+              "io.parley.cli.Training",
               "totals",
               "sample",
               "--by=key");
