@@ -101,6 +101,11 @@ public final class LoadGenerator {
             client.add(COUNTERS.get(random % COUNTERS.size()));
             added.increment();
           };
+      case "post" ->
+          random -> {
+            client.post(COUNTERS.get(random % COUNTERS.size()));
+            added.increment();
+          };
       case "put" -> random -> client.put(REGISTERS.get(random % REGISTERS.size()), value);
       case "get" -> random -> check(client.get(REGISTERS.get(random % REGISTERS.size())));
       case "put-many" -> random -> client.put(MANY + random % manyNames, value);

@@ -1,20 +1,49 @@
 package io.parley.bench.state;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.parley.client.Codec;
 import io.parley.client.Parley;
 import io.parley.client.RegisterMap;
+import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Uses only what the client of version 1.1.0 has, so that it runs with that jar too. */
-record ParleyClient(Parley parley) implements StateClient {
+record ParleyClient(Parley parley, HttpClient http, URI node, String authorization)
+    implements StateClient {
   static ParleyClient at(int port, String password) {
+    URI node = URI.create("http://127.0.0.1:" + port);
     return new ParleyClient(
-        Parley.at(URI.create("http://127.0.0.1:" + port)).login("admin", password).connect());
+        Parley.at(node).login("admin", password).connect(),
+        HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build(),
+        node,
+        "Basic " + Base64.getEncoder().encodeToString(("admin:" + password).getBytes(UTF_8)));
+  }
+
+  @Override
+  public void post(String counter) {
+    HttpRequest request =
+        HttpRequest.newBuilder(node.resolve("/parley/api/v1/counters/" + counter + "/increments"))
+            .header("Authorization", authorization)
+            .POST(HttpRequest.BodyPublishers.noBody())
+            .build();
+    try {
+      HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
+      if (response.statusCode() != 200) {
+        throw new AssertionError("The increment has failed: " + response.body());
+      }
+    } catch (IOException | InterruptedException e) {
+      throw new AssertionError("The increment has failed", e);
+    }
   }
 
   @Override

@@ -102,7 +102,7 @@ public final class StateBenchmark {
     List<Contender> all = List.of(ours, release, hazelcast);
     double remoteReads = 0;
     for (Load load : LOADS) {
-      double[] rates = medians(all, load);
+      double[] rates = medians(all, load.call(), load.threads());
       report(rates(on + load.label(), rates[0], release, rates[1], load.floor()));
       report(rates(on + load.label(), rates[0], hazelcast, rates[2], load.goal()));
       remoteReads = load.call().equals("get") ? Math.max(remoteReads, rates[2]) : remoteReads;
@@ -119,6 +119,16 @@ public final class StateBenchmark {
                 Row.number(our / their)));
       }
     }
+    for (Contender contender : List.of(ours, release)) {
+      contender.rate("post", 4, TURN.multipliedBy(5));
+    }
+    double[] plain = medians(List.of(ours, release), "post", 1);
+    report(
+        Row.toCompare(
+            on + "increments on one plain HTTP connection",
+            perSecond(plain[0]),
+            release.name() + " " + perSecond(plain[1]),
+            Row.number(plain[0] / plain[1])));
     double[] delays = ours.run("watch " + WATCHED_WRITES);
     for (Contender other : List.of(release, hazelcast)) {
       double[] theirs = other.run("watch " + WATCHED_WRITES);
@@ -142,11 +152,12 @@ public final class StateBenchmark {
   }
 
   /** The median rate of each contender. */
-  private static double[] medians(List<Contender> all, Load load) throws IOException {
+  private static double[] medians(List<Contender> all, String call, int threads)
+      throws IOException {
     double[][] rates = new double[all.size()][TURNS];
     for (int turn = 0; turn < TURNS; turn++) {
       for (int i = 0; i < all.size(); i++) {
-        rates[i][turn] = all.get(i).rate(load.call(), load.threads(), TURN);
+        rates[i][turn] = all.get(i).rate(call, threads, TURN);
       }
     }
     return Arrays.stream(rates)
@@ -157,8 +168,7 @@ public final class StateBenchmark {
   private void manyNames(String on, Contender ours) throws IOException, InterruptedException {
     String with = on + String.format(Locale.ROOT, "%,d registers, ", names);
     double before = ours.liveHeap();
-    report(
-        Row.toCompare(with + "creating them", perSecond(ours.run("fill " + names)[0]), "", ""));
+    report(Row.toCompare(with + "creating them", perSecond(ours.run("fill " + names)[0]), "", ""));
     for (String call : List.of("put", "get")) {
       double rate = ours.rate(call + "-many", 64, TURN.multipliedBy(5));
       report(Row.toCompare(with + "`" + call + "` at random", perSecond(rate), "", ""));

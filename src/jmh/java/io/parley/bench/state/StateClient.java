@@ -18,6 +18,11 @@ interface StateClient {
   /** Reports the values that a register gets from now on. */
   AutoCloseable watch(String register, Consumer<byte[]> listener);
 
+  /** As {@link #add}, by a plain HTTP request without an idempotency key. */
+  default void post(String counter) {
+    throw new UnsupportedOperationException("This product takes no HTTP requests");
+  }
+
   /** Reads the registers of a prefix from the caller's memory. */
   default Function<String, byte[]> liveView(String prefix) throws InterruptedException {
     throw new UnsupportedOperationException("This client has no live view");

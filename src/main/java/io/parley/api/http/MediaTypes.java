@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Media types as text (RFC 9110, section 8.3.1): what is well-formed, and what kind it is. */
 public final class MediaTypes {
@@ -73,7 +74,7 @@ public final class MediaTypes {
    *
    * @param header the Content-Type; null or empty: {@link #BYTES}
    */
-  public static String ofBody(String header) {
+  public static String ofBody(@Nullable String header) {
     if (header == null || header.isBlank()) {
       return BYTES;
     }
