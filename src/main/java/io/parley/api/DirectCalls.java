@@ -13,8 +13,10 @@ import io.parley.api.http.PercentEncoding;
 import io.parley.api.http.RequestBody;
 import io.parley.api.http.ServletResponses;
 import io.parley.api.log.StreamResource;
+import io.parley.api.problem.Problem;
 import io.parley.api.problem.Problems;
 import io.parley.api.route.RequestContext;
+import io.parley.node.NodeStatus;
 import jakarta.inject.Inject;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -55,6 +57,7 @@ public class DirectCalls extends HttpFilter {
     void run(String name, InputStream body, HttpServletRequest request);
   }
 
+  @Inject private transient NodeStatus node;
   @Inject private transient StreamResource streams;
   @Inject private transient BatchResource batches;
   @Inject private transient ReadsResource reads;
@@ -120,7 +123,8 @@ public class DirectCalls extends HttpFilter {
       result = call.run(PercentEncoding.decoded(name).orElseThrow(), request);
     } catch (RuntimeException e) {
       RequestBody.refused(request);
-      result = Problems.of(e).response(request.getRequestURI());
+      Problem problem = Problems.of(e);
+      result = node.lag().map(problem::at).orElse(problem).response(request.getRequestURI());
     }
     if (result != null) {
       ServletResponses.write(response, request, result);
@@ -136,13 +140,18 @@ public class DirectCalls extends HttpFilter {
     return calls.get(first + (path.group(1).equals("log") ? "/" + path.group(2) : "/*") + last);
   }
 
-  /** The path within the application; empty if the request has a query or is a conditional read. */
+  /**
+   * The path within the application. It is empty if the request has a query, and for a read that
+   * may get 304 or has a media type for the server to check.
+   */
   private static String plainPath(HttpServletRequest request) {
     String uri = request.getRequestURI();
     String context = request.getContextPath();
-    boolean mayBeUnchanged =
-        request.getMethod().equals("GET") && request.getHeader(HttpHeaders.IF_NONE_MATCH) != null;
-    return request.getQueryString() == null && !mayBeUnchanged && uri.startsWith(context)
+    boolean unusualRead =
+        request.getMethod().equals("GET")
+            && (request.getHeader(HttpHeaders.IF_NONE_MATCH) != null
+                || request.getHeader(HttpHeaders.CONTENT_TYPE) != null);
+    return request.getQueryString() == null && !unusualRead && uri.startsWith(context)
         ? uri.substring(context.length())
         : "";
   }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -92,7 +93,8 @@ final class SharedReads {
 
   private CompletableFuture<Optional<Found>> add(Type type, String name) {
     long end = System.nanoTime() + nodes.timeout().toNanos();
-    Wanted wanted = new Wanted(type, name, end, new CompletableFuture<>());
+    Wanted wanted =
+        new Wanted(type, Objects.requireNonNull(name, "name"), end, new CompletableFuture<>());
     List<Wanted> due;
     synchronized (this) {
       waiting.add(wanted);
@@ -108,11 +110,7 @@ final class SharedReads {
     if (waiting.isEmpty()) {
       return List.of();
     }
-    boolean waitedEnough =
-        overdue
-            && waiting.element().end() - System.nanoTime()
-                <= nodes.timeout().minus(LONGEST_WAIT).toNanos();
-    if (open < FEW || waitedEnough || waiting.size() >= MAX_NAMES) {
+    if (open < FEW || overdue || waiting.size() >= MAX_NAMES) {
       List<Wanted> due = new ArrayList<>(waiting);
       waiting.clear();
       open += due.size();

@@ -11,12 +11,14 @@ import io.parley.api.text.Json;
 import io.parley.api.text.Quoted;
 import io.parley.node.DataServices;
 import io.parley.node.error.ParleyException;
+import io.parley.node.monitor.ReplicaLag;
 import io.parley.replica.CellKey;
 import io.parley.replica.DamagedException;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObjectBuilder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -67,9 +69,10 @@ public final class NamedReads {
   /**
    * The response, with the items in the order of {@link #FIELDS} and then of the request.
    *
+   * @param lag present while an unknown name may only not have arrived yet
    * @param instance the request's path, for problems
    */
-  public byte[] read(DataServices data, Rights rights, String instance) {
+  public byte[] read(DataServices data, Rights rights, Optional<ReplicaLag> lag, String instance) {
     List<CellKey> readable = new ArrayList<>(wanted.size());
     for (Wanted one : wanted) {
       if (rights.mayReadName(one.name())) {
@@ -83,7 +86,8 @@ public final class NamedReads {
         rights.requireReadName(one.name());
         items.add(Json.object().add("status", 200).add("body", body(data, one.type(), one.name())));
       } catch (ParleyException | ForbiddenException | RequestException | DamagedException e) {
-        Problem why = Problems.of(e);
+        Problem plain = Problems.of(e);
+        Problem why = lag.map(plain::at).orElse(plain);
         items.add(Json.object().add("status", why.status()).add("body", why.json(instance)));
       }
     }

@@ -37,6 +37,6 @@ public class ReadsResource {
         request,
         reads.maxBytes(),
         node.state().states().size(),
-        () -> reads.read(data.get(), call.caller().rights(), call.path()));
+        () -> reads.read(data.get(), call.caller().rights(), node.lag(), call.path()));
   }
 }

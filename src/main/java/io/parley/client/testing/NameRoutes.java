@@ -42,7 +42,7 @@ final class NameRoutes {
   static Reply reads(MemoryNode node, Call call) {
     return Reply.json(
         NamedReads.of(JsonFields.parse(call.body(), NamedReads.FIELDS))
-            .read(node.data(), Routes.CALLER.rights(), call.path()));
+            .read(node.data(), Routes.CALLER.rights(), Optional.empty(), call.path()));
   }
 
   static Reply list(DataType<?> type, MemoryNode node, Call call) {
