@@ -12,8 +12,12 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.jar.JarFile;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Saves the classes that short commands load, so that all commands start sooner. Commands only read
@@ -26,6 +30,11 @@ final class ClassArchive {
   private static final String RESPONSE =
       "HTTP/1.1 200 OK\r\nConnection: close\r\nContent-Length: 2\r\n\r\n{}";
 
+  /** The classes that other short commands load, besides those of the sample. */
+  private static final Pattern NEEDED =
+      Pattern.compile(
+          "((picocli|com/google/gson|io/parley/(cli|client|merkle|text|tlog|verify|app/load))/.*)\\.class");
+
   private ClassArchive() {}
 
   /** Returns the JVM options that use the new archive, or none if it could not be made. */
@@ -33,7 +42,7 @@ final class ClassArchive {
     // A JVM can crash on an archive that is only half written.
     Path part = archive.resolveSibling(archive.getFileName() + ".part");
     try {
-      if (!runSample(jar, part)) {
+      if (!dump(jar, part)) {
         return List.of();
       }
       Files.move(part, archive, StandardCopyOption.REPLACE_EXISTING);
@@ -47,30 +56,65 @@ final class ClassArchive {
     }
   }
 
-  /** The nodes have not started yet, so the command calls a server that gives empty results. */
-  private static boolean runSample(Path jar, Path archive)
-      throws IOException, InterruptedException {
+  private static boolean dump(Path jar, Path archive) throws IOException, InterruptedException {
+    Path list = archive.resolveSibling(archive.getFileName() + ".classes");
+    try {
+      if (!runSample(jar, list)) {
+        return false;
+      }
+      Files.write(list, neededClasses(jar), StandardOpenOption.APPEND);
+      return succeeds(
+          new ProcessBuilder(
+              JAVA,
+              "-Xshare:dump",
+              "-XX:SharedClassListFile=" + list,
+              "-XX:SharedArchiveFile=" + archive,
+              "-cp",
+              jar.toString()));
+    } finally {
+      Files.deleteIfExists(list);
+    }
+  }
+
+  private static List<String> neededClasses(Path jar) throws IOException {
+    try (JarFile file = new JarFile(jar.toFile())) {
+      return file.stream()
+          .map(entry -> NEEDED.matcher(entry.getName()))
+          .filter(Matcher::matches)
+          .map(name -> name.group(1))
+          .toList();
+    }
+  }
+
+  /**
+   * Lists the JDK's classes and the lambdas that one command uses. The nodes have not started yet,
+   * so it calls a server that gives empty results.
+   */
+  private static boolean runSample(Path jar, Path list) throws IOException, InterruptedException {
     InetAddress loopback = InetAddress.getByAddress(new byte[] {127, 0, 0, 1});
     try (ServerSocket server = new ServerSocket(0, 0, loopback)) {
       new Thread(() -> serve(server), "parley-sample").start();
       ProcessBuilder command =
           new ProcessBuilder(
               JAVA,
-              "-XX:ArchiveClassesAtExit=" + archive,
-              "-cp",
+              "-XX:DumpLoadedClassList=" + list,
+              "-jar",
               jar.toString(),
-              "io.parley.cli.Training",
               "totals",
               "sample",
               "--by=key");
       command.environment().keySet().removeIf(name -> name.startsWith("PARLEY_"));
       command.environment().put("PARLEY_URL", "http://127.0.0.1:" + server.getLocalPort());
-      Process process = command.redirectErrorStream(true).redirectOutput(Redirect.DISCARD).start();
-      try {
-        return process.waitFor(1, TimeUnit.MINUTES) && process.exitValue() == 0;
-      } finally {
-        process.destroyForcibly();
-      }
+      return succeeds(command);
+    }
+  }
+
+  private static boolean succeeds(ProcessBuilder command) throws IOException, InterruptedException {
+    Process process = command.redirectErrorStream(true).redirectOutput(Redirect.DISCARD).start();
+    try {
+      return process.waitFor(1, TimeUnit.MINUTES) && process.exitValue() == 0;
+    } finally {
+      process.destroyForcibly();
     }
   }
 
