@@ -223,6 +223,13 @@ groups:
         annotations:
           summary: "A statement is overdue at {{ $labels.instance }}. GET /status says which."
 
+      - alert: ParleyDefinitionConflict
+        expr: parley_definition_conflicts > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "A concurrent change of a definition or user is lost at {{ $labels.instance }}. GET /status says which."
+
       - alert: ParleyThresholdUnchecked
         expr: parley_thresholds_unchecked > 0
         for: 15m

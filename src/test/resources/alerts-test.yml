@@ -250,6 +250,19 @@ tests:
             exp_annotations: {summary: "A statement is overdue at n1. GET /status says which."}
       - {eval_time: 21m, alertname: ParleyPeriodOverdue, exp_alerts: []}
 
+  - name: a conflict stays open, or is settled at once
+    interval: 1m
+    input_series:
+      - {series: 'parley_definition_conflicts{instance="n1"}', values: 1x10 0}
+      - {series: 'parley_definition_conflicts{instance="n2"}', values: 0x7 1x2 0}
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: ParleyDefinitionConflict
+        exp_alerts:
+          - exp_labels: {severity: ticket, instance: n1}
+            exp_annotations: {summary: "A concurrent change of a definition or user is lost at n1. GET /status says which."}
+      - {eval_time: 11m, alertname: ParleyDefinitionConflict, exp_alerts: []}
+
   - name: a threshold is not checked, for long or briefly
     interval: 1m
     input_series:

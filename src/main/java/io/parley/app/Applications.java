@@ -57,6 +57,7 @@ public final class Applications {
   private final @Nullable Sinks sinks;
   private final @Nullable Transfers transfers;
   private final HardLimitWarnings hardLimits;
+  private final ConflictWatch conflicts;
   private final Components components;
 
   /** For a node that reaches nothing outside its cluster, and so needs no library for that. */
@@ -144,6 +145,8 @@ public final class Applications {
     }
     hardLimits = new HardLimitWarnings(node, this::readers);
     all.add(hardLimits.component());
+    conflicts = new ConflictWatch(node);
+    all.add(conflicts.component());
     components = new Components(all);
   }
 
@@ -180,6 +183,10 @@ public final class Applications {
 
   public HardLimitWarnings hardLimits() {
     return hardLimits;
+  }
+
+  public ConflictWatch conflicts() {
+    return conflicts;
   }
 
   private List<SinkStatus> sinkStatuses() {

@@ -23,6 +23,7 @@ import io.parley.replica.EntryFilter;
 import io.parley.replica.StreamPattern;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObjectBuilder;
 import java.util.List;
 import java.util.Optional;
@@ -36,6 +37,7 @@ public class ApplicationsApi implements ApiPlugin {
   @Inject private Service<Statements> statements;
   @Inject private Service<RestoreWatch> restores;
   @Inject private Service<HardLimitWarnings> hardLimits;
+  @Inject private Service<ConflictWatch> conflicts;
   @Inject private Service<Sinks> sinks;
   @Inject private Service<Sites> sites;
   @Inject private Service<Optional<Link>> link;
@@ -71,8 +73,14 @@ public class ApplicationsApi implements ApiPlugin {
   }
 
   @Override
+  public JsonArrayBuilder conflicts() {
+    return conflicts.get().json();
+  }
+
+  @Override
   public List<String> importWarnings() {
-    return Stream.concat(statements.get().held().stream(), restores.get().review().stream())
+    return Stream.of(statements.get().held(), restores.get().review(), conflicts.get().review())
+        .flatMap(List::stream)
         .toList();
   }
 

@@ -47,6 +47,7 @@ public class ServerApplications implements Plugin {
   @Produces final Service<Thresholds> thresholds = () -> running().thresholds();
   @Produces final Service<RestoreWatch> restores = () -> running().restores();
   @Produces final Service<HardLimitWarnings> hardLimits = () -> running().hardLimits();
+  @Produces final Service<ConflictWatch> conflicts = () -> running().conflicts();
   @Produces final Service<Sinks> sinks = () -> running().sinks();
   @Produces final Service<Sites> sites = () -> running().transfers().sites();
   @Produces final Service<Hub> hub = () -> running().transfers().hub();

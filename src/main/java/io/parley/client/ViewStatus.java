@@ -19,7 +19,8 @@ import java.util.Optional;
  * @param rejected how many have a time or a value that it cannot read
  * @param problem why it is failing
  * @param voided how many a correction has voided or replaced
- * @param warnings name the definitions of some periods that its last change has dropped
+ * @param warnings name the definitions of some periods that its last change has dropped, and a
+ *     concurrent change that has lost
  */
 public record ViewStatus(
     String name,

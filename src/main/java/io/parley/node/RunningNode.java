@@ -35,6 +35,7 @@ import io.parley.node.monitor.DiskUsage;
 import io.parley.node.monitor.NodeMonitor;
 import io.parley.node.oidc.SignOn;
 import io.parley.node.retention.CleanerTask;
+import io.parley.node.state.DefinitionConflict;
 import io.parley.node.state.DefinitionService;
 import io.parley.node.token.TokenTask;
 import io.parley.node.writer.NodeClock;
@@ -147,7 +148,8 @@ final class RunningNode implements AutoCloseable {
     StoredSettings storedSettings = new StoredSettings(factory, beside);
     this.cellReader = new NamedCellReader(store);
     ClusterUsers clusterUsers =
-        new ClusterUsers(() -> cellReader.live(UserCell.KIND), this::writeUser);
+        new ClusterUsers(
+            () -> cellReader.live(UserCell.KIND), this::writeUser, this::hasUserConflict);
     this.access =
         Access.open(settings, new StoredUsers(factory, beside), clusterUsers, clock::instant);
     this.audit = new AuditTrail(new StoredAudit(factory, beside), clock::time);
@@ -382,7 +384,11 @@ final class RunningNode implements AutoCloseable {
   }
 
   private void writeUser(String name, Function<Stamp, UserCell> cell) {
-    data.cells().writeAndWait(UserCell.KIND, name, cell);
+    platform.definitions().writeUser(name, cell);
+  }
+
+  private boolean hasUserConflict(String name) {
+    return platform.definitions().conflicts().of(DefinitionConflict.USER, name).isPresent();
   }
 
   /** Starts receiving messages from other nodes. */

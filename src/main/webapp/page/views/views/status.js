@@ -1,12 +1,12 @@
 /** A view's state at this node. */
 
 import {el} from '../../dom.js';
-import {count} from '../../text.js';
+import {capitalised, count} from '../../text.js';
 import {badge, hint, keyed, notice} from '../../ui.js';
 
 /** @import {Definition} from './draft.js' */
 /** @typedef {{entries: number, duplicates: number, conflicts: number, rejected: number, voided?: number}} Counts */
-/** @typedef {Counts & {name: string, definition: Definition, defined: string, state: string, lag: number, progress: number, rebuilding?: number, formulas?: import('./derived.js').StoredFormula[], rules?: number, bytes?: number, problem?: string, earlier?: {until: string, definition: Definition}[]}} Status */
+/** @typedef {Counts & {name: string, definition: Definition, defined: string, state: string, lag: number, progress: number, rebuilding?: number, formulas?: import('./derived.js').StoredFormula[], rules?: number, bytes?: number, problem?: string, definitionConflict?: string, earlier?: {until: string, definition: Definition}[]}} Status */
 
 /**
  * Rounded down, so that an unfinished view never shows 100%.
@@ -27,12 +27,12 @@ export function stateOf(status) {
 }
 
 /**
- * What makes the view's results incomplete.
+ * What makes the view's results incomplete or doubtful.
  * @param {Status} status
  * @param {string | false} rejectedAddress false if the results have their own note on what they leave out
  */
 export function warnings(status, rejectedAddress) {
-  const {state, problem, rejected, conflicts} = status;
+  const {state, problem, rejected, conflicts, definitionConflict} = status;
   const left = [rejected > 0 && count(rejected, 'rejected entry', 'rejected entries'), conflicts > 0 && count(conflicts, 'conflict')].filter(Boolean);
   const meanwhile =
     status.rebuilding === undefined
@@ -41,6 +41,7 @@ export function warnings(status, rejectedAddress) {
   return [
     state === 'filling' && keyed('/filling', notice('info', el('strong', {}, 'The view is filling'), el('p', {}, meanwhile))),
     state === 'failing' && keyed('/failing', notice('bad', el('strong', {}, 'The view does not advance'), el('p', {}, problem))),
+    definitionConflict && keyed('/conflict', notice('warning', el('strong', {}, 'A concurrent change is lost'), el('p', {}, `${capitalised(definitionConflict)}.`))),
     left.length > 0 &&
       rejectedAddress &&
       keyed('/rejected', notice('warning', `Totals and searches leave out ${left.join(' and ')}. `, el('a', {href: rejectedAddress}, 'See the reasons'))),

@@ -1,6 +1,6 @@
 package io.parley.api.admin;
 
-import io.parley.access.Rights;
+import io.parley.access.Caller;
 import io.parley.api.response.Responses;
 import io.parley.api.route.RequestContext;
 import io.parley.api.text.Json;
@@ -45,7 +45,7 @@ public class ClusterResource {
   /** Returns the current view of the cluster. */
   @GET
   public Response cluster(@Context HttpServletRequest request) {
-    Rights rights = RequestContext.of(request).caller().rights();
+    Caller caller = RequestContext.of(request).caller();
     ClusterView cluster = monitor.get().cluster();
     ReplicaState state = cluster.state();
     List<OriginState> origins =
@@ -64,7 +64,7 @@ public class ClusterResource {
     return Responses.json(
         Json.object()
             .add("node", state.current().node())
-            .add("warnings", Json.strings(ArchiveJson.visible(monitor.get().warnings(), rights)))
+            .add("warnings", Json.strings(StatusWarnings.visible(monitor.get().warnings(), caller)))
             .add("nodes", Json.array(cluster.nodes(), one -> json(one, origins)))
             .add("origins", rows)
             .add("otherOrigins", state.states().size() - origins.size())

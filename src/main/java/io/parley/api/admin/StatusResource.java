@@ -1,5 +1,6 @@
 package io.parley.api.admin;
 
+import io.parley.access.Caller;
 import io.parley.access.Rights;
 import io.parley.access.Role;
 import io.parley.api.guard.ApiPlugin;
@@ -18,6 +19,7 @@ import io.parley.node.monitor.NodeMonitor;
 import io.parley.node.monitor.Release;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import jakarta.json.JsonArray;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
@@ -45,7 +47,8 @@ public class StatusResource {
   /** Returns the facts that decide readiness. */
   @GET
   public Response status(@Context HttpServletRequest request) {
-    Rights rights = RequestContext.of(request).caller().rights();
+    Caller caller = RequestContext.of(request).caller();
+    Rights rights = caller.rights();
     List<String> problems = monitor.get().problems();
     JsonObjectBuilder progress = RetentionJson.progress(erasures.get().status());
     progress.addAll(plugin.erasureStatus(rights, problems.isEmpty()));
@@ -69,11 +72,18 @@ public class StatusResource {
             .add("damaged", monitor.get().damaged())
             .addAll(ArchiveJson.status(archive.get().view(), rights))
             .addAll(disk.get().latest().map(StatusResource::disk).orElseGet(Json::object))
-            .addAll(RequestContext.of(request).caller().may(Role.ADMIN) ? setup() : Json.object())
+            .addAll(caller.may(Role.ADMIN) ? setup().addAll(conflicts()) : Json.object())
             .add("erasures", progress)
             .add("backup", BackupResource.summary(backups.get()))
             .add("problems", Json.strings(problems))
-            .add("warnings", Json.strings(ArchiveJson.visible(monitor.get().warnings(), rights))));
+            .add(
+                "warnings",
+                Json.strings(StatusWarnings.visible(monitor.get().warnings(), caller))));
+  }
+
+  private JsonObjectBuilder conflicts() {
+    JsonArray open = plugin.conflicts().build();
+    return open.isEmpty() ? Json.object() : Json.object().add("conflicts", open);
   }
 
   private JsonObjectBuilder setup() {

@@ -3,6 +3,7 @@ package io.parley.api.guard;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.parley.access.Caller;
 import io.parley.access.Rights;
+import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObjectBuilder;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +25,9 @@ public interface ApiPlugin {
 
   /** Further members of the status of erasures. For {@code ready}, see {@link #addMetrics}. */
   JsonObjectBuilder erasureStatus(Rights rights, boolean ready);
+
+  /** The open conflicts of definitions and users, for an administrator. It reads no database. */
+  JsonArrayBuilder conflicts();
 
   /** What an administrator must know after an import. */
   List<String> importWarnings();

@@ -2,6 +2,7 @@ package io.parley.app.view;
 
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -9,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +22,12 @@ import org.jspecify.annotations.Nullable;
  */
 public record DroppedVersion(PeriodRange periods, Map<String, String> terms, long time) {
   private static final String NONE = "none";
+  private static final List<String> SINGLE = List.of("where", "filter", "key");
+  private static final List<String> NAMED = List.of("computed", "fields", "values");
+
+  /** The members of a definition that its {@link #terms} have. */
+  public static final List<String> MEMBERS =
+      Stream.of(List.of("rules"), SINGLE, NAMED).flatMap(List::stream).toList();
 
   /**
    * What a change drops.
@@ -34,6 +42,22 @@ public record DroppedVersion(PeriodRange periods, Map<String, String> terms, lon
     int known = before.earlier().size();
     String from =
         next != null && next.earlier().size() > known ? next.earlier().get(known).until() : "";
+    return since(from, before, next, time);
+  }
+
+  /** What a concurrent change had from its own first period on, and the kept definition lacks. */
+  public static List<DroppedVersion> lost(ViewDefinition lost, ViewDefinition kept, long time) {
+    String from =
+        lost.earlier().stream()
+            .dropWhile(kept.earlier()::contains)
+            .map(Versions.Earlier::until)
+            .min(Comparator.naturalOrder())
+            .orElse("");
+    return since(from, lost, kept, time);
+  }
+
+  private static List<DroppedVersion> since(
+      String from, ViewDefinition before, @Nullable ViewDefinition next, long time) {
     return Versions.byRange(before).entrySet().stream()
         .filter(one -> one.getKey().from().compareTo(from) >= 0)
         .map(one -> new DroppedVersion(one.getKey(), termsOf(one.getValue()), time))
@@ -44,10 +68,10 @@ public record DroppedVersion(PeriodRange periods, Map<String, String> terms, lon
   private static Map<String, String> termsOf(ViewDefinition view) {
     JsonObject json = view.json();
     Map<String, String> terms = new TreeMap<>(Map.of("rules", Integer.toString(view.rules())));
-    for (String member : List.of("where", "filter", "key")) {
+    for (String member : SINGLE) {
       terms.put(member, Objects.toString(json.get(member), NONE));
     }
-    for (String member : List.of("computed", "fields", "values")) {
+    for (String member : NAMED) {
       json.getOrDefault(member, JsonValue.EMPTY_JSON_OBJECT)
           .asJsonObject()
           .forEach((name, value) -> terms.put(member + "." + name, value.toString()));

@@ -2,6 +2,7 @@ package io.parley.cli.admin;
 
 import com.google.gson.JsonNull;
 import io.parley.cli.remote.Api;
+import io.parley.cli.remote.ApiException;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.remote.NodeCommand;
 import io.parley.cli.support.CommandException;
@@ -45,9 +46,11 @@ public final class UsersCommand extends UserList {
     }
 
     Fields existing() {
-      return api()
-          .find(path())
-          .orElseThrow(() -> new CommandException(Exit.REFUSED, "this node has no user " + name));
+      return api().find(path()).orElseThrow(this::unknown);
+    }
+
+    CommandException unknown() {
+      return new CommandException(Exit.REFUSED, "this node has no user " + name);
     }
 
     Exit report(String verb, Fields user) {
@@ -175,10 +178,23 @@ public final class UsersCommand extends UserList {
   static final class Remove extends OneUser {
     @Override
     protected Exit run() {
-      Fields user = existing();
+      Fields user = api().find(path()).orElse(null);
+      if (user == null) {
+        return settle();
+      }
       // Without the scope, a retry could also remove a cluster user of the same name.
       api().delete(path() + (user.has("scope") ? "?scope=" + user.text("scope") : ""));
       return report("Removed", user);
+    }
+
+    /** The node takes the removal of a removed user if that settles a conflict. */
+    private Exit settle() {
+      try {
+        api().delete(path() + "?scope=cluster");
+      } catch (ApiException e) {
+        throw e.status == 404 ? unknown() : e;
+      }
+      return report("Removed", Fields.of("name", name, "scope", "cluster"));
     }
   }
 }

@@ -151,6 +151,11 @@ public final class Accounts implements Users {
             User.requireName(name),
             scope == User.Scope.NODE ? User.Scope.CLUSTER : User.Scope.NODE);
     if (find(name, scope).isEmpty()) {
+      if (cluster.find(name).isEmpty() && cluster.hasConflict(name)) {
+        // A removal has won against a change, and repeating it settles that.
+        cluster.remove(name);
+        return;
+      }
       throw new UnknownNameException(
           "user: got \"%s\", which this node does not know%s"
               .formatted(name, remaining.isEmpty() ? "" : " in the scope " + scope.label()));

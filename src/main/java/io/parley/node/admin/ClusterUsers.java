@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,11 +35,18 @@ public final class ClusterUsers implements Users {
 
   private final Supplier<List<NamedCell>> stored;
   private final CellWriter writer;
+  private final Predicate<String> inConflict;
   private final Map<String, User> users = new ConcurrentSkipListMap<>();
   private final AtomicLong changes = new AtomicLong();
 
-  /** Loads the users from {@code stored}, which reads their live cells. */
-  public ClusterUsers(Supplier<List<NamedCell>> stored, CellWriter writer) {
+  /**
+   * Loads the users from {@code stored}, which reads their live cells.
+   *
+   * @param inConflict whether a name has concurrent changes that are not settled
+   */
+  public ClusterUsers(
+      Supplier<List<NamedCell>> stored, CellWriter writer, Predicate<String> inConflict) {
+    this.inConflict = inConflict;
     this.stored = stored;
     this.writer = writer;
     load();
@@ -73,6 +81,10 @@ public final class ClusterUsers implements Users {
                 user.password().encoded(),
                 roles,
                 RightsFormat.stored(user.rights())));
+  }
+
+  boolean hasConflict(String name) {
+    return inConflict.test(name);
   }
 
   void remove(String name) {

@@ -10,14 +10,12 @@ import io.parley.replica.CellKey;
 import io.parley.replica.CellKind;
 import io.parley.replica.NamedCell;
 import io.parley.replica.ReplicaState;
-import io.parley.replica.Stamp;
 import io.parley.replica.Store;
 import io.parley.replica.UnknownKindException;
 import io.parley.replica.WriteBatch;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
-import java.util.function.Function;
 
 /**
  * Reads and writes named cells of any kind. A kind without special rules for callers needs no other
@@ -86,10 +84,9 @@ public final class CellService {
     return new Write<>(batch -> known(change, batch), WEIGHT);
   }
 
-  /** Writes one cell and blocks until it is committed. Fails like {@link #writing}. */
-  public <C extends NamedCell> void writeAndWait(
-      CellKind<C> kind, String name, Function<Stamp, C> cell) {
-    Write<C> write = writing(kind, name, batch -> batch.write(cell));
+  /** As {@link #writing}, but blocks until the change is committed. */
+  void writeAndWait(CellKind<?> kind, String name, Operation<?> change) {
+    Write<?> write = writing(kind, name, change);
     try {
       writer.submit(write.operation(), write.bytes()).join();
     } catch (CompletionException e) {

@@ -10,12 +10,15 @@ import io.parley.replica.Changes;
 import io.parley.replica.NamedCell;
 import io.parley.replica.Stamp;
 import io.parley.replica.Store;
+import io.parley.replica.UserCell;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Definition;
 import io.parley.replica.internal.DefinitionKind;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +53,7 @@ public final class DefinitionService {
 
   private final CellService cells;
   private final CachedCells<?, List<Definition>> cached;
+  private final DefinitionConflicts conflicts;
 
   /**
    * @param generation see {@link io.parley.replica.LogIndex#generation}
@@ -57,6 +61,7 @@ public final class DefinitionService {
   public DefinitionService(CellService cells, Store store, LongSupplier generation) {
     this.cells = cells;
     this.cached = new CachedCells<>(store, generation, CELLS.kind(), DefinitionService::live);
+    this.conflicts = new DefinitionConflicts(store, generation);
   }
 
   private static List<Definition> live(List<? extends NamedCell> cells) {
@@ -69,6 +74,11 @@ public final class DefinitionService {
   /** Takes note of a commit, without blocking. */
   public void committed(Changes changes) {
     cached.committed(changes);
+    conflicts.committed(changes);
+  }
+
+  public DefinitionConflicts conflicts() {
+    return conflicts;
   }
 
   /** Of all kinds, by name. */
@@ -82,7 +92,7 @@ public final class DefinitionService {
   }
 
   /**
-   * Creates or replaces a definition. An equal one is left as it is.
+   * Creates or replaces a definition. An equal one is left as it is. Either settles a conflict.
    *
    * @param max how many definitions of this kind there may be
    */
@@ -93,6 +103,9 @@ public final class DefinitionService {
         batch -> {
           Optional<Definition> present = present(batch, kind, name);
           if (present.isPresent() && present.get().json().equals(json)) {
+            if (DefinitionConflicts.in(batch, kind, name).isPresent()) {
+              conflicts.settle(batch, kind, name);
+            }
             return new Stored(present.get(), false);
           }
           if (present.isEmpty() && all(kind).size() >= max) {
@@ -100,9 +113,28 @@ public final class DefinitionService {
                 "The cluster has %d %ss, which is the limit. Delete one first"
                     .formatted(max, kind));
           }
-          NamedCell cell = batch.write(stamp -> CELLS.cell(stamp, kind, name, json));
+          NamedCell cell = write(batch, kind, name, json);
           return new Stored(new Definition(kind, name, json, cell.timestamp()), present.isEmpty());
         });
+  }
+
+  private NamedCell write(WriteBatch batch, String kind, String name, @Nullable String json) {
+    return conflicts.recording(
+        batch, kind, name, () -> batch.write(stamp -> CELLS.cell(stamp, kind, name, json)));
+  }
+
+  /** Changes or removes a user of the cluster, and blocks until that is committed. */
+  public void writeUser(String name, Function<Stamp, UserCell> cell) {
+    cells.writeAndWait(
+        UserCell.KIND,
+        name,
+        batch ->
+            conflicts.recording(batch, DefinitionConflict.USER, name, () -> batch.write(cell)));
+  }
+
+  /** Deletes a definition as the consequence of another write, which no peer may hold up. */
+  public void deleteImplied(WriteBatch batch, String kind, String name) {
+    var unused = conflicts.recording(batch, kind, name, () -> record(batch, kind, name, null));
   }
 
   /**
@@ -117,12 +149,28 @@ public final class DefinitionService {
     return live(batch.named(CELLS.kind(), CELLS.cellName(kind, name))).stream().findFirst();
   }
 
+  /**
+   * What a deletion would remove: the definition, or else one that has lost to a deletion, so that
+   * deleting it again settles the conflict.
+   */
+  public static Optional<Definition> deletable(WriteBatch batch, String kind, String name) {
+    return present(batch, kind, name)
+        .or(
+            () ->
+                DefinitionConflicts.in(batch, kind, name)
+                    .map(conflict -> conflict.lost().get(0))
+                    .map(
+                        lost ->
+                            new Definition(
+                                kind, name, Objects.requireNonNull(lost.json()), lost.time())));
+  }
+
   /** Deletes a definition, and returns it. Fails with an {@link UnknownNameException}. */
   public Write<Definition> deleting(String kind, String name) {
     return cells.removing(
         batch -> {
-          Definition present = present(batch, kind, name).orElseThrow(() -> unknown(kind, name));
-          batch.write(stamp -> CELLS.cell(stamp, kind, name, null));
+          Definition present = deletable(batch, kind, name).orElseThrow(() -> unknown(kind, name));
+          write(batch, kind, name, null);
           return present;
         });
   }

@@ -3,14 +3,19 @@ package io.parley.it.cluster;
 import static io.parley.it.support.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.cli.Run;
 import io.parley.it.Tier;
+import io.parley.it.server.Server;
 import io.parley.it.support.Admin;
 import io.parley.it.support.NodeClient;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonValue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -62,6 +67,72 @@ class StatementsIT extends ClusterTest {
           .expect(0);
     } finally {
       cluster.client(0).call("DELETE", VIEW, null, null).expect(204);
+    }
+  }
+
+  @Test
+  void aPriceAndAUserThatLoseInASplitAreReportedUntilTheyAreSettled() {
+    String view = "/views/rivals";
+    String user = "/users/rival?scope=cluster";
+    String priced =
+        "{'streams':['rivals'],'period':'month','computed':{'net':'n * %d'},'values':{'net':{'sum':'net'}}}";
+    put(0, view, priced.formatted(1)).expect(201);
+    put(0, user, "{'password':'a good password','roles':['parley-reader']}").expect(201);
+    cluster.awaitEqual();
+    try {
+      cluster.split(cluster.server(1));
+      put(0, view + "?from=2025-02", priced.formatted(3)).expect(200);
+      put(1, view + "?from=2025-02", priced.formatted(2)).expect(200);
+      put(0, user, "{'roles':['parley-writer']}").expect(200);
+      cluster.client(1).call("DELETE", user, null, null).expect(204);
+      cluster.heal();
+      cluster.awaitEqual();
+
+      awaitConflicts(2);
+      String price = "computed.net changes from \"n * 3\" to \"n * 2\"";
+      command("status").expect(0, price, "user \"rival\" has a conflict", "parley-writer");
+      JsonObject status = cluster.client(2).call("GET", view, null, null).expect(200).json();
+      assertTrue(status.getString("definitionConflict").contains(price), status::toString);
+      assertTrue(download(1, view + "/periods/2025-02").contains("has a conflict"));
+
+      put(2, view + "?from=2025-02", priced.formatted(3)).expect(200);
+      command("users", "remove", "rival").expect(0, "Removed rival");
+      awaitConflicts(0);
+      cluster.client(0).call("DELETE", user, null, null).expect(404);
+    } finally {
+      cluster.heal();
+      cluster.awaitEqual();
+      cluster.client(0).call("DELETE", view, null, null);
+      cluster.client(0).call("DELETE", user, null, null);
+    }
+  }
+
+  private NodeClient.Answer put(int node, String path, String json) {
+    return cluster.client(node).call("PUT", path, NodeClient.JSON, json.replace('\'', '"'));
+  }
+
+  private Run command(String... words) {
+    Stream<Object> login =
+        Stream.of(
+            "--url",
+            cluster.server(1).url(),
+            "--user",
+            Admin.NAME,
+            "--password-file",
+            Admin.file());
+    return Run.of(Stream.concat(Stream.of(words), login).toArray());
+  }
+
+  private void awaitConflicts(int count) {
+    for (Server server : cluster.servers()) {
+      eventually(
+          server + " has " + count + " conflicts",
+          () -> server.client().call("GET", "/status", null, null).expect(200).json(),
+          status ->
+              status.getOrDefault("conflicts", JsonValue.EMPTY_JSON_ARRAY).asJsonArray().size()
+                  == count);
+      String metrics = server.client().call("GET", "/metrics", null, null).expect(200).body();
+      assertTrue(metrics.matches("(?s).*\\nparley_definition_conflicts\\S* " + count + "\\b.*"));
     }
   }
 

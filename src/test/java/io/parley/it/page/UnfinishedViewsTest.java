@@ -57,6 +57,14 @@ class UnfinishedViewsTest {
   }
 
   @Test
+  void aViewShowsItsConflict() {
+    state("'ready','definitionConflict':'view usage has a conflict'");
+    respond("totals", "{'items':[],'more':false}");
+    logIn("?view=usage");
+    page.see(keyed("/conflict"), "View usage has a conflict.");
+  }
+
+  @Test
   void aDownloadThatEndsInMidLineIsRefused() {
     state("'ready'");
     respond("totals", "{'items':[],'more':false}");

@@ -31,7 +31,7 @@ class ClusterUsersTest {
   private final UserReplica replica = new UserReplica();
   private Supplier<List<NamedCell>> stored = replica::live;
   private final ClusterUsers users =
-      new ClusterUsers(() -> stored.get(), (name, cell) -> replica.write(cell));
+      new ClusterUsers(() -> stored.get(), (name, cell) -> replica.write(cell), name -> false);
 
   private Changes write(String name, String hash) {
     return replica.write(

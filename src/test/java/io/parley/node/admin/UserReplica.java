@@ -13,7 +13,8 @@ import java.util.function.Function;
 /** The cluster's users on a replica in memory. */
 final class UserReplica {
   private final Replica replica = Replicas.open("n1");
-  final ClusterUsers users = new ClusterUsers(this::live, (name, cell) -> write(cell));
+  final ClusterUsers users =
+      new ClusterUsers(this::live, (name, cell) -> write(cell), name -> false);
 
   List<NamedCell> live() {
     return replica

@@ -74,8 +74,7 @@ public final class TokenHost implements Writes, Users {
     definitions = new DefinitionService(cells, store, store.index()::generation);
     clusterUsers =
         new ClusterUsers(
-            () -> List.copyOf(store.all(UserCell.KIND)),
-            (name, cell) -> cells.writeAndWait(UserCell.KIND, name, cell));
+            () -> List.copyOf(store.all(UserCell.KIND)), definitions::writeUser, name -> false);
     store.afterCommit(
         changes -> {
           definitions.committed(changes);

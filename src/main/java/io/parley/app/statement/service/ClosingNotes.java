@@ -145,6 +145,8 @@ public final class ClosingNotes {
 
   private List<String> warnings(Period period, long opened) {
     return Stream.of(
+            // The conflict may arrive while the closing waits for the other nodes.
+            ConflictHolds.warnings(ledger, opened),
             dropped.stream()
                 .filter(one -> isDue(one, period.name(), opened))
                 .flatMap(one -> one.warning(ledger.definition()).stream()),

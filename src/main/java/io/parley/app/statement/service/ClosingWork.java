@@ -183,7 +183,7 @@ final class ClosingWork {
                 if (rows.isCurrent()) {
                   ledger.reviewed = review;
                   nextReview.put(ledger, now + review.work() * MICROS_PER_ROW);
-                  if (!restores.holds(ledger.view)) {
+                  if (!awaitsAdministrator(ledger)) {
                     orderDue(view, review, reports, now);
                   }
                 }
@@ -200,6 +200,10 @@ final class ClosingWork {
       failed(view, e);
       nextReview.put(ledger, now + RETRY);
     }
+  }
+
+  private boolean awaitsAdministrator(Ledger ledger) {
+    return restores.holds(ledger.view) || ConflictHolds.holds(ledger);
   }
 
   /** Orders the earliest period that is due. */
@@ -235,8 +239,8 @@ final class ClosingWork {
       if (ledger == null) {
         throw new UnknownNameException("view \"%s\": it has no period any more".formatted(view));
       }
-      // The record of another node's restore may have arrived since the order.
-      if (closer.order.by() == null && restores.holds(ledger.view)) {
+      // A conflict, or the record of another node's restore, may have arrived since the order.
+      if (closer.order.by() == null && awaitsAdministrator(ledger)) {
         throw new ClosingRefusedException("The view waits for an administrator", List.of());
       }
       more =

@@ -3,6 +3,7 @@ package io.parley.app.threshold.service;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.node.error.ParleyException;
+import io.parley.node.state.DefinitionConflicts;
 import io.parley.replica.CellKinds;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
@@ -38,9 +39,10 @@ final class KeyRemoval {
     boolean allArrived = erasure.version() <= stable.get(erasure.origin());
     try {
       List<Threshold> covered = thresholds.stored().stream().filter(erased::covers).toList();
+      List<Threshold> recorded = thresholds.recorded().stream().filter(erased::covers).toList();
       List<Entry> late = allArrived ? lateNotices() : List.of();
-      if (!covered.isEmpty() || !late.isEmpty()) {
-        parts.commit(batch -> remove(batch, covered, late), 1);
+      if (!covered.isEmpty() || !recorded.isEmpty() || !late.isEmpty()) {
+        parts.commit(batch -> remove(batch, covered, recorded, late), 1);
       }
       return allArrived;
     } catch (ParleyException e) {
@@ -49,8 +51,12 @@ final class KeyRemoval {
     }
   }
 
-  private boolean remove(WriteBatch batch, List<Threshold> covered, List<Entry> late) {
-    covered.forEach(one -> Thresholds.delete(batch, one));
+  private boolean remove(
+      WriteBatch batch, List<Threshold> covered, List<Threshold> recorded, List<Entry> late) {
+    covered.forEach(one -> thresholds.delete(batch, one));
+    // The key may also be in a change that has lost, or that an earlier release has replaced.
+    DefinitionConflicts conflicts = parts.views().definitions().conflicts();
+    recorded.forEach(one -> conflicts.settle(batch, Threshold.KIND, one.storedName()));
     for (Entry notice : late) {
       if (CellKinds.locks(batch, notice.stream()).lock(notice.stream()) == null) {
         Erasures.entry(batch, notice, erasure.reason(), erasure.by());

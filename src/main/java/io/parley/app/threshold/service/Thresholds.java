@@ -111,6 +111,13 @@ public final class Thresholds {
     return parsed.values().stream().flatMap(Optional::stream).toList();
   }
 
+  /** Those that the records of changes hold, which includes the losers of conflicts. */
+  List<Threshold> recorded() {
+    return parts.views().definitions().conflicts().recorded(Threshold.KIND).stream()
+        .flatMap(one -> read(one).stream())
+        .toList();
+  }
+
   /** Whether a later release has stored one that this one cannot read. */
   synchronized boolean hasUnreadable() {
     return parsed.containsValue(Optional.<Threshold>empty());
@@ -182,7 +189,7 @@ public final class Thresholds {
     Write<Definition> write = parts.views().definitions().deleting(Threshold.KIND, stored);
     return new Write<>(
         batch -> {
-          if (DefinitionService.present(batch, Threshold.KIND, stored).isEmpty()) {
+          if (DefinitionService.deletable(batch, Threshold.KIND, stored).isEmpty()) {
             throw DefinitionService.unknown(Threshold.KIND, name);
           }
           return write.operation().stage(batch);
@@ -199,9 +206,9 @@ public final class Thresholds {
   }
 
   /** It leaves a replacement alone. */
-  static void delete(WriteBatch batch, Threshold threshold) {
+  void delete(WriteBatch batch, Threshold threshold) {
     if (isPresent(batch, threshold)) {
-      DefinitionService.record(batch, Threshold.KIND, threshold.storedName(), null);
+      parts.views().definitions().deleteImplied(batch, Threshold.KIND, threshold.storedName());
     }
   }
 

@@ -9,8 +9,10 @@ import io.parley.app.view.service.BilledPeriods;
 import io.parley.app.view.service.View;
 import io.parley.app.view.service.Views;
 import io.parley.json.DefinitionJson;
+import io.parley.node.error.ReplicationException;
 import io.parley.node.state.DefinitionService;
 import io.parley.node.writer.Write;
+import io.parley.replica.internal.Definition;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -103,7 +105,10 @@ final class Redefinition {
   Write<DefinitionService.Stored> write() {
     ViewDefinition next = next();
     statements.requireDefinable(name, next);
-    if (from != null || statements.billedDefinition(name).isPresent()) {
+    if (from != null) {
+      return unlessOvertaken(next, views.defining(name, next));
+    }
+    if (statements.billedDefinition(name).isPresent()) {
       return views.defining(name, next);
     }
     int least = present.map(ViewDefinition::protocol).orElse(0);
@@ -114,6 +119,26 @@ final class Redefinition {
             .map(rules -> ViewDefinition.parse(json, rules))
             .filter(one -> one.protocol() >= least)
             .toList());
+  }
+
+  /**
+   * A change from a period on is built on the definition that was read. It would drop one that has
+   * arrived since, and leave no conflict, because the writer has then seen that one.
+   */
+  private Write<DefinitionService.Stored> unlessOvertaken(
+      ViewDefinition next, Write<DefinitionService.Stored> write) {
+    Optional<String> read = stored.map(view -> view.stored().json());
+    return new Write<>(
+        batch -> {
+          Optional<String> now =
+              DefinitionService.present(batch, Views.KIND, name).map(Definition::json);
+          if (!now.equals(read) && !now.equals(Optional.of(next.stored()))) {
+            throw new ReplicationException(
+                "view \"%s\": it has changed; try again".formatted(name));
+          }
+          return write.operation().stage(batch);
+        },
+        write.bytes());
   }
 
   /** Leaves a view alone that exists now, or when the writer comes to it. */

@@ -23,6 +23,7 @@ import io.parley.app.view.service.DroppedVersions;
 import io.parley.app.view.service.StoredFormulas;
 import io.parley.app.view.service.View;
 import io.parley.app.view.service.ViewBehindException;
+import io.parley.app.view.service.ViewConflicts;
 import io.parley.app.view.service.ViewStatus;
 import io.parley.app.view.service.Views;
 import io.parley.archive.format.Layout;
@@ -409,6 +410,16 @@ public final class ViewType implements DefinitionType {
             .filter(one -> one.time() == stored().time())
             .flatMap(one -> one.warning(view.definition()).stream())
             .forEach(warnings::add);
+        views
+            .definitions()
+            .conflicts()
+            .of(Views.KIND, view.name())
+            .map(ViewConflicts::warning)
+            .ifPresent(
+                conflict -> {
+                  warnings.add(conflict);
+                  json.add("definitionConflict", conflict);
+                });
         json.addAll(ViewJson.warnings(warnings));
       }
       String problem = status.problem();

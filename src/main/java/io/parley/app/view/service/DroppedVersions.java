@@ -4,6 +4,7 @@ import io.parley.app.view.DroppedVersion;
 import io.parley.app.view.PeriodRange;
 import io.parley.app.view.ViewDefinition;
 import io.parley.json.JsonTree;
+import io.parley.node.state.DefinitionConflict;
 import io.parley.node.state.DefinitionService;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Definition;
@@ -36,12 +37,17 @@ public final class DroppedVersions {
         .toList();
   }
 
-  /** As {@link Overruns#redefined}. It forgets the versions that the change puts back. */
+  /**
+   * As {@link Overruns#redefined}. It forgets the versions that the change puts back.
+   *
+   * @param settled the conflict that the change has settled, whose losers are dropped for good
+   */
   static void redefined(
       WriteBatch batch,
       String view,
       @Nullable ViewDefinition before,
-      @Nullable ViewDefinition next) {
+      @Nullable ViewDefinition next,
+      @Nullable DefinitionConflict settled) {
     long time = DefinitionService.present(batch, Views.KIND, view).map(Definition::time).orElse(0L);
     List<DroppedVersion> known =
         DefinitionService.present(batch, Views.CLOSING, name(view))
@@ -55,6 +61,9 @@ public final class DroppedVersions {
     }
     if (before != null) {
       all.addAll(DroppedVersion.between(before, next, time));
+    }
+    if (settled != null && next != null) {
+      all.addAll(ViewConflicts.dropped(settled, next, time));
     }
     while (json(all).getBytes(StandardCharsets.UTF_8).length > Definition.MAX_BYTES) {
       all.remove(0);

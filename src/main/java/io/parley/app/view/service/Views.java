@@ -9,6 +9,8 @@ import io.parley.concurrent.CachedCells;
 import io.parley.crdt.VersionVector;
 import io.parley.json.DefinitionJson;
 import io.parley.node.monitor.ReplicaLag;
+import io.parley.node.state.DefinitionConflict;
+import io.parley.node.state.DefinitionConflicts;
 import io.parley.node.state.DefinitionService;
 import io.parley.node.state.WholeLog;
 import io.parley.node.writer.Operation;
@@ -219,9 +221,10 @@ public final class Views {
     return new Write<>(
         batch -> {
           ViewDefinition before = Overruns.withPeriods(batch, name);
+          DefinitionConflict settled = DefinitionConflicts.in(batch, KIND, name).orElse(null);
           T result = write.operation().stage(batch);
           Overruns.redefined(batch, name, before, next, expiries.get());
-          DroppedVersions.redefined(batch, name, before, next);
+          DroppedVersions.redefined(batch, name, before, next, settled);
           return result;
         },
         write.bytes());

@@ -1,0 +1,100 @@
+package io.parley.app;
+
+import io.parley.app.sink.SinkDefinition;
+import io.parley.app.site.service.hub.Sites;
+import io.parley.app.view.service.ViewConflicts;
+import io.parley.app.view.service.Views;
+import io.parley.json.Differences;
+import io.parley.json.JsonTree;
+import io.parley.node.state.DefinitionConflict;
+import jakarta.json.JsonObject;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** One conflict as an administrator sees it, without the secrets of its definitions. */
+record ConflictText(DefinitionConflict conflict) {
+  private static final String THRESHOLD = "threshold";
+
+  /** What has happened, and how to settle it. */
+  String warning() {
+    String kind = conflict.kind();
+    if (kind.equals(Views.KIND)) {
+      return ViewConflicts.warning(conflict);
+    }
+    boolean holds = kind.equals(Sites.KIND) || kind.equals(Sites.TEMPLATE);
+    return "%s \"%s\"%s has a conflict: %s. %s %s"
+        .formatted(
+            kind,
+            name(),
+            view().map(" of view \"%s\""::formatted).orElse(""),
+            losses(),
+            holds ? "No period closes by itself until you" : "To settle it,",
+            step());
+  }
+
+  private String step() {
+    boolean isUser = conflict.kind().equals(DefinitionConflict.USER);
+    if (conflict.kept().json() == null) {
+      return isUser ? "add the user or remove it again" : "define it or delete it again";
+    }
+    return isUser
+        ? "set its roles or password again, changed or not, or remove it"
+        : "define it again, changed or not, or delete it";
+  }
+
+  /** It has no threshold's name or key, because an erasure does not reach a server's log. */
+  String losses() {
+    return conflict.describe(
+        conflict.kind().equals(Views.KIND) ? ViewConflicts::differences : this::differences);
+  }
+
+  private List<String> differences(String lost, @Nullable String kept) {
+    return Differences.between(
+        Differences.read(lost), kept == null ? null : Differences.read(kept), this::shown);
+  }
+
+  /** The name that its routes take. A threshold is stored under a hash. */
+  String name() {
+    return ofThreshold("name").orElse(conflict.name());
+  }
+
+  /** The view of a threshold. */
+  Optional<String> view() {
+    return ofThreshold("view");
+  }
+
+  private Optional<String> ofThreshold(String member) {
+    return Stream.concat(Stream.of(conflict.kept()), conflict.lost().stream())
+        .filter(one -> conflict.kind().equals(THRESHOLD))
+        .flatMap(one -> Stream.ofNullable(one.json()))
+        .findFirst()
+        .map(json -> Differences.read(json).getString(member));
+  }
+
+  /** What may be shown of one of its definitions. */
+  JsonObject shown(JsonObject definition) {
+    return switch (conflict.kind()) {
+      case DefinitionConflict.USER -> Differences.without(definition, List.of("password"));
+      case THRESHOLD -> Differences.without(definition, List.of("name", "key"));
+      case SinkDefinition.KIND -> withOrigin(Differences.without(definition, List.of("reads")));
+      default -> definition;
+    };
+  }
+
+  /** The rest of a webhook's URL may hold a token. */
+  private static JsonObject withOrigin(JsonObject sink) {
+    JsonObject webhook = sink.getJsonObject("webhook");
+    if (webhook == null) {
+      return sink;
+    }
+    URI url = URI.create(webhook.getString("url"));
+    String origin = url.getScheme() + "://" + url.getRawAuthority();
+    return JsonTree.PROVIDER
+        .createObjectBuilder(sink)
+        .add("webhook", JsonTree.PROVIDER.createObjectBuilder(webhook).add("url", origin))
+        .build();
+  }
+}

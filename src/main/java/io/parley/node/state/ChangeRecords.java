@@ -1,0 +1,153 @@
+package io.parley.node.state;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.parley.json.DefinitionJson;
+import io.parley.node.state.DefinitionConflict.Change;
+import io.parley.replica.CellKind;
+import io.parley.replica.CellKinds;
+import io.parley.replica.NamedCell;
+import io.parley.replica.Stamp;
+import io.parley.replica.UnknownKindException;
+import io.parley.replica.UserCell;
+import io.parley.replica.WriteBatch;
+import io.parley.replica.internal.Definition;
+import io.parley.replica.internal.Provenance;
+import io.parley.replica.internal.RecordKind;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The record that accompanies one definition or user. The definition's own cell keeps only the
+ * latest write, so each change also writes its text as a record, of which concurrent ones all stay.
+ * Records with different texts are a conflict, and the next change replaces them all.
+ *
+ * <p>Releases up to 1.1.0 write no record. A definition that no record accounts for is therefore
+ * such a node's, and is later than all the records, so it ends their conflict.
+ */
+record ChangeRecords(String kind, String name) {
+  static final RecordKind<CellKind<?>, NamedCell, Stamp> CELLS = CellKinds.records();
+
+  private static final String PREFIX = "changes/";
+
+  /** The kinds that people define. The node's own notes may overwrite each other. */
+  private static final Set<String> KINDS =
+      Set.of("view", "sink", "site", "site-template", "threshold", DefinitionConflict.USER);
+
+  /** Reads the cells of a kind and name, from a store or a batch. */
+  interface Cells extends BiFunction<CellKind<?>, String, List<? extends NamedCell>> {}
+
+  /** Those that a cell belongs to, as one of the records or as their definition. */
+  static Optional<ChangeRecords> of(NamedCell cell) {
+    int tag = cell.kind().tag();
+    if (tag == UserCell.KIND.tag()) {
+      return Optional.of(new ChangeRecords(DefinitionConflict.USER, cell.name()));
+    }
+    if (tag == CellKinds.definitions().kind().tag()) {
+      return parse(cell.name());
+    }
+    return tag == CELLS.kind().tag() && cell.name().startsWith(PREFIX)
+        ? parse(cell.name().substring(PREFIX.length()))
+        : Optional.empty();
+  }
+
+  private static Optional<ChangeRecords> parse(String path) {
+    String[] parts = path.split("/", 2);
+    return parts.length == 2 && KINDS.contains(parts[0])
+        ? Optional.of(new ChangeRecords(parts[0], parts[1]))
+        : Optional.empty();
+  }
+
+  boolean areKept() {
+    return KINDS.contains(kind);
+  }
+
+  private String cellName() {
+    return PREFIX + kind + "/" + name;
+  }
+
+  /** The earliest first. */
+  List<Change> read(Cells cells) {
+    return cells.apply(CELLS.kind(), cellName()).stream()
+        .sorted(Comparator.comparingLong(NamedCell::timestamp).thenComparing(NamedCell::origin))
+        .map(
+            cell -> {
+              byte[] text = CELLS.value(cell);
+              return new Change(
+                  cell.origin().node(),
+                  cell.timestamp(),
+                  text.length == 0 ? null : new String(text, UTF_8));
+            })
+        .toList();
+  }
+
+  /** The conflict among the changes that {@link #read} has given. */
+  Optional<DefinitionConflict> conflict(List<Change> changes, Cells cells) {
+    if (changes.size() < 2) {
+      return Optional.empty();
+    }
+    Optional<? extends NamedCell> definition = definition(cells);
+    String text = definition.map(ChangeRecords::text).orElse(null);
+    long written = definition.map(NamedCell::timestamp).orElse(0L);
+    Set<@Nullable String> seen = new HashSet<>();
+    seen.add(text);
+    List<Change> lost = changes.stream().filter(one -> seen.add(one.json())).toList();
+    return changes.stream()
+        .filter(one -> !lost.isEmpty() && one.time() > written && Objects.equals(one.json(), text))
+        .findFirst()
+        .map(kept -> new DefinitionConflict(kind, name, kept, lost));
+  }
+
+  /** Replaces all records by one of the definition that the batch now has. */
+  void write(WriteBatch batch) {
+    if (!mayWrite(batch)) {
+      return;
+    }
+    byte[] text = definition(batch::named).map(ChangeRecords::text).orElse("").getBytes(UTF_8);
+    List<? extends NamedCell> present = batch.named(CELLS.kind(), cellName());
+    batch.writeImplied(stamp -> CELLS.cell(stamp, cellName(), present, text));
+  }
+
+  /** Users are older than records, and must stay changeable beside a peer of that time. */
+  private boolean mayWrite(WriteBatch batch) {
+    try {
+      batch.require(Provenance.SINCE);
+      return true;
+    } catch (UnknownKindException e) {
+      // A definition is as new as a record, so the peer could not catch up anyway.
+      return !kind.equals(DefinitionConflict.USER);
+    }
+  }
+
+  private Optional<? extends NamedCell> definition(Cells cells) {
+    var definitions = CellKinds.definitions();
+    return (kind.equals(DefinitionConflict.USER)
+            ? cells.apply(UserCell.KIND, name)
+            : cells.apply(definitions.kind(), definitions.cellName(kind, name)))
+        .stream().findFirst();
+  }
+
+  private static @Nullable String text(NamedCell cell) {
+    if (cell instanceof UserCell user) {
+      return user.live() ? text(user.redacted()) : null;
+    }
+    Definition definition = CellKinds.definitions().read(cell);
+    return definition == null ? null : definition.json();
+  }
+
+  /** An export has records as they are, so this takes a user in the form that an export has. */
+  private static String text(UserCell redacted) {
+    return DefinitionJson.object()
+        .add("roles", DefinitionJson.strings(redacted.roles()))
+        .add("password", Objects.requireNonNull(redacted.passwordHash()))
+        .add("rights", Objects.requireNonNullElse(redacted.rights(), "unrestricted"))
+        .build()
+        .toString();
+  }
+}

@@ -1,0 +1,140 @@
+package io.parley.node.state;
+
+import io.parley.node.state.DefinitionConflict.Change;
+import io.parley.replica.Changes;
+import io.parley.replica.NamedCell;
+import io.parley.replica.Store;
+import io.parley.replica.WriteBatch;
+import io.parley.replica.internal.Definition;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * The open conflicts of all definitions and users; see {@link ChangeRecords}. It reads the store
+ * only for those that have changed. Thread-safe.
+ */
+public final class DefinitionConflicts {
+  private final Store store;
+  private final LongSupplier generation;
+  private final Set<ChangeRecords> outdated = ConcurrentHashMap.newKeySet();
+
+  /** Those that a staged write settles if it commits. */
+  private final Map<ChangeRecords, DefinitionConflict> settling = new ConcurrentHashMap<>();
+
+  private volatile Consumer<DefinitionConflict> onSettled = conflict -> {};
+
+  // Guarded by this.
+  private final Map<ChangeRecords, List<Change>> changes = new HashMap<>();
+  private final Map<ChangeRecords, DefinitionConflict> open = new HashMap<>();
+  private long loaded = -1;
+
+  DefinitionConflicts(Store store, LongSupplier generation) {
+    this.store = store;
+    this.generation = generation;
+  }
+
+  /** The listener hears of each conflict that this node settles. It runs on the writer. */
+  public void onSettled(Consumer<DefinitionConflict> listener) {
+    onSettled = listener;
+  }
+
+  void committed(Changes commit) {
+    for (NamedCell cell : commit.put()) {
+      ChangeRecords records = ChangeRecords.of(cell).orElse(null);
+      if (records != null) {
+        outdated.add(records);
+        DefinitionConflict settled = settling.remove(records);
+        if (settled != null && cell.origin().equals(commit.current())) {
+          onSettled.accept(settled);
+        }
+      }
+    }
+  }
+
+  /** By kind and name. It may read the store, so the writer must use {@link #in}. */
+  public synchronized List<DefinitionConflict> all() {
+    refresh();
+    return open.values().stream()
+        .sorted(
+            Comparator.comparing(DefinitionConflict::kind).thenComparing(DefinitionConflict::name))
+        .toList();
+  }
+
+  /** It may read the store. */
+  public synchronized Optional<DefinitionConflict> of(String kind, String name) {
+    refresh();
+    return Optional.ofNullable(open.get(new ChangeRecords(kind, name)));
+  }
+
+  /** Includes staged writes. */
+  public static Optional<DefinitionConflict> in(WriteBatch batch, String kind, String name) {
+    ChangeRecords records = new ChangeRecords(kind, name);
+    return records.conflict(records.read(batch::named), batch::named);
+  }
+
+  /** Every text of a kind that a record holds, whether it applies or not. It may read the store. */
+  public synchronized List<Definition> recorded(String kind) {
+    refresh();
+    List<Definition> all = new ArrayList<>();
+    changes.forEach(
+        (records, each) -> {
+          for (Change one : each) {
+            String json = one.json();
+            if (json != null && records.kind().equals(kind)) {
+              all.add(new Definition(kind, records.name(), json, one.time()));
+            }
+          }
+        });
+    return all;
+  }
+
+  /** Drops all recorded texts of a definition but the one that applies. */
+  public void settle(WriteBatch batch, String kind, String name) {
+    var unused = recording(batch, kind, name, () -> name);
+  }
+
+  /** Stages a change together with its record, which settles any conflict that this node has. */
+  <T> T recording(WriteBatch batch, String kind, String name, Supplier<T> change) {
+    ChangeRecords records = new ChangeRecords(kind, name);
+    if (!records.areKept()) {
+      return change.get();
+    }
+    Optional<DefinitionConflict> before = in(batch, kind, name);
+    T result = change.get();
+    records.write(batch);
+    before.ifPresent(conflict -> settling.put(records, conflict));
+    return result;
+  }
+
+  private void refresh() {
+    long now = generation.getAsLong();
+    if (loaded != now) {
+      outdated.addAll(changes.keySet());
+      store.all(ChangeRecords.CELLS.kind()).stream()
+          .flatMap(cell -> ChangeRecords.of(cell).stream())
+          .forEach(outdated::add);
+      loaded = now;
+    }
+    for (ChangeRecords records : List.copyOf(outdated)) {
+      // A commit that overtakes the read marks them again.
+      outdated.remove(records);
+      try {
+        List<Change> read = records.read(store::named);
+        changes.put(records, read);
+        open.compute(records, (same, old) -> records.conflict(read, store::named).orElse(null));
+      } catch (RuntimeException e) {
+        outdated.add(records);
+        throw e;
+      }
+    }
+  }
+}
