@@ -200,7 +200,11 @@ final class Company implements AutoCloseable {
             .putting(PERIODLESS, definition, null));
   }
 
-  private String definition(int factor) {
+  static String formula(int factor) {
+    return "amount * %d - amount * 2".formatted(factor + 2);
+  }
+
+  String definition(int factor) {
     boolean plain = setup.seed() % 2 == 0;
     return json(
         "{'streams':'sales.*','zone':'%s','period':'day',".formatted(ChangingZone.ID)
@@ -208,9 +212,7 @@ final class Company implements AutoCloseable {
             + (setup.hasGrace() ? "'grace':'2h'," : "")
             + "'fields':{'sale':'/sale'%s},".formatted(factor == 1 ? "" : ",'listed':'/amount'")
             + (plain ? "" : "'filter':'sale is not null','text':['/sale'],")
-            + (plain && factor == 1
-                ? ""
-                : "'computed':{'net':'amount * %d - amount * 2'},".formatted(factor + 2))
+            + (plain && factor == 1 ? "" : "'computed':{'net':'%s'},".formatted(formula(factor)))
             + "'values':{'count':{'count':true},'amount':{'sum':'%s'}}}"
                 .formatted(plain && factor == 1 ? "/amount" : "net"));
   }

@@ -158,7 +158,9 @@ final class Comparison {
       periods = days().stream().map(answers::period).toList();
       prices = new Prices.Check(model, periods);
       checkPeriods();
-      checkStatements(answers.allStatements(), allClosed);
+      List<JsonObject> statements = answers.allStatements();
+      model.rivalries.check(node, periods, statements);
+      checkStatements(statements, allClosed);
       checkTotals(answers, "");
       checkTotals(answers, "&window=day");
       new AccountCheck(

@@ -336,7 +336,13 @@ final class Director {
       }
       take(Form.BEGIN_TO_FORCE, from, rival.id);
     }
-    take(Form.REPRICE, from, node.id);
+    if (model.rivalries.isOpen() && random.nextInt(3) == 0) {
+      take(Form.KEEP_PRICE, node.id);
+    } else if (!rival.equals(node) && random.nextBoolean()) {
+      take(Form.RIVAL_PRICES, day(random.nextInt(3) - 1), rival.id, from, node.id);
+    } else {
+      take(Form.REPRICE, from, node.id);
+    }
   }
 
   private void disturbLine(Cluster shop) {

@@ -130,6 +130,7 @@ final class Model {
   final List<Arrival> arrivals = new ArrayList<>();
 
   final Prices prices = new Prices();
+  final Rivalries rivalries = new Rivalries();
 
   /** In the order of their appends. */
   final List<Copy> copies = new ArrayList<>();
@@ -355,6 +356,7 @@ final class Model {
     if (site.equals(Company.HQ)) {
       arrivals.removeIf(one -> one.time() > time);
       prices.restore(time);
+      rivalries.restore(time);
     }
     for (Copy copy : copies) {
       copy.rolledBack |= copy.site.equals(site) && copy.appended > time;

@@ -50,6 +50,19 @@ final class Prices {
     changes.add(new Change(from, ++highest, time));
   }
 
+  /** A concurrent change has won against this one, so no period may have it. */
+  void lost(int factor) {
+    changes.removeIf(one -> one.factor == factor);
+  }
+
+  int latest() {
+    return changes.get(changes.size() - 1).factor;
+  }
+
+  String latestFrom() {
+    return changes.get(changes.size() - 1).from;
+  }
+
   void knownEverywhere(long time) {
     changes.forEach(one -> one.known = Math.min(one.known, time));
   }

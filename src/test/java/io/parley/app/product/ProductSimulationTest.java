@@ -64,6 +64,7 @@ class ProductSimulationTest {
               "partial",
               "refund",
               "rival corrections",
+              "rival prices",
               "stored twice",
               "supplement"),
           reached);

@@ -44,6 +44,8 @@ record Step(Form form, List<String> values) {
     DEFINE_VIEW("define the view again"),
     PERIODLESS("define a view without periods at %s"),
     REPRICE("define the next price from %s on at %s"),
+    RIVAL_PRICES("define a price from %s on at %s and at once one from %s on at %s, and gossip"),
+    KEEP_PRICE("define the price that has won again at %s, and gossip"),
     REBUILD("rest, compare, and build the views of all nodes again"),
     ZONE("hq starts again with a %s time of UTC%s"),
     SPLIT("cut %s off"),

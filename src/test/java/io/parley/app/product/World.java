@@ -11,7 +11,6 @@ import io.parley.app.product.Model.Sale;
 import io.parley.app.sink.service.Sinks;
 import io.parley.app.site.service.transfer.Host;
 import io.parley.crdt.Origin;
-import io.parley.node.error.MergeConflictException;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.state.Appended;
 import io.parley.node.writer.Write;
@@ -58,6 +57,7 @@ final class World implements AutoCloseable {
   private final Map<Cluster, Saved> lastIncrements = new HashMap<>();
   private final Tills tills;
   private final Clerks clerks;
+  private final Pricing pricing;
 
   /** Whether all nodes of headquarters were restored since the last comparison. */
   private boolean restored;
@@ -71,6 +71,7 @@ final class World implements AutoCloseable {
     this.tills = new Tills(company, model, this::say);
     this.clerks = new Clerks(company, model, tills, this::say);
     this.comparison = new Comparison(company, model, run);
+    this.pricing = new Pricing(company, model, comparison, this::say);
     company.aroundTick = comparison.reusedIds::during;
     company.clusters().forEach(this::backUp);
   }
@@ -176,7 +177,14 @@ final class World implements AutoCloseable {
       case DELETE_VIEW -> deleteView();
       case DEFINE_VIEW -> defineAgain();
       case PERIODLESS -> company.definePeriodless(hq.node(step.text(0)));
-      case REPRICE -> reprice(hq.node(step.text(1)), step.text(0));
+      case REPRICE -> pricing.change(hq.node(step.text(1)), step.text(0));
+      case RIVAL_PRICES -> {
+        if (pricing.changeAtOnce(
+            hq.node(step.text(1)), step.text(0), hq.node(step.text(3)), step.text(2))) {
+          reached("rival prices");
+        }
+      }
+      case KEEP_PRICE -> pricing.keep(hq.node(step.text(0)));
       case REBUILD -> {
         rest();
         rebuild();
@@ -440,27 +448,6 @@ final class World implements AutoCloseable {
     Step.require(!company.hasView(hq.first()));
     comparison.releaseHold();
     company.defineView(hq.first(), 1, null);
-  }
-
-  /** Of two concurrent changes only one stays, so it waits until the last one has spread. */
-  private void reprice(Server node, String from) {
-    Step.require(company.agreesOnView());
-    comparison.releaseHold();
-    try {
-      company.defineView(node, model.prices.next(), from);
-      model.prices.changed(from, company.clock.now());
-      comparison.losses.viewRebuilt();
-    } catch (MergeConflictException e) {
-      say("  refused: " + e.getMessage());
-      Disagreement.unless(
-          new Answers(node)
-              .periods().stream()
-                  .anyMatch(
-                      one ->
-                          Comparison.isClosed(one) && one.getString("period").compareTo(from) >= 0),
-          "an open period can get a new definition",
-          e.getMessage());
-    }
   }
 
   private void notePrices() {
