@@ -3,7 +3,7 @@ info:
   title: Parley
   version: 1.2.0-SNAPSHOT
   description: |
-    Parley is a replicated event log with counters, registers and checkpoints. Every node accepts writes, all nodes converge by gossip, and signed Merkle proofs show what was written. Views, statements, sinks and sites turn the log into an audit trail, usage metering and branch sales. Paths are under the application, at /parley.
+    Parley is a replicated event log with counters, registers, sets, maps and checkpoints. Every node accepts writes, all nodes converge by gossip, and signed Merkle proofs show what was written. Views, statements, sinks and sites turn the log into an audit trail, usage metering and branch sales. Paths are under the application, at /parley.
 
     Every path answers 405 (`method-not-allowed`) with Allow for a method that it does not have, and HEAD and OPTIONS where it has GET. A transfer coding other than `chunked` is answered by 501 (`unknown-transfer-coding`). There are no modification dates: date conditions are ignored. Every call needs credentials: `parley-reader` may make every GET but that of users, forks, erasures and the audit; `parley-monitor` GET /metrics, /retention and /status alone; `parley-auditor` only GET under /tlog, the keys and policies of sites, and receipts without attributes and payload; `parley-writer` what a reader may, and write to the log, counters, maxima and registers, submit states, and create and join groups; `parley-corrector` what a writer may, and correct events; `parley-admin` everything. Rights may restrict a caller to some streams and names: lists and feeds omit the others, and other calls get 403.
 
@@ -43,12 +43,16 @@ tags:
   description: Named counters that go up and down
 - name: registers
   description: Named last-writer-wins values
+- name: sets
+  description: Named sets, in which an add survives a concurrent removal
+- name: maps
+  description: Named maps, which keep all values of concurrent writes of a key
 - name: batch
   description: Many small writes in one request
 - name: maxima
   description: Named numbers that rise until they are reset
 - name: watch
-  description: Changes of counters and registers
+  description: Changes of counters, maxima, registers, sets and maps
 - name: checkpoints
   description: States of all nodes under one root
 - name: replica
@@ -532,7 +536,7 @@ paths:
       operationId: watch
       tags:
       - watch
-      summary: Counters, maxima and registers as they are, and as they change, as server-sent events
+      summary: Counters, maxima, registers, sets and maps as they are, and as they change, as server-sent events
       description: 'Name what you want to see, up to 64 names and prefixes in all. The stream sends the current values first and then the changes. It may skip intermediate values but always sends the last one.'
       parameters:
       - name: counter
@@ -597,10 +601,15 @@ paths:
           type: array
           items:
             type: string
+      - {name: set, in: query, description: 'The members of a set', schema: {type: array, items: {type: string}}}
+      - {name: sets, in: query, description: 'The members of all sets whose names have this prefix; empty: all', schema: {type: array, items: {type: string}}}
+      - {name: map, in: query, description: 'The entries of a map', schema: {type: array, items: {type: string}}}
+      - {name: maps, in: query, description: 'The entries of all maps whose names have this prefix; empty: all', schema: {type: array, items: {type: string}}}
       responses:
         '200':
           description: 'For each counter `{"counter":"visits","value":"7"}`. For each maximum `{"maximum":"peak","value":"9"}`. For each register its name as `register`, `stamp`, `origin`, `timestamp`,
             `mediaType` and the value as `json`, `text` or `base64`; or `"deleted":true`, with `"expired":true` after its `expires`. An old deletion has an empty `stamp`, and no `origin` or `timestamp`.
+            For each member of a set and each entry of a map an `Element`; or `set` and `member`, or `map` and `key`, with `"deleted":true` and perhaps `"expired":true`.
             A reset counter has `"deleted":true` and the value 0; a reset maximum has it without a value. The event `synced` ends the current values. The event `reset` says to discard
             all values, because this node lacks a write that the client may have seen, or the client may have missed a deletion. Not every event has an id. A comment about every 15 s
             keeps the stream alive. A `page` is `{"items":[],"consistent":true,"cutOff":false}`. If it is `consistent`, the items so far are the values after one commit of this node.
@@ -3051,12 +3060,120 @@ paths:
           $ref: '#/components/responses/Unavailable'
         '507':
           $ref: '#/components/responses/LimitReached'
+  /api/v1/counter-expiries:
+    get:
+      operationId: listCounterExpiries
+      tags: [counters]
+      summary: The rules by which idle counters expire
+      description: It lists those that can apply to a counter that the caller may read.
+      parameters:
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: All rules
+          content: {application/json: {schema: {$ref: '#/components/schemas/CounterExpiries'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/counter-expiries/{prefix}:
+    put:
+      operationId: putCounterExpiry
+      tags: [counters]
+      summary: Let the idle counters under a prefix expire
+      description: Needs `parley-admin`, and is audited. A change that is concurrent with an expiry survives it. While a registered peer is too old for this, the response is 503.
+      parameters:
+      - {name: prefix, in: path, required: true, description: "The prefix of the counters' names, percent-encoded", schema: {type: string, minLength: 1, maxLength: 200}}
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/CounterExpiryChange'}
+            example: {idle: 10m}
+      responses:
+        '200':
+          description: The rule
+          content: {application/json: {schema: {$ref: '#/components/schemas/CounterExpiry'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '202':
+          description: Written, but on fewer nodes than `Parley-Nodes` asked for before the timeout. It keeps replicating
+          content: {application/json: {schema: {$ref: '#/components/schemas/CounterExpiry'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
+    delete:
+      operationId: deleteCounterExpiry
+      tags: [counters]
+      summary: Delete the rule of a prefix
+      description: Needs `parley-admin`, and is audited.
+      parameters:
+      - {name: prefix, in: path, required: true, description: "The prefix of the counters' names, percent-encoded", schema: {type: string, minLength: 1, maxLength: 200}}
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '204':
+          description: Deleted
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '202':
+          description: Written, but on fewer nodes than `Parley-Nodes` asked for before the timeout. It keeps replicating
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
   /api/v1/reads:
     post:
       operationId: readNames
       tags:
       - batch
-      summary: Read many counters, maxima and registers in one request
+      summary: Read many counters, maxima, registers, members of sets and entries of maps in one request
       description: Changes nothing. It takes 1 to 256 names in up to 64 KiB. The names are read one after the other, so the result is no snapshot.
       parameters:
       - $ref: '#/components/parameters/target'
@@ -3719,6 +3836,442 @@ paths:
           $ref: '#/components/responses/Unavailable'
         '507':
           $ref: '#/components/responses/LimitReached'
+  /api/v1/sets:
+    get:
+      operationId: listSets
+      tags: [sets]
+      summary: The names of the sets that have a member
+      parameters:
+      - {name: prefix, in: query, description: The prefix of the names, schema: {type: string, maxLength: 200}}
+      - $ref: '#/components/parameters/limit'
+      - $ref: '#/components/parameters/after'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: A page
+          content: {application/json: {schema: {$ref: '#/components/schemas/CollectionPage'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/sets/{name}:
+    get:
+      operationId: listSetMembers
+      tags: [sets]
+      summary: A set's members
+      description: An unknown set is empty. A page can be short or empty although it has `next`.
+      parameters:
+      - $ref: '#/components/parameters/collection'
+      - {name: prefix, in: query, description: The prefix of the members, schema: {type: string, maxLength: 200}}
+      - $ref: '#/components/parameters/limit'
+      - $ref: '#/components/parameters/after'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: A page
+          content: {application/json: {schema: {$ref: '#/components/schemas/ElementPage'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/sets/{name}/members/{member}:
+    get:
+      operationId: getSetMember
+      tags: [sets]
+      summary: One member
+      parameters:
+      - $ref: '#/components/parameters/collection'
+      - $ref: '#/components/parameters/setMember'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: The member, with each add that is in effect
+          content: {application/json: {schema: {$ref: '#/components/schemas/Element'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    put:
+      operationId: addSetMember
+      tags: [sets]
+      summary: Add a member
+      description: The add survives a removal that has not seen it. While a registered peer is too old for this, the response is 503.
+      parameters:
+      - $ref: '#/components/parameters/collection'
+      - $ref: '#/components/parameters/setMember'
+      - $ref: '#/components/parameters/elementIfMatch'
+      - $ref: '#/components/parameters/elementIfNoneMatch'
+      - $ref: '#/components/parameters/replaces'
+      - $ref: '#/components/parameters/elementExpires'
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: Written, durable at this node
+          content: {application/json: {schema: {$ref: '#/components/schemas/ElementWrite'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+            Parley-Values: {$ref: '#/components/headers/Parley-Values'}
+            Parley-Expires: {$ref: '#/components/headers/Parley-Expires'}
+            ETag: {description: 'The stamp of the write, in double quotes', schema: {type: string}}
+        '202':
+          description: Written, but on fewer nodes than `Parley-Nodes` asked for before the timeout. It keeps replicating
+          content: {application/json: {schema: {$ref: '#/components/schemas/ElementWrite'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+            Parley-Values: {$ref: '#/components/headers/Parley-Values'}
+            Parley-Expires: {$ref: '#/components/headers/Parley-Expires'}
+            ETag: {description: 'The stamp of the write, in double quotes', schema: {type: string}}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
+    delete:
+      operationId: removeSetMember
+      tags: [sets]
+      summary: Remove a member
+      description: Removes the adds that this node has, or those in `Parley-Replaces`. It is no error if there are none.
+      parameters:
+      - $ref: '#/components/parameters/collection'
+      - $ref: '#/components/parameters/setMember'
+      - $ref: '#/components/parameters/elementIfMatch'
+      - $ref: '#/components/parameters/elementIfNoneMatch'
+      - $ref: '#/components/parameters/replaces'
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: Written, durable at this node
+          content: {application/json: {schema: {$ref: '#/components/schemas/ElementRemoval'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+            Parley-Values: {$ref: '#/components/headers/Parley-Values'}
+        '202':
+          description: Written, but on fewer nodes than `Parley-Nodes` asked for before the timeout. It keeps replicating
+          content: {application/json: {schema: {$ref: '#/components/schemas/ElementRemoval'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+            Parley-Values: {$ref: '#/components/headers/Parley-Values'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
+  /api/v1/maps:
+    get:
+      operationId: listMaps
+      tags: [maps]
+      summary: The names of the maps that have an entry
+      parameters:
+      - {name: prefix, in: query, description: The prefix of the names, schema: {type: string, maxLength: 200}}
+      - $ref: '#/components/parameters/limit'
+      - $ref: '#/components/parameters/after'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: A page
+          content: {application/json: {schema: {$ref: '#/components/schemas/CollectionPage'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/maps/{name}:
+    get:
+      operationId: listMapEntries
+      tags: [maps]
+      summary: A map's entries with all their values
+      description: An unknown map is empty. A page ends at 1 MiB of values, and can be short or empty although it has `next`.
+      parameters:
+      - $ref: '#/components/parameters/collection'
+      - {name: prefix, in: query, description: The prefix of the keys, schema: {type: string, maxLength: 200}}
+      - $ref: '#/components/parameters/limit'
+      - $ref: '#/components/parameters/after'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: A page
+          content: {application/json: {schema: {$ref: '#/components/schemas/ElementPage'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/maps/{name}/entries/{key}:
+    get:
+      operationId: getMapEntry
+      tags: [maps]
+      summary: The latest value of a key
+      description: The header `Parley-Values` is above 1 if concurrent writes have left other values.
+      parameters:
+      - $ref: '#/components/parameters/collection'
+      - $ref: '#/components/parameters/mapKey'
+      - $ref: '#/components/parameters/elementIfMatch'
+      - $ref: '#/components/parameters/elementIfNoneMatch'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: The bytes as they were written, with their media type
+          content: {'*/*': {schema: {type: string, format: binary}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Values: {$ref: '#/components/headers/Parley-Values'}
+            Parley-Expires: {$ref: '#/components/headers/Parley-Expires'}
+            ETag: {description: 'The version, which names all values, in double quotes', schema: {type: string}}
+            Parley-Origin: {description: Who wrote the latest value, schema: {$ref: '#/components/schemas/Origin'}}
+            Parley-Timestamp: {description: 'When, by the hybrid clock', schema: {$ref: '#/components/schemas/Time'}}
+        '304':
+          description: The entry still has the given version
+          headers:
+            Parley-Values: {$ref: '#/components/headers/Parley-Values'}
+            Parley-Expires: {$ref: '#/components/headers/Parley-Expires'}
+            ETag: {description: 'The version, which names all values, in double quotes', schema: {type: string}}
+            Parley-Origin: {description: Who wrote the latest value, schema: {$ref: '#/components/schemas/Origin'}}
+            Parley-Timestamp: {description: 'When, by the hybrid clock', schema: {$ref: '#/components/schemas/Time'}}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    put:
+      operationId: putMapEntry
+      tags: [maps]
+      summary: Write a value
+      description: Replaces the values that this node has, or those in `Parley-Replaces`. Any other value stays as a rival. While a registered peer is too old for this, the response is 503.
+      parameters:
+      - $ref: '#/components/parameters/collection'
+      - $ref: '#/components/parameters/mapKey'
+      - $ref: '#/components/parameters/elementIfMatch'
+      - $ref: '#/components/parameters/elementIfNoneMatch'
+      - $ref: '#/components/parameters/replaces'
+      - $ref: '#/components/parameters/elementExpires'
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      requestBody:
+        description: 'Any bytes, with their media type (default: application/octet-stream).'
+        required: false
+        content:
+          application/octet-stream: {schema: {type: string, format: binary}}
+          '*/*': {schema: {type: string, format: binary}}
+      responses:
+        '200':
+          description: Written, durable at this node
+          content: {application/json: {schema: {$ref: '#/components/schemas/ElementWrite'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+            Parley-Values: {$ref: '#/components/headers/Parley-Values'}
+            Parley-Expires: {$ref: '#/components/headers/Parley-Expires'}
+            ETag: {description: 'The stamp of the write, in double quotes', schema: {type: string}}
+        '202':
+          description: Written, but on fewer nodes than `Parley-Nodes` asked for before the timeout. It keeps replicating
+          content: {application/json: {schema: {$ref: '#/components/schemas/ElementWrite'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+            Parley-Values: {$ref: '#/components/headers/Parley-Values'}
+            Parley-Expires: {$ref: '#/components/headers/Parley-Expires'}
+            ETag: {description: 'The stamp of the write, in double quotes', schema: {type: string}}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
+    delete:
+      operationId: removeMapEntry
+      tags: [maps]
+      summary: Remove a key's values
+      description: Removes the values that this node has, or those in `Parley-Replaces`. It is no error if there are none.
+      parameters:
+      - $ref: '#/components/parameters/collection'
+      - $ref: '#/components/parameters/mapKey'
+      - $ref: '#/components/parameters/elementIfMatch'
+      - $ref: '#/components/parameters/elementIfNoneMatch'
+      - $ref: '#/components/parameters/replaces'
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: Written, durable at this node
+          content: {application/json: {schema: {$ref: '#/components/schemas/ElementRemoval'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+            Parley-Values: {$ref: '#/components/headers/Parley-Values'}
+        '202':
+          description: Written, but on fewer nodes than `Parley-Nodes` asked for before the timeout. It keeps replicating
+          content: {application/json: {schema: {$ref: '#/components/schemas/ElementRemoval'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+            Parley-Values: {$ref: '#/components/headers/Parley-Values'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
+  /api/v1/maps/{name}/entries/{key}/values:
+    get:
+      operationId: getMapValues
+      tags: [maps]
+      summary: All values of a key
+      parameters:
+      - $ref: '#/components/parameters/collection'
+      - $ref: '#/components/parameters/mapKey'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: The latest value and its rivals
+          content: {application/json: {schema: {$ref: '#/components/schemas/Element'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/conflicts:
+    get:
+      operationId: listMapConflicts
+      tags: [maps]
+      summary: The entries of maps that have several values
+      description: It may read the keys of all maps with the prefix. A page can be short or empty although it has `next`.
+      parameters:
+      - {name: prefix, in: query, description: The prefix of the maps' names, schema: {type: string, maxLength: 200}}
+      - $ref: '#/components/parameters/limit'
+      - $ref: '#/components/parameters/after'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: A page
+          content: {application/json: {schema: {$ref: '#/components/schemas/ElementPage'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
   /api/v1/checkpoints:
     post:
       operationId: openCheckpoint
@@ -7978,6 +8531,23 @@ paths:
         '507': {$ref: '#/components/responses/LimitReached'}
 components:
   schemas:
+    DefinitionConflict:
+      type: object
+      description: Concurrent changes of one definition or user, of which only one is in effect
+      required: [kind, name, kept, lost]
+      properties:
+        kind: {type: string, description: 'Such as view, sink, site, site-template, threshold or user'}
+        name: {type: string}
+        view: {type: string, description: The view of a threshold}
+        kept: {$ref: '#/components/schemas/DefinitionChange'}
+        lost: {type: array, items: {$ref: '#/components/schemas/DefinitionChange'}}
+    DefinitionChange:
+      type: object
+      required: [node, time]
+      properties:
+        node: {type: string, description: Where it was made}
+        time: {$ref: '#/components/schemas/Time'}
+        definition: {type: object, description: Without its secrets. Absent for a deletion}
     Status:
       type: object
       required: [node, origin, ready, joined, problems, warnings]
@@ -8009,7 +8579,7 @@ components:
                 description: Where clients reach that node, if it advertises an address
         features:
           type: array
-          description: 'What older nodes lack. `keys`: Idempotency-Key on every data write; `target`: Parley-Target; `watch-markers`: `synced` and `reset`; `streams`: streams, keys and identities; `groups`: consumer groups; `receipts`: signed heads, tiles and receipts; `retention`: retention, erasure, resets and expiry; `archive`: archive policies; `views`: views, and policies by pattern; `statements`: periods and their statements; `sinks`: delivery to webhooks and tables; `sites`: sites and their links; `reads`: POST /reads'
+          description: 'What older nodes lack. `keys`: Idempotency-Key on every data write; `target`: Parley-Target; `watch-markers`: `synced` and `reset`; `streams`: streams, keys and identities; `groups`: consumer groups; `receipts`: signed heads, tiles and receipts; `retention`: retention, erasure, resets and expiry; `archive`: archive policies; `views`: views, and policies by pattern; `statements`: periods and their statements; `sinks`: delivery to webhooks and tables; `sites`: sites and their links; `reads`: POST /reads; `collections`: sets and maps'
           items:
             type: string
         ready:
@@ -8041,6 +8611,7 @@ components:
           $ref: '#/components/schemas/ArchiveStatus'
         erasures:
           $ref: '#/components/schemas/ErasureProgress'
+        conflicts: {type: array, items: {$ref: '#/components/schemas/DefinitionConflict'}, description: 'Only for administrators. The first of the open conflicts of definitions and users. Absent if there are none'}
         problems:
           type: array
           description: Why it is not ready, a sentence each
@@ -8476,7 +9047,7 @@ components:
             type: string
         readNames:
           type: array
-          description: Prefixes of counters, maxima and registers; `*` alone for all
+          description: Prefixes of counters, maxima, registers, sets and maps; `*` alone for all
           maxItems: 64
           items:
             type: string
@@ -9321,7 +9892,31 @@ components:
           - type: string
             pattern: ^[1-9][0-9]{0,18}$
           default: 1
+        atLeast:
+          description: Only for a decrement. It is refused with `below-floor` if this node's value would fall below this number. The caller must be able to read the counter
+          oneOf:
+          - type: integer
+            format: int64
+          - type: string
+            pattern: ^-?[0-9]{1,19}$
       additionalProperties: false
+    CounterExpiryChange:
+      type: object
+      additionalProperties: false
+      required: [idle]
+      properties:
+        idle: {type: string, description: 'How long a counter stays after its last change, such as 10m or PT10M. From 1 second to 36,500 days'}
+    CounterExpiry:
+      type: object
+      required: [prefix, idle]
+      properties:
+        prefix: {type: string}
+        idle: {type: string, description: An ISO 8601 duration}
+    CounterExpiries:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/CounterExpiry'}}
     Counter:
       type: object
       description: 'An exception to `required`: a caller who may write the name but not read it gets only `name`'
@@ -9377,8 +9972,8 @@ components:
       properties:
         op:
           type: string
-          enum: [append, increment, decrement, raise, put, delete, resetCounter, resetMaximum]
-          description: '`put` and `delete` act on registers only; a counter or maximum of that name stays'
+          enum: [append, increment, decrement, raise, put, delete, resetCounter, resetMaximum, add, remove, putEntry, removeEntry]
+          description: '`put` and `delete` act on registers only; a counter or maximum of that name stays. `add` and `remove` act on sets, and `putEntry` and `removeEntry` on maps'
         name:
           type: string
           minLength: 1
@@ -9410,13 +10005,13 @@ components:
           description: For `raise`
         ifMatch:
           type: string
-          description: For `put` and `delete`, a stamp or `*`
+          description: For a register, a stamp or `*`. For a set or map, a version or `*`
         ifNoneMatch:
           type: string
-          description: For `put` and `delete`, a stamp or `*`
+          description: For a register, a stamp or `*`. For a set or map, a version or `*`
         expires:
           type: string
-          description: For `put`, as the header Parley-Expires
+          description: For `put`, `add` and `putEntry`, as the header Parley-Expires
         stream:
           type: string
           description: For `append`; `default` if absent
@@ -9434,6 +10029,10 @@ components:
           format: int64
           description: Likewise for Parley-Source-Sequence
           minimum: 1
+        member: {type: string, minLength: 1, maxLength: 200, description: For `add` and `remove`}
+        entry: {type: string, minLength: 1, maxLength: 200, description: 'For `putEntry` and `removeEntry`, the key in the map'}
+        replaces: {type: string, description: 'For a set or map, as the header Parley-Replaces'}
+        atLeast: {type: integer, format: int64, description: 'For `decrement`, the floor below which it is refused'}
       required: [op]
     NamesToRead:
       type: object
@@ -9451,21 +10050,27 @@ components:
           type: array
           items:
             type: string
+        sets:
+          type: array
+          items: {type: object, additionalProperties: false, required: [name, member], properties: {name: {type: string}, member: {type: string}}}
+        maps:
+          type: array
+          items: {type: object, additionalProperties: false, required: [name, key], properties: {name: {type: string}, key: {type: string}}}
     ReadResults:
       type: object
       properties:
         items:
           type: array
-          description: The counters, then the maxima, then the registers, each in the order of the request
+          description: The counters, then the maxima, the registers, the sets and the maps, each in the order of the request
           items:
             type: object
             properties:
               status:
                 type: integer
-                description: The status of a single read, or 413 for a register whose value would take the response beyond 128 KiB of values
+                description: The status of a single read, or 413 for a register or an entry whose value would take the response beyond 128 KiB of values
               body:
                 type: object
-                description: The problem, or the item. A counter or maximum has `name` and `value`. A register has its listed fields, and its value in `base64`
+                description: The problem, or the item. A counter or maximum has `name` and `value`. A register has its listed fields, and its value in `base64`. A member or an entry is an `Element` with its values in `base64`
             required: [status, body]
       required: [items]
     BatchAnswers:
@@ -9543,6 +10148,7 @@ components:
         base64: {type: string, format: byte, description: Else the value}
         expires:
           $ref: '#/components/schemas/Time'
+        droppedExpiry: {type: string, format: date-time, description: 'After a write without an expiry, when the replaced value would have expired'}
       required:
       - name
       - stamp
@@ -9559,6 +10165,79 @@ components:
           $ref: '#/components/schemas/Next'
       required:
       - items
+    CollectionPage:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {type: object, required: [name], properties: {name: {type: string}}}}
+        next: {$ref: '#/components/schemas/Next'}
+    Element:
+      type: object
+      description: A member of a set, with `set` and `member`, or an entry of a map, with `map` and `key`. The list of one set or map leaves out its name. The other fields describe the latest value
+      required: [version, values, stamp, origin, timestamp]
+      properties:
+        set: {type: string}
+        member: {type: string}
+        map: {type: string}
+        key: {type: string}
+        version: {type: string, description: 'Names all its values, for Parley-Replaces and If-Match'}
+        values: {type: integer, minimum: 1, description: How many values or adds it has}
+        stamp: {type: string, description: Unique among all writes. It is also the version that names only this value}
+        origin: {$ref: '#/components/schemas/Origin'}
+        timestamp: {$ref: '#/components/schemas/Time'}
+        expires: {$ref: '#/components/schemas/Time'}
+        mediaType: {type: string, description: Only in a map}
+        size: {type: integer, format: int64, description: Bytes; only in a map}
+        json: {description: The value if it is JSON}
+        text: {type: string, description: Else the value if it is text}
+        base64: {type: string, format: byte, description: Else the value}
+        rivals: {type: array, items: {$ref: '#/components/schemas/RivalValue'}, description: 'The other values, the latest first. Absent if there are none'}
+    RivalValue:
+      type: object
+      required: [stamp, origin, timestamp]
+      properties:
+        stamp: {type: string, description: Unique among all writes. It is also the version that names only this value}
+        origin: {$ref: '#/components/schemas/Origin'}
+        timestamp: {$ref: '#/components/schemas/Time'}
+        expires: {$ref: '#/components/schemas/Time'}
+        mediaType: {type: string, description: Only in a map}
+        size: {type: integer, format: int64, description: Bytes; only in a map}
+        json: {description: The value if it is JSON}
+        text: {type: string, description: Else the value if it is text}
+        base64: {type: string, format: byte, description: Else the value}
+    ElementPage:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/Element'}}
+        next: {$ref: '#/components/schemas/Next'}
+    ElementWrite:
+      type: object
+      description: A caller who may write the set or map but not read it gets neither `values` nor `alone`
+      required: [stamp, origin, timestamp]
+      properties:
+        set: {type: string}
+        member: {type: string}
+        map: {type: string}
+        key: {type: string}
+        stamp: {type: string, description: Unique among all writes. It is also the version that names only this value}
+        origin: {$ref: '#/components/schemas/Origin'}
+        timestamp: {$ref: '#/components/schemas/Time'}
+        expires: {$ref: '#/components/schemas/Time'}
+        mediaType: {type: string, description: Only in a map}
+        size: {type: integer, format: int64, description: Bytes; only in a map}
+        values: {type: integer, description: 'How many values this node has afterwards; with `Parley-Nodes`, once it has caught up with those nodes'}
+        alone: {type: boolean, description: 'Whether it had no rival. Present only if `Parley-Nodes` was given and a majority has confirmed the write. Of two concurrent writes, at most one is alone'}
+    ElementRemoval:
+      type: object
+      description: A caller who may write the set or map but not read it gets only the names
+      properties:
+        set: {type: string}
+        member: {type: string}
+        map: {type: string}
+        key: {type: string}
+        removed: {type: integer, description: How many values or adds are gone}
+        values: {type: integer, description: 'How many values this node has afterwards; with `Parley-Nodes`, once it has caught up with those nodes'}
     CheckpointId:
       type: string
       description: A checkpoint's id; not `latest` or `policy`
@@ -10459,6 +11138,7 @@ components:
         rules: {type: integer, description: 'How it reads payloads. Rules 2 add JSON in texts, `*`, `NULL` and long texts to rules 1. Rules 3 give equal numbers one text, and formulas time zones and fractions of seconds'}
         earlier: {type: array, items: {$ref: '#/components/schemas/EarlierDefinition'}, description: 'What it was before each change from a period on, the oldest first'}
         problem: {type: string, description: Why it is failing}
+        definitionConflict: {type: string, description: 'What a concurrent change of its definition has lost, until the conflict is settled'}
         warnings: {type: array, items: {type: string}, description: 'The definitions of some periods that its last change has dropped, and the formulas that may not do what was meant'}
     ViewOrDryRun:
       type: object
@@ -10481,6 +11161,7 @@ components:
         rules: {type: integer, description: 'How it reads payloads. Rules 2 add JSON in texts, `*`, `NULL` and long texts to rules 1. Rules 3 give equal numbers one text, and formulas time zones and fractions of seconds'}
         earlier: {type: array, items: {$ref: '#/components/schemas/EarlierDefinition'}, description: 'What it was before each change from a period on, the oldest first'}
         problem: {type: string, description: Why it is failing}
+        definitionConflict: {type: string, description: 'What a concurrent change of its definition has lost, until the conflict is settled'}
         items: {type: array, items: {$ref: '#/components/schemas/ViewEntry'}, description: 'The latest entries of its streams, newest first'}
         warnings: {type: array, items: {type: string}, description: 'As in a View. After a dry run, the paths and conditions that match none of the latest entries'}
         dropped: {type: array, items: {type: string}, description: 'After a dry run, the definitions of some periods that the change would drop'}
@@ -11538,7 +12219,7 @@ components:
       properties:
         version: {type: integer, format: int64}
         time: {$ref: '#/components/schemas/Time'}
-        kind: {type: string, enum: [entry, counter, register, maximum, user, checkpoint, group, retention, erasure, definition, record]}
+        kind: {type: string, enum: [entry, counter, register, maximum, user, checkpoint, group, retention, erasure, definition, record, set, map]}
         action: {type: string, enum: [rewrite, superseded, drop, needs-amount], description: What a resolution would do with it}
         sequence: {type: integer, format: int64}
         stream: {$ref: '#/components/schemas/StreamName'}
@@ -11660,6 +12341,7 @@ components:
     Conflict:
       description: '`merge-conflict`: the Idempotency-Key was used for another request, an identity is known with other content, a sum would leave its range,
         Parley keeps this counter or register itself, or a different checkpoint or state already has this name.
+        A write to a set or map also gets it if too many values would stay. `below-floor`: a decrement would take the counter below `atLeast`.
         `stale-state`: the checkpoint is not open any more, or not complete yet, or the logical time is behind that
         of the node''s last complete one.'
       content:
@@ -12036,7 +12718,49 @@ components:
     raw: {name: raw, in: query, description: 'Only with CSV. For programs: no apostrophe before a text, and no byte order mark', schema: {type: boolean}}
     separator: {name: separator, in: query, description: 'Only with CSV; a comma by default. With semicolons, numbers have a decimal comma', schema: {type: string, enum: [comma, semicolon, tab]}}
     streamOrPattern: {name: stream, in: path, required: true, schema: {$ref: '#/components/schemas/StreamOrPattern'}}
+    collection:
+      name: name
+      in: path
+      required: true
+      description: The set or map. Percent-encoded UTF-8 without control characters, up to 200 characters of Unicode
+      schema: {type: string, minLength: 1, maxLength: 200}
+    setMember:
+      name: member
+      in: path
+      required: true
+      description: Encoded like the name. The two may have 399 UTF-16 units together
+      schema: {type: string, minLength: 1, maxLength: 200}
+    mapKey:
+      name: key
+      in: path
+      required: true
+      description: Encoded like the name. The two may have 399 UTF-16 units together
+      schema: {type: string, minLength: 1, maxLength: 200}
+    elementIfMatch:
+      name: If-Match
+      in: header
+      description: '`*` or versions in double quotes; checked against this node''s replica alone'
+      schema: {type: string}
+    elementIfNoneMatch:
+      name: If-None-Match
+      in: header
+      description: '`*`: only if it does not exist at this node; or versions in double quotes: only if it has none of them'
+      schema: {type: string}
+    replaces:
+      name: Parley-Replaces
+      in: header
+      description: The version that the caller has read, with or without double quotes. Only its values are replaced. A node that has yet to receive them responds with 503. A write that would leave more than 16 values gets 409
+      schema: {type: string}
+    elementExpires:
+      name: Parley-Expires
+      in: header
+      description: When this value or add expires on all nodes, as a duration, an RFC 3339 time or an HTTP date. Without it, it never does
+      schema: {type: string}
   headers:
+    Parley-Values:
+      description: How many values the member or entry has at this node. Absent if the caller may not read it
+      schema:
+        type: integer
     Parley-Cursor:
       description: Covers what the body shows. Send it with a later request to read your own writes on any node
       schema:

@@ -25,7 +25,7 @@
   <!-- The paths of DirectCalls use no request, session or conversation scope, so Weld need not set them up. -->
   <context-param>
     <param-name>org.jboss.weld.context.mapping</param-name>
-    <param-value>(?!/api/v1/(log/entries|streams/[\w.-]+/entries|batch|reads|(counters|maxima|registers)/.+)$).*</param-value>
+    <param-value>(?!/api/v1/(log/entries|streams/[\w.-]+/entries|batch|reads|(counters|maxima|registers|sets|maps)/.+)$).*</param-value>
   </context-param>
 
   <!-- In this order: who may call comes first. What waits for its body goes on behind the guard. -->

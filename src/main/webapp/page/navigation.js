@@ -6,6 +6,7 @@ import {icon, loading} from './ui.js';
 import {administration} from './views/administration.js';
 import {checkpoints} from './views/checkpoints.js';
 import {cluster} from './views/cluster.js';
+import {maps, sets} from './views/collections/tabs.js';
 import {counters} from './views/counters.js';
 import {adminActions, events} from './views/events.js';
 import {groups} from './views/groups.js';
@@ -62,6 +63,8 @@ const TABS = {
     {id: 'sinks', title: 'Sinks', open: sinks, listed: readsAllStreams, outline: 'M9 4H3v12h6M7 10h10M13.5 6.5 17 10l-3.5 3.5'},
     {id: 'counters', title: 'Counters', open: counters, listed: usesNames, outline: 'M8 3 6 17M14 3l-2 14M3.5 7.5h14M2.5 12.5h14'},
     {id: 'registers', title: 'Registers', open: registers, listed: usesNames, outline: 'M3 4h14v12H3zM8 4v12M3 10h14'},
+    {id: 'sets', title: 'Sets', open: sets, listed: usesNames, outline: 'M12 10a5 5 0 1 0-10 0 5 5 0 0 0 10 0M18 10a5 5 0 1 0-10 0 5 5 0 0 0 10 0'},
+    {id: 'maps', title: 'Maps', open: maps, listed: usesNames, outline: 'M3 5h3M9 5h8M3 10h3M9 10h8M3 15h3M9 15h8'},
   ],
   Cluster: [
     {id: 'cluster', title: 'Overview', open: cluster, listed: readsAll, outline: 'M3 3h5.5v7H3zM11.5 3H17v4h-5.5zM3 13h5.5v4H3zM11.5 10H17v7h-5.5z'},

@@ -3,12 +3,13 @@ import {Refusal, get, path, send} from '../client.js';
 import {el} from '../dom.js';
 import {List} from '../list.js';
 import {table} from '../table.js';
-import {integer} from '../text.js';
+import {integer, seconds, span} from '../text.js';
 import {button, empty, field, heading, input, panel} from '../ui.js';
 
 /** @import {Column} from '../table.js' */
 /** @import {View} from '../view.js' */
 /** @typedef {{name: string, value: string, byNode?: Record<string, {increments: string, decrements: string}>}} Counter */
+/** @typedef {{prefix: string, idle: string}} Expiry */
 
 /** @type {Column<Counter>[]} */
 const COLUMNS = [
@@ -34,6 +35,14 @@ export function counters(view) {
 
   /** @type {Map<string, Counter>} the expanded counters, with each node's share */
   const open = new Map();
+
+  /** @type {Expiry[]} */
+  let expiries = [];
+
+  async function loadExpiries() {
+    expiries = (await get('counter-expiries', {signal: view.signal})).items;
+    draw();
+  }
 
   /** @param {string} name */
   async function load(name) {
@@ -87,6 +96,7 @@ export function counters(view) {
           maxima.content(highest, empty('No maxima yet', 'A maximum is created by its first value.')),
         ),
       ),
+      expiries.length > 0 && expiryPanel(expiries),
     );
   }
 
@@ -131,7 +141,7 @@ export function counters(view) {
   }
 
   draw();
-  view.every(2000, () => Promise.all([list.load(), maxima.load(), ...[...open.keys()].map(load)]));
+  view.every(2000, () => Promise.all([list.load(), maxima.load(), loadExpiries(), ...[...open.keys()].map(load)]));
 }
 
 /**
@@ -150,3 +160,17 @@ const shares = counter =>
       ['Decrements', ([, share]) => integer(share.decrements), 'number'],
     ],
   });
+
+/** @param {Expiry[]} expiries */
+const expiryPanel = expiries =>
+  panel(
+    {title: 'Expiry', description: 'Counters under these prefixes are deleted once nobody has changed them for this long'},
+    table(expiries, {
+      label: 'Expiry rules',
+      key: one => one.prefix,
+      columns: [
+        ['Prefix', one => one.prefix, 'fill'],
+        ['Idle time', one => el('span', {title: one.idle}, span(seconds(one.idle))), 'number'],
+      ],
+    }),
+  );

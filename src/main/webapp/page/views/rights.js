@@ -21,7 +21,7 @@ export const rightsFields = rights =>
     el('div', {class: 'fields'}, Object.entries(LISTS).map(([name, label]) => field(label, el('textarea', {name, rows: 2}, rights?.[name].join('\n'))))),
     hint(
       'One per line; an empty list allows nothing. Streams are patterns such as orders.*, or ** for all. ' +
-        'Names are prefixes of counters, registers and maxima, or * for all.',
+        'Names are prefixes of counters, maxima, registers, sets and maps, or * for all.',
     ),
   );
 

@@ -33,6 +33,7 @@ import io.parley.app.site.service.Transfers;
 import io.parley.app.statement.service.Statements;
 import io.parley.app.threshold.service.Thresholds;
 import io.parley.app.view.service.Views;
+import io.parley.crdt.OrSet;
 import io.parley.identity.CertificateChain;
 import io.parley.limit.FairShares;
 import io.parley.node.Node;
@@ -210,18 +211,19 @@ class ArchitectureTest {
           // Counters
           "CounterBaselines",
           "CounterCache",
+          "IdleCounters",
           // Groups
           "BatchOwners",
           "GroupService",
           "Holds",
           "KeptStates",
           // Erasure and expiry
-          "ExpiringCells",
           "LockedStreams",
           "MemoryNode",
           "NodeErasures",
           "WipeMark",
           // Users
+          "ChangeRecords",
           "ClusterUsers",
           "MissingPasswords",
           "UserMigration");
@@ -690,6 +692,8 @@ class ArchitectureTest {
             && !(type.getPackageName().equals("io.parley.stock")
                 && !type.getRawInterfaces().isEmpty())
             && !FOR_HIBERNATE.contains(type.getName())
+            // The core jar offers it to programs. A node stores its sets as cells.
+            && !type.isEquivalentTo(OrSet.class)
             && !(type.getMethods().isEmpty() && !type.getFields().isEmpty())
             && type.tryGetMethod("main", String[].class).isEmpty();
       }

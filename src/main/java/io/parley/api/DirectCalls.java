@@ -4,9 +4,11 @@ import static java.util.Map.entry;
 
 import io.parley.api.batch.BatchResource;
 import io.parley.api.data.CounterResource;
+import io.parley.api.data.MapResource;
 import io.parley.api.data.MaximumResource;
 import io.parley.api.data.ReadsResource;
 import io.parley.api.data.RegisterResource;
+import io.parley.api.data.SetResource;
 import io.parley.api.http.MediaTypes;
 import io.parley.api.http.Paths;
 import io.parley.api.http.PercentEncoding;
@@ -46,11 +48,19 @@ public class DirectCalls extends HttpFilter {
 
   /** {@code web.xml} lists the same paths. */
   private static final Pattern DIRECT =
-      Pattern.compile(Paths.BASE + "/([a-z]+)(?:/([\\w.:@%~-]+)(/[a-z]+)?)?");
+      Pattern.compile(
+          Paths.BASE
+              + "/([a-z]+)(?:/NAME(?:(/[a-z]+)(?:/NAME(/values)?)?)?)?"
+                  .replace("NAME", "([\\w.:@%~-]+)"));
 
   /** Calls a resource with the name in the path. Returns null if the resource responds later. */
   private interface Call {
     @Nullable Response run(String name, HttpServletRequest request) throws IOException;
+  }
+
+  /** The same with the member or key that follows the name. */
+  private interface ElementCall {
+    @Nullable Response run(String name, String key, HttpServletRequest request) throws IOException;
   }
 
   private interface Write {
@@ -64,9 +74,13 @@ public class DirectCalls extends HttpFilter {
   @Inject private transient CounterResource counters;
   @Inject private transient MaximumResource maxima;
   @Inject private transient RegisterResource registers;
+  @Inject private transient SetResource sets;
+  @Inject private transient MapResource maps;
 
   /** By method and path, with {@code *} for the name. */
   private transient Map<String, Call> calls = Map.of();
+
+  private transient Map<String, ElementCall> elementCalls = Map.of();
 
   @Override
   public void init() {
@@ -89,6 +103,22 @@ public class DirectCalls extends HttpFilter {
             entry("POST maxima/*", write(maxima::raise)),
             entry("GET registers/*", registers::value),
             entry("PUT registers/*", write(registers::put)));
+    elementCalls =
+        Map.of(
+            "GET sets/*/members/*",
+            sets::member,
+            "PUT sets/*/members/*",
+            (name, member, request) -> {
+              sets.add(name, member, request.getInputStream(), request);
+              return null;
+            },
+            "GET maps/*/entries/*/values",
+            maps::values,
+            "PUT maps/*/entries/*",
+            (name, key, request) -> {
+              maps.put(name, key, request.getInputStream(), request);
+              return null;
+            });
   }
 
   private static Call write(Write resource) {
@@ -137,6 +167,16 @@ public class DirectCalls extends HttpFilter {
       return calls.get(first);
     }
     String last = Objects.requireNonNullElse(path.group(3), "");
+    if (path.group(4) != null) {
+      ElementCall call =
+          elementCalls.get(
+              first + "/*" + last + "/*" + Objects.requireNonNullElse(path.group(5), ""));
+      return call == null
+          ? null
+          : json(
+              (name, request) ->
+                  call.run(name, PercentEncoding.decoded(path.group(4)).orElseThrow(), request));
+    }
     return calls.get(first + (path.group(1).equals("log") ? "/" + path.group(2) : "/*") + last);
   }
 

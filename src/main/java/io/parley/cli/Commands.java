@@ -7,6 +7,8 @@ import io.parley.cli.admin.StatusCommand;
 import io.parley.cli.admin.StreamsCommand;
 import io.parley.cli.admin.UsersCommand;
 import io.parley.cli.checkpoint.CheckpointsCommand;
+import io.parley.cli.collection.MapsCommand;
+import io.parley.cli.collection.SetsCommand;
 import io.parley.cli.correct.CorrectCommand;
 import io.parley.cli.counter.CountersCommand;
 import io.parley.cli.gossip.GossipCommand;
@@ -49,6 +51,8 @@ final class Commands {
           CorrectCommand.class,
           CountersCommand.class,
           RegistersCommand.class,
+          SetsCommand.class,
+          MapsCommand.class,
           CheckpointsCommand.class,
           PeersCommand.class,
           GossipCommand.class,

@@ -1,5 +1,6 @@
 package io.parley.client;
 
+import java.time.Duration;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
@@ -7,6 +8,7 @@ import java.util.regex.Pattern;
 final class Arguments {
   private static final int MAX_STREAM = 128;
   private static final int MAX_ATTRIBUTE = 512;
+  private static final int MAX_ELEMENT = 200;
   private static final Pattern NAME = Pattern.compile("([\\w-]+\\.)*[\\w-]+");
   private static final Pattern PATTERN = Pattern.compile("(([\\w-]+|\\*)\\.)*([\\w-]+|\\*\\*?)");
   private static final Pattern GROUP_NAME = Pattern.compile("[A-Za-z0-9][\\w.-]{0,127}");
@@ -40,6 +42,22 @@ final class Arguments {
               .formatted(name));
     }
     return name;
+  }
+
+  /**
+   * The name of a set or a map, a member or a key. An empty one would make the path of another
+   * route.
+   */
+  static String element(String field, String text) {
+    return text(field, text, 1, MAX_ELEMENT);
+  }
+
+  /** How long a value lasts. */
+  static String lifetime(Duration time) {
+    if (time.isNegative() || time.isZero()) {
+      throw new IllegalArgumentException("time: got " + time + ", want more than 0");
+    }
+    return time.toString();
   }
 
   static String witnesses(int count) {

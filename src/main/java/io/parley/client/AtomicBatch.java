@@ -19,6 +19,7 @@ public final class AtomicBatch {
     COUNTER,
     MAXIMUM,
     REGISTER,
+    ELEMENT,
     COUNTER_RESET,
     MAXIMUM_RESET
   }
@@ -45,15 +46,18 @@ public final class AtomicBatch {
 
   private final List<Part> writes = new ArrayList<>();
   private Nodes nodes;
-  private boolean needsRetention;
+  private Write.Needs needs = Write.Needs.NOTHING;
+
+  /** The only node that may get the batch; null if it has no floor. */
+  private @Nullable String floorNode;
 
   AtomicBatch(Nodes nodes) {
     this.nodes = nodes;
   }
 
   /**
-   * Sets the batch's level instead of the client's. The levels of its counters, maxima and
-   * registers do not apply.
+   * Sets the batch's level instead of the client's. The levels of its counters, maxima, registers,
+   * sets and maps do not apply.
    */
   public AtomicBatch level(ReplicationLevel level) {
     nodes = nodes.withLevel(level);
@@ -100,6 +104,22 @@ public final class AtomicBatch {
     return change == 0 ? this : with(Kind.COUNTER, counter.name(), counter.adding(change));
   }
 
+  /**
+   * As {@link Counter#trySubtract}. The batch then goes only to the floor's node, so all its floors
+   * must name the same one. If a counter would fall below its floor, {@link #commit} throws a
+   * {@link BelowFloorException}.
+   */
+  public AtomicBatch subtract(Counter counter, long amount, Floor floor) {
+    String line = counter.subtracting(amount, floor);
+    if (floorNode != null && !floorNode.equals(floor.node())) {
+      throw new IllegalArgumentException(
+          "One node commits a batch, but its floors name %s and %s. Use a batch for each node"
+              .formatted(floorNode, floor.node()));
+    }
+    floorNode = floor.node();
+    return with(Kind.COUNTER, counter.name(), line);
+  }
+
   /** As {@link Maximum#raise}. */
   public AtomicBatch raise(Maximum maximum, long value) {
     return with(Kind.MAXIMUM, maximum.name(), maximum.raising(value));
@@ -107,13 +127,13 @@ public final class AtomicBatch {
 
   /** As {@link Counter#reset}. The result has no value for it, unless a later write sets one. */
   public AtomicBatch reset(Counter counter) {
-    needsRetention = true;
+    needs = needs.and(Write.Needs.RETENTION);
     return with(Kind.COUNTER_RESET, counter.name(), counter.resetting());
   }
 
   /** As {@link #reset(Counter)}, for a maximum. */
   public AtomicBatch reset(Maximum maximum) {
-    needsRetention = true;
+    needs = needs.and(Write.Needs.RETENTION);
     return with(Kind.MAXIMUM_RESET, maximum.name(), maximum.resetting());
   }
 
@@ -137,8 +157,85 @@ public final class AtomicBatch {
     return with(Kind.REGISTER, register.name(), register.deleting());
   }
 
+  /**
+   * As {@link ParleySet#add}.
+   *
+   * @since 1.2.0
+   */
+  public AtomicBatch add(ParleySet set, String member) {
+    return withElement(set.lines.writing(member, ""));
+  }
+
+  /**
+   * As {@link ParleySet#remove(String)}.
+   *
+   * @since 1.2.0
+   */
+  public AtomicBatch remove(ParleySet set, String member) {
+    return withElement(set.lines.removing(member, ""));
+  }
+
+  /**
+   * As {@link ParleySet#remove(String, String)}.
+   *
+   * @since 1.2.0
+   */
+  public AtomicBatch remove(ParleySet set, String member, String version) {
+    return withElement(set.lines.removing(member, ElementLines.replacing(version)));
+  }
+
+  /**
+   * As {@link ParleyMap#put(String, Object)}.
+   *
+   * @since 1.2.0
+   */
+  public <V> AtomicBatch put(ParleyMap<V> map, String key, V value) {
+    return withElement(map.lines.writing(key, map.fields(value)));
+  }
+
+  /**
+   * As {@link ParleyMap#put(String, Object, String)}.
+   *
+   * @since 1.2.0
+   */
+  public <V> AtomicBatch put(ParleyMap<V> map, String key, V value, String version) {
+    return withElement(map.lines.writing(key, map.fields(value) + ElementLines.replacing(version)));
+  }
+
+  /**
+   * As {@link ParleyMap#create}. If the key has a value, the whole batch is refused.
+   *
+   * @since 1.2.0
+   */
+  public <V> AtomicBatch create(ParleyMap<V> map, String key, V value) {
+    return withElement(map.lines.writing(key, map.fields(value) + ElementLines.IF_ABSENT));
+  }
+
+  /**
+   * As {@link ParleyMap#remove(String)}.
+   *
+   * @since 1.2.0
+   */
+  public AtomicBatch remove(ParleyMap<?> map, String key) {
+    return withElement(map.lines.removing(key, ""));
+  }
+
+  /**
+   * As {@link ParleyMap#remove(String, String)}.
+   *
+   * @since 1.2.0
+   */
+  public AtomicBatch remove(ParleyMap<?> map, String key, String version) {
+    return withElement(map.lines.removing(key, ElementLines.replacing(version)));
+  }
+
+  private AtomicBatch withElement(String line) {
+    needs = Write.Needs.COLLECTIONS;
+    return with(Kind.ELEMENT, "", line);
+  }
+
   private AtomicBatch withValue(Register<?> register, String line) {
-    needsRetention |= register.isExpiring();
+    needs = needs.and(register.isExpiring() ? Write.Needs.RETENTION : Write.Needs.NOTHING);
     return with(Kind.REGISTER, register.name(), line);
   }
 
@@ -162,10 +259,24 @@ public final class AtomicBatch {
     if (sent.isEmpty()) {
       return CompletableFuture.completedFuture(result(sent, List.of()));
     }
-    return nodes.write(write(sent)).thenApply(items -> result(sent, Json.items(items)));
+    return send(write(sent)).thenApply(items -> result(sent, Json.items(items)));
+  }
+
+  private CompletableFuture<String> send(Write write) {
+    if (floorNode != null) {
+      return Feature.FLOORS.explained(nodes.at(floorNode).write(write));
+    }
+    return needs == Write.Needs.COLLECTIONS
+        ? Feature.COLLECTIONS.explained(nodes.write(write))
+        : nodes.write(write);
   }
 
   OrderedWrite forOutbox() {
+    if (floorNode != null) {
+      // Senders of earlier releases share the table, and would give the row to any node.
+      throw new IllegalArgumentException(
+          "An outbox cannot take a batch with a floor, which would be checked only after the transaction has committed. Commit that batch directly");
+    }
     return OrderedWrite.batch(nodes.level(), writes.stream().map(part -> part.json(true)));
   }
 
@@ -175,7 +286,7 @@ public final class AtomicBatch {
         parts.stream().map(part -> part.json(needsStreams)).collect(Collectors.joining("\n"));
     if (parts.stream().anyMatch(part -> part.kind() != Kind.ENTRY)) {
       // Another node would skip the appends, but repeat the other writes.
-      return Write.atomicUpdate(lines, needsStreams, needsRetention);
+      return Write.atomicUpdate(lines, needsStreams, needs);
     }
     return needsStreams
         ? Write.identified(lines, Line.Repetition.ATOMIC)
@@ -187,6 +298,7 @@ public final class AtomicBatch {
     Map<String, BigInteger> counters = new HashMap<>();
     Map<String, Long> maxima = new HashMap<>();
     Map<String, String> stamps = new HashMap<>();
+    List<Written> elements = new ArrayList<>();
     for (int i = 0; i < sent.size(); i++) {
       Part write = sent.get(i);
       String body = Json.members(items.get(i)).json("body");
@@ -201,10 +313,15 @@ public final class AtomicBatch {
                 .find("value")
                 .ifPresent(value -> maxima.put(write.name(), Long.parseLong(value)));
         case REGISTER -> stamps.put(write.name(), Register.stamp(body));
+        case ELEMENT -> {
+          if (Json.members(body).has("stamp")) {
+            elements.add(Written.of(body));
+          }
+        }
         case COUNTER_RESET -> counters.remove(write.name());
         case MAXIMUM_RESET -> maxima.remove(write.name());
       }
     }
-    return new BatchResult(entries, counters, maxima, stamps);
+    return new BatchResult(entries, counters, maxima, stamps, elements);
   }
 }

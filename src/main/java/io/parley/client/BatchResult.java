@@ -12,17 +12,29 @@ import java.util.Map;
  * @param counters the new value of each changed counter, by name
  * @param maxima the value of each maximum, by name
  * @param stamps the stamp of the last write to each register, by name
+ * @param elements the adds to sets and the writes of maps, in order
  */
 public record BatchResult(
     List<Appended> entries,
     Map<String, BigInteger> counters,
     Map<String, Long> maxima,
-    Map<String, String> stamps) {
+    Map<String, String> stamps,
+    List<Written> elements) {
+  /** The result of a batch without sets and maps. */
+  public BatchResult(
+      List<Appended> entries,
+      Map<String, BigInteger> counters,
+      Map<String, Long> maxima,
+      Map<String, String> stamps) {
+    this(entries, counters, maxima, stamps, List.of());
+  }
+
   /** Copies the collections. */
   public BatchResult {
     entries = List.copyOf(entries);
     counters = Map.copyOf(counters);
     maxima = Map.copyOf(maxima);
     stamps = Map.copyOf(stamps);
+    elements = List.copyOf(elements);
   }
 }

@@ -51,6 +51,37 @@ public final class Counter {
   }
 
   /**
+   * Subtracts a positive amount, unless the value at the floor's node would fall below the floor.
+   * The caller needs the right to read the counter.
+   *
+   * @return false if nothing was subtracted
+   */
+  public boolean trySubtract(long amount, Floor floor) {
+    return Outcome.of(trySubtractAsync(amount, floor));
+  }
+
+  /** As {@link #trySubtract}, without waiting. */
+  public CompletableFuture<Boolean> trySubtractAsync(long amount, Floor floor) {
+    Write write = Write.update(subtracting(amount, floor), false);
+    return Feature.FLOORS
+        .explained(nodes.at(floor.node()).write(write))
+        .thenApply(response -> true)
+        .exceptionallyCompose(
+            failure ->
+                Calls.cause(failure) instanceof BelowFloorException
+                    ? CompletableFuture.completedFuture(false)
+                    : CompletableFuture.failedFuture(failure));
+  }
+
+  String subtracting(long amount, Floor floor) {
+    if (amount < 1) {
+      throw new IllegalArgumentException("amount: got " + amount + ", want 1 or more");
+    }
+    return ("{\"op\":\"decrement\",\"name\":" + Json.quoted(name))
+        + (",\"by\":\"" + amount + "\",\"atLeast\":\"" + floor.atLeast() + "\"}");
+  }
+
+  /**
    * Removes what the responding node has counted, and with it the name. Changes that it has not
    * received survive, and concurrent resets remove nothing twice. Retries go only to that node,
    * which resets once.

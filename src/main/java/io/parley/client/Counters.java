@@ -1,12 +1,16 @@
 package io.parley.client;
 
 import java.math.BigInteger;
+import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 
 /** The counters whose names begin with a prefix. */
 public final class Counters {
+  private static final String EXPIRIES = "counter-expiries";
+
   private final Nodes nodes;
   private final String prefix;
 
@@ -45,5 +49,63 @@ public final class Counters {
         .add(
             Selector.prefix(Selector.Kind.COUNTER, prefix),
             (name, event) -> listener.accept(name, Counter.shown(event)));
+  }
+
+  /**
+   * Resets each of these counters once no node has changed it for this long, which also frees its
+   * name. That includes the counters that are idle already. Where prefixes overlap, the longest
+   * applies. Nothing expires while a registered node is away. It needs the role {@code
+   * parley-admin}.
+   *
+   * @param idle at least a second
+   */
+  public void expireWhenIdle(Duration idle) {
+    Outcome.of(expireWhenIdleAsync(idle));
+  }
+
+  /** As {@link #expireWhenIdle}, without waiting. */
+  public CompletableFuture<Void> expireWhenIdleAsync(Duration idle) {
+    return change("PUT", Json.object(Map.of("idle", Json.quoted(idle.toString()))))
+        .thenAccept(response -> {});
+  }
+
+  /**
+   * Undoes {@link #expireWhenIdle} for exactly this prefix, and returns whether it had an expiry.
+   */
+  public boolean removeExpiry() {
+    return Outcome.of(removeExpiryAsync());
+  }
+
+  /** As {@link #removeExpiry}, without waiting. */
+  public CompletableFuture<Boolean> removeExpiryAsync() {
+    return Nodes.ifKnown(change("DELETE", "")).thenApply(Optional::isPresent);
+  }
+
+  /** The idle time that was set for exactly this prefix. */
+  public Optional<Duration> expiry() {
+    return Outcome.of(expiryAsync());
+  }
+
+  /** As {@link #expiry}, without waiting. */
+  public CompletableFuture<Optional<Duration>> expiryAsync() {
+    return RepeatableCall.read(nodes, Feature.COUNTER_EXPIRY, EXPIRIES)
+        .thenApply(
+            page ->
+                Json.items(page.json("items")).stream()
+                    .map(Json::members)
+                    .filter(rule -> rule.text("prefix").equals(prefix))
+                    .findFirst()
+                    .map(rule -> Duration.parse(rule.text("idle"))));
+  }
+
+  private CompletableFuture<String> change(String method, String json) {
+    if (prefix.isEmpty()) {
+      throw new IllegalArgumentException(
+          "An expiry needs a prefix, so that it cannot reset all counters. Name one in counters(prefix)");
+    }
+    String path = EXPIRIES + "/" + Nodes.segment(prefix);
+    return Feature.COUNTER_EXPIRY
+        .explained(nodes.call(MemberCalls.request(method, path, json)))
+        .thenApply(Calls::json);
   }
 }

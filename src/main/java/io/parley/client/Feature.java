@@ -2,12 +2,15 @@ package io.parley.client;
 
 import java.util.concurrent.CompletableFuture;
 
-/** Routes and query parameters that older nodes do not have. */
+/** Routes, query parameters and fields that older nodes do not have. */
 enum Feature {
   VIEWS("has no views; upgrade it to a release of protocol 16 or newer"),
+  COLLECTIONS("has no sets or maps; upgrade it"),
   TOKENS("issues no tokens or links; upgrade it"),
   THRESHOLDS("has no thresholds; upgrade it"),
   CLOUD_EVENTS("takes no CloudEvents; upgrade it"),
+  FLOORS("cannot check a counter's floor; upgrade it"),
+  COUNTER_EXPIRY("cannot expire counters; upgrade it"),
   CORRECTIONS("has no corrections; upgrade it");
 
   private final String advice;
@@ -17,7 +20,15 @@ enum Feature {
   }
 
   static boolean isMissing(RefusedException refusal) {
-    return refusal.type().equals(ConsumerGroup.NO_SUCH_PATH) || lacksParameter(refusal);
+    return refusal.type().equals(ConsumerGroup.NO_SUCH_PATH)
+        || lacksParameter(refusal)
+        || lacksOperation(refusal);
+  }
+
+  private static boolean lacksOperation(RefusedException refusal) {
+    return refusal
+        .detail()
+        .matches("line \\d+: (op: got \\S+, want one of|field \"?atLeast\"?: unknown).*");
   }
 
   /**

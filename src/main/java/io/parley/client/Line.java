@@ -76,8 +76,7 @@ final class Line {
 
   /** Whether this node or one of its peers is known to be too old for it. */
   boolean needsUpgradeOf(Route.Target target) {
-    return (needsStreams() && !target.hasStreams())
-        || (write.needsRetention() && !target.hasRetention());
+    return (needsStreams() && !target.hasStreams()) || write.needs().compareTo(target.takes()) > 0;
   }
 
   /**
@@ -151,7 +150,7 @@ final class Line {
     if (body == null) {
       ended.completeExceptionally(late());
     } else if (belowLevel != null) {
-      ended.completeExceptionally(belowLevel);
+      ended.completeExceptionally(belowLevel.of(body));
     } else {
       ended.complete(body);
     }

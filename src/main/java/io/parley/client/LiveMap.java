@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The counters, maxima or registers of a prefix in the caller's memory, by their whole names and in
- * that order. It is read-only, and follows the cluster until it is closed. A read takes no lock and
- * makes no request, so it may not yet show a write that has just returned. Thread-safe.
+ * that order; or the elements of one set or map, by member or key. It is read-only, and follows the
+ * cluster until it is closed. A read takes no lock and makes no request, so it may not yet show a
+ * write that has just returned. Thread-safe.
  *
  * <p>It shows an {@linkplain AtomicBatch atomic batch} whole, if its node does. An iteration or a
  * {@link #snapshot} has all of the batch or none of it. Once {@link #get} has returned one of the

@@ -56,6 +56,11 @@ final class Nodes {
   /** Each level has its own lanes, so that writes that wait for peers hold up no others. */
   private final Map<ReplicationLevel, Lanes> levels;
 
+  private record Pin(String node, ReplicationLevel level) {}
+
+  /** The lanes of the writes that only one node may get. */
+  private final Map<Pin, Lanes> pinned;
+
   /**
    * @param timeout the longest that a call may take
    * @param capacity bytes that may wait
@@ -72,6 +77,7 @@ final class Nodes {
     this.closed = new AtomicBoolean();
     this.losses = new LossWarnings();
     this.levels = new ConcurrentHashMap<>(Map.of(lanes.level(), lanes));
+    this.pinned = new ConcurrentHashMap<>();
     this.sharedReads = new SharedReads(this);
   }
 
@@ -87,6 +93,7 @@ final class Nodes {
     this.closed = client.closed;
     this.losses = client.losses;
     this.levels = client.levels;
+    this.pinned = client.pinned;
     this.sharedReads = client.sharedReads;
   }
 
@@ -97,6 +104,20 @@ final class Nodes {
       ofLevel.close();
     }
     return new Nodes(this, ofLevel);
+  }
+
+  /** The same client, whose writes go only to the node with this id. */
+  Nodes at(String node) {
+    Lanes only =
+        pinned.computeIfAbsent(
+            new Pin(node, level()), pin -> Lanes.only(node, addresses, calls, pin.level()));
+    if (isClosed()) {
+      only.close();
+    } else if (only.all().get(0).route().target() == null) {
+      // The other nodes tell where it is, if its address was not given.
+      lanes().forEach(lane -> lane.route().refresh());
+    }
+    return new Nodes(this, only);
   }
 
   Calls calls() {
@@ -372,6 +393,7 @@ final class Nodes {
   void close() {
     closed.set(true);
     levels.values().forEach(Lanes::close);
+    pinned.values().forEach(Lanes::close);
     watches.close();
     liveMaps.close();
   }

@@ -14,20 +14,36 @@ public final class NotReplicatedException extends ParleyException {
 
   private final String nodes;
 
+  /** What the node has responded to the write; empty if that is unknown. */
+  private final String response;
+
   /** Takes the ids of the nodes that have the write. */
   public NotReplicatedException(List<String> nodes) {
-    this(String.join(", ", nodes));
+    this(String.join(", ", nodes), "");
   }
 
-  private NotReplicatedException(String nodes) {
+  private NotReplicatedException(String nodes, String response) {
     super("the write is stored at " + nodes + ", but did not reach its level in time", null);
     this.nodes = nodes;
+    this.response = response;
+  }
+
+  /** The same exception for one write of the request. */
+  NotReplicatedException of(String body) {
+    return new NotReplicatedException(nodes, body);
+  }
+
+  String response() {
+    return response;
   }
 
   /** The exception for a response that says that too few nodes have the write. */
   static Optional<NotReplicatedException> of(HttpResponse<byte[]> response) {
     return response.statusCode() == ACCEPTED
-        ? response.headers().firstValue(ReplicationLevel.HEADER).map(NotReplicatedException::new)
+        ? response
+            .headers()
+            .firstValue(ReplicationLevel.HEADER)
+            .map(nodes -> new NotReplicatedException(nodes, ""))
         : Optional.empty();
   }
 

@@ -132,6 +132,8 @@ public final class Outbox implements Runnable, AutoCloseable {
    * Commits a batch only if this connection's transaction commits. Do not also call its {@link
    * AtomicBatch#commit}. If a node refuses it, as for a failed condition, it is among the {@link
    * #problems}.
+   *
+   * @throws IllegalArgumentException if the batch has a {@link Floor}
    */
   public void add(Connection connection, AtomicBatch batch) {
     OrderedWrite write = batch.forOutbox();

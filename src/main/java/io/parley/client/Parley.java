@@ -201,6 +201,58 @@ public final class Parley implements AutoCloseable {
     return register(name, Codec.json(type));
   }
 
+  /**
+   * A set of texts. Its first add creates it.
+   *
+   * @since 1.2.0
+   */
+  public ParleySet set(String name) {
+    return new ParleySet(nodes, Arguments.element("name", name));
+  }
+
+  /**
+   * A map that keeps all values of concurrent writes. Its first write creates it.
+   *
+   * @since 1.2.0
+   */
+  public <V> ParleyMap<V> map(String name, Codec<V> codec) {
+    return new ParleyMap<>(nodes, Arguments.element("name", name), codec);
+  }
+
+  /**
+   * A map whose values are stored as JSON; see {@link Codec#json(Class)}.
+   *
+   * @since 1.2.0
+   */
+  public <V> ParleyMap<V> map(String name, Class<V> type) {
+    return map(name, Codec.json(type));
+  }
+
+  /**
+   * The names of the sets that begin with a prefix and have a member, in order.
+   *
+   * @since 1.2.0
+   */
+  public List<String> listSets(String prefix) {
+    return collections("sets", prefix);
+  }
+
+  /**
+   * As {@link #listSets}, for maps.
+   *
+   * @since 1.2.0
+   */
+  public List<String> listMaps(String prefix) {
+    return collections("maps", prefix);
+  }
+
+  private List<String> collections(String path, String prefix) {
+    return List.copyOf(
+        Outcome.of(
+                Feature.COLLECTIONS.explained(new Listing(nodes, path, prefix).read(json -> json)))
+            .keySet());
+  }
+
   /** A number that only rises. */
   public Maximum maximum(String name) {
     return new Maximum(nodes, name);

@@ -43,6 +43,7 @@ public class RefusedException extends ParleyException {
   RefusedException typed(JsonObject problem) {
     return switch (type) {
       case CursorExpiredException.TYPE -> new CursorExpiredException(this, problem.text("first"));
+      case BelowFloorException.TYPE -> new BelowFloorException(this);
       case ConfirmationRequiredException.TYPE ->
           new ConfirmationRequiredException(
               this, problem.number("entries"), problem.number("bytes"));

@@ -45,10 +45,7 @@ public final class Register<T> {
    * clock. That holds in batches too. A later write replaces the expiry.
    */
   public Register<T> expiringAfter(Duration time) {
-    if (time.isNegative() || time.isZero()) {
-      throw new IllegalArgumentException("time: got " + time + ", want more than 0");
-    }
-    return new Register<>(nodes, name, codec, time.toString());
+    return new Register<>(nodes, name, codec, Arguments.lifetime(time));
   }
 
   /** As {@link #expiringAfter}, at a fixed time. */
@@ -141,10 +138,14 @@ public final class Register<T> {
   }
 
   private String line(T value, String condition) {
-    return ("{\"op\":\"put\",\"name\":" + Json.quoted(name))
-        + (",\"base64\":\"" + Base64.getEncoder().encodeToString(codec.encode(value)))
-        + ("\",\"mediaType\":" + Json.quoted(codec.mediaType()) + condition)
+    return ("{\"op\":\"put\",\"name\":" + Json.quoted(name) + fields(value, codec) + condition)
         + (isExpiring() ? ",\"expires\":" + Json.quoted(expires) + "}" : "}");
+  }
+
+  /** The fields of a value in a batch line, each after a comma. */
+  static <T> String fields(T value, Codec<T> codec) {
+    return (",\"base64\":\"" + Base64.getEncoder().encodeToString(codec.encode(value)))
+        + ("\",\"mediaType\":" + Json.quoted(codec.mediaType()));
   }
 
   private CompletableFuture<String> write(String line) {
@@ -174,6 +175,10 @@ public final class Register<T> {
   }
 
   Stored<T> shown(JsonObject event) {
+    return shown(event, codec);
+  }
+
+  static <T> Stored<T> shown(JsonObject event, Codec<T> codec) {
     return new Stored<>(
         codec.decode(event.payload()),
         event.text("stamp"),
@@ -181,7 +186,7 @@ public final class Register<T> {
         event.find("expires").map(Register::time));
   }
 
-  private static Instant time(String text) {
+  static Instant time(String text) {
     Instant usual = UsualTime.parse(text);
     return usual == null ? Instant.parse(text) : usual;
   }

@@ -30,13 +30,12 @@ final class Route {
    * @param hasKeys whether the node takes idempotency keys for counters and registers
    * @param hasStreams whether it takes streams, entry keys and identities, which needs all its
    *     peers upgraded
-   * @param hasRetention the same for resets and expiry
+   * @param takes the same for the other writes that older nodes lack
    */
-  record Target(
-      URI address, String name, boolean hasKeys, boolean hasStreams, boolean hasRetention) {
+  record Target(URI address, String name, boolean hasKeys, boolean hasStreams, Write.Needs takes) {
     /** Without the features that need upgraded peers. */
     Target(URI address, String name, boolean hasKeys) {
-      this(address, name, hasKeys, false, false);
+      this(address, name, hasKeys, false, Write.Needs.NOTHING);
     }
   }
 
@@ -171,10 +170,17 @@ final class Route {
             name,
             features.contains("keys"),
             features.contains("streams"),
-            features.contains("retention"));
+            takes(features));
     takesSharedReads = features.contains("reads");
     misses = 0;
     return true;
+  }
+
+  private static Write.Needs takes(List<String> features) {
+    if (features.contains("collections")) {
+      return Write.Needs.COLLECTIONS;
+    }
+    return features.contains("retention") ? Write.Needs.RETENTION : Write.Needs.NOTHING;
   }
 
   /** Records that a request has reached the node. */
@@ -192,8 +198,7 @@ final class Route {
     directory.found(nodeOf(origin), tried.address());
     if (nodeOf(origin).equals(node)) {
       target =
-          new Target(
-              tried.address(), origin, tried.hasKeys(), tried.hasStreams(), tried.hasRetention());
+          new Target(tried.address(), origin, tried.hasKeys(), tried.hasStreams(), tried.takes());
     } else if (!hasMissed) {
       // The address is shared, and the node may have one of its own.
       hasMissed = true;

@@ -6,11 +6,16 @@ import java.util.Optional;
 record Selector(Kind kind, String text, boolean isPrefix) {
   private static final int MAX_NAME = 200;
 
+  /** No name has a control character. */
+  private static final String SEPARATOR = "\u001f";
+
   /** What can be watched. */
   enum Kind {
     COUNTER("counter", "counters", "value"),
     MAXIMUM("maximum", "maxima", "value"),
-    REGISTER("register", "registers", "stamp");
+    REGISTER("register", "registers", "stamp"),
+    SET("set", "sets", "version"),
+    MAP("map", "maps", "version");
 
     /** The parameter that selects a name, and the member that has it in events. */
     final String member;
@@ -26,6 +31,15 @@ record Selector(Kind kind, String text, boolean isPrefix) {
       this.plural = plural;
       this.identity = identity;
     }
+
+    /** The name of an event's item. That of an element begins with its collection's. */
+    String nameIn(JsonObject item) {
+      return switch (this) {
+        case SET -> item.text(member) + SEPARATOR + item.text("member");
+        case MAP -> item.text(member) + SEPARATOR + item.text("key");
+        default -> item.text(member);
+      };
+    }
   }
 
   static Selector name(Kind kind, String name) {
@@ -36,11 +50,34 @@ record Selector(Kind kind, String text, boolean isPrefix) {
     return new Selector(kind, prefix, true);
   }
 
+  /** Selects the elements of one set or map. */
+  static Selector collection(Kind kind, String name) {
+    return prefix(kind, name + SEPARATOR);
+  }
+
+  /** A prefix that covers it, and that a node filters by the user's rights instead of refusing. */
+  Selector widened() {
+    return prefix(kind, isCollection() ? collection() : text);
+  }
+
+  boolean isCollection() {
+    return (kind == Kind.SET || kind == Kind.MAP) && text.endsWith(SEPARATOR);
+  }
+
+  private String collection() {
+    return text.substring(0, text.length() - SEPARATOR.length());
+  }
+
+  /** What a listener calls a selected item: an element by its member or key alone. */
+  String shown(String name) {
+    return isCollection() ? name.substring(text.length()) : name;
+  }
+
   /** The name in an item's event; empty if the item is of an unknown kind. */
   static Optional<Selector> of(JsonObject item) {
     for (Kind kind : Kind.values()) {
       if (item.has(kind.member)) {
-        return Optional.of(name(kind, item.text(kind.member)));
+        return Optional.of(name(kind, kind.nameIn(item)));
       }
     }
     return Optional.empty();
@@ -48,7 +85,11 @@ record Selector(Kind kind, String text, boolean isPrefix) {
 
   /** Checks the text here, because a node's refusal would end all other watches too. */
   void requireValid() {
-    Arguments.text(isPrefix ? "prefix" : "name", text, isPrefix ? 0 : 1, MAX_NAME);
+    if (isCollection()) {
+      Arguments.text("name", collection(), 1, MAX_NAME);
+    } else {
+      Arguments.text(isPrefix ? "prefix" : "name", text, isPrefix ? 0 : 1, MAX_NAME);
+    }
   }
 
   boolean covers(Selector other) {
@@ -56,6 +97,8 @@ record Selector(Kind kind, String text, boolean isPrefix) {
   }
 
   String parameter() {
-    return (isPrefix ? kind.plural : kind.member) + "=" + Nodes.segment(text);
+    return isCollection()
+        ? kind.member + "=" + Nodes.segment(collection())
+        : (isPrefix ? kind.plural : kind.member) + "=" + Nodes.segment(text);
   }
 }

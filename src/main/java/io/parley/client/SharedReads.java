@@ -14,7 +14,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets concurrent reads of counters, maxima and registers share a request. Thread-safe.
+ * Lets concurrent reads of counters, maxima, registers and elements share a request. Thread-safe.
  *
  * <p>A read is sent at once while few others are open. Otherwise it waits until they have ended, or
  * for {@link #LONGEST_WAIT}, and then goes with all that have gathered. It never joins a request
@@ -31,19 +31,48 @@ final class SharedReads {
   /** Keeps a slow response or link from delaying the other reads by more. */
   private static final Duration LONGEST_WAIT = Duration.ofMillis(10);
 
-  /** The longest names of this many reads fit in the 64 KiB that a node takes. */
+  /**
+   * The longest names of this many reads fit in the 64 KiB that a node takes. Elements may not, and
+   * are then read alone.
+   */
   private static final int MAX_NAMES = 64;
 
   /** The types of items, in the order in which a node responds. */
   enum Type {
     COUNTER("counters"),
     MAXIMUM("maxima"),
-    REGISTER("registers");
+    REGISTER("registers"),
+    SET("sets"),
+    MAP("maps");
 
     private final String path;
 
     Type(String path) {
       this.path = path;
+    }
+  }
+
+  /**
+   * What to read.
+   *
+   * @param key the member or key of an element; otherwise empty
+   */
+  private record Item(Type type, String name, String key) {
+    String path() {
+      String named = type.path + "/" + Nodes.segment(name);
+      return switch (type) {
+        case SET -> named + "/members/" + Nodes.segment(key);
+        case MAP -> named + "/entries/" + Nodes.segment(key) + "/values";
+        default -> named;
+      };
+    }
+
+    String json() {
+      return switch (type) {
+        case SET -> "{\"name\":" + Json.quoted(name) + ",\"member\":" + Json.quoted(key) + "}";
+        case MAP -> "{\"name\":" + Json.quoted(name) + ",\"key\":" + Json.quoted(key) + "}";
+        default -> Json.quoted(name);
+      };
     }
   }
 
@@ -68,8 +97,11 @@ final class SharedReads {
   /**
    * @param end the deadline, by {@link System#nanoTime}
    */
-  private record Wanted(
-      Type type, String name, long end, CompletableFuture<Optional<Found>> result) {}
+  private record Wanted(Item item, long end, CompletableFuture<Optional<Found>> result) {
+    Type type() {
+      return item.type();
+    }
+  }
 
   private final Nodes nodes;
   private final Deque<Wanted> waiting = new ArrayDeque<>();
@@ -82,19 +114,31 @@ final class SharedReads {
 
   /** The item; empty if there is none of this name. */
   <T> Optional<T> read(Reader<T> reader, String name) {
-    return Outcome.of(add(reader.type(), name)).map(found -> found.by(reader));
+    return read(reader, name, "");
+  }
+
+  /** The same for an element of a set or map. */
+  <T> Optional<T> read(Reader<T> reader, String name, String key) {
+    return Outcome.of(add(reader.type(), name, key)).map(found -> found.by(reader));
   }
 
   /** As {@link #read}. Each result gets its own thread, because a callback may block. */
   <T> CompletableFuture<Optional<T>> readAsync(Reader<T> reader, String name) {
-    return add(reader.type(), name)
+    return readAsync(reader, name, "");
+  }
+
+  <T> CompletableFuture<Optional<T>> readAsync(Reader<T> reader, String name, String key) {
+    return add(reader.type(), name, key)
         .thenApplyAsync(item -> item.map(found -> found.by(reader)), nodes.calls().threads());
   }
 
-  private CompletableFuture<Optional<Found>> add(Type type, String name) {
+  private CompletableFuture<Optional<Found>> add(Type type, String name, String key) {
     long end = System.nanoTime() + nodes.timeout().toNanos();
     Wanted wanted =
-        new Wanted(type, Objects.requireNonNull(name, "name"), end, new CompletableFuture<>());
+        new Wanted(
+            new Item(type, Objects.requireNonNull(name, "name"), key),
+            end,
+            new CompletableFuture<>());
     List<Wanted> due;
     synchronized (this) {
       waiting.add(wanted);
@@ -155,9 +199,10 @@ final class SharedReads {
   }
 
   private void sendAlone(Wanted one, List<Lane> choice, int attempts, Runnable ended) {
-    String path = one.type().path + "/" + Nodes.segment(one.name());
+    CompletableFuture<HttpResponse<byte[]>> read =
+        nodes.read(one.item().path(), choice, attempts, one.end());
     var unused =
-        Nodes.ifKnown(nodes.read(path, choice, attempts, one.end()))
+        Nodes.ifKnown(one.item().key().isEmpty() ? read : Feature.COLLECTIONS.explained(read))
             .whenComplete(
                 (response, failure) -> {
                   ended.run();
@@ -179,7 +224,7 @@ final class SharedReads {
         body.append(type == null ? "{\"" : "],\"").append(one.type().path).append("\":[");
         type = one.type();
       }
-      body.append(Json.quoted(one.name()));
+      body.append(one.item().json());
     }
     return body.append("]}").toString();
   }

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A register's content.
+ * A register's content, or one of the values under a map's key.
  *
  * @param value what was written last
  * @param stamp uniquely identifies the write

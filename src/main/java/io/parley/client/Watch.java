@@ -95,7 +95,7 @@ public final class Watch implements AutoCloseable {
       unconfirmed.forEach(this::unset);
       unconfirmed = new HashSet<>();
     } else if (signal != Signal.RESET) {
-      String name = event.text(selector.kind().member);
+      String name = selector.kind().nameIn(event);
       unconfirmed.remove(name);
       if (event.has("deleted")) {
         unset(name);
@@ -128,7 +128,7 @@ public final class Watch implements AutoCloseable {
   private void report(String name, Optional<JsonObject> event) {
     try {
       if (!closed && !all.isClosed()) {
-        listener.changed(name, event);
+        listener.changed(selector.shown(name), event);
       }
     } catch (RuntimeException e) {
       LOG.log(System.Logger.Level.WARNING, "A watch's listener failed for " + name, e);

@@ -51,6 +51,18 @@ final class Watches {
   private static final int DOUBLINGS = 6;
   private static final long SHORTEST_PAUSE = 50;
 
+  /** What a request leaves out, because a node has just refused it. */
+  private enum Terms {
+    ALL,
+    WITHOUT_PAGES,
+    /** Also without pages. The watches of sets and maps get no signal, and so stay stale. */
+    WITHOUT_COLLECTIONS;
+
+    boolean includes(Selector selector) {
+      return this != WITHOUT_COLLECTIONS || !selector.isCollection();
+    }
+  }
+
   private final Calls calls;
   private final IntFunction<URI> node;
   private final @Nullable Backlog backlog;
@@ -70,8 +82,8 @@ final class Watches {
    */
   private boolean onlyPrefixes;
 
-  /** Whether the next request leaves out the parameter for pages, which a node has just refused. */
-  private boolean withoutPages;
+  /** The terms of the next request. The one after it asks for everything again. */
+  private Terms next = Terms.ALL;
 
   private volatile boolean cutOff;
   private boolean due;
@@ -179,7 +191,7 @@ final class Watches {
     // Outside the lock, because this may call the application.
     URI asked = node.apply(failed);
     String query;
-    boolean pages;
+    Terms terms;
     EventLines silent = null;
     EventLines lines;
     synchronized (this) {
@@ -187,15 +199,17 @@ final class Watches {
       if (watches.isEmpty()) {
         return;
       }
+      terms = watches.keySet().stream().anyMatch(next::includes) ? next : Terms.ALL;
+      next = Terms.ALL;
       query =
           StreamQuery.of(
               watches.keySet().stream()
-                  .map(one -> onlyPrefixes ? Selector.prefix(one.kind(), one.text()) : one)
+                  .filter(terms::includes)
+                  .map(one -> onlyPrefixes ? one.widened() : one)
                   .toList());
-      pages = !withoutPages;
-      withoutPages = false;
       long number = ++streams;
-      WatchEvents events = new WatchEvents((signal, item) -> tell(number, signal, item), backlog);
+      WatchEvents events =
+          new WatchEvents((signal, item) -> tell(number, terms, signal, item), backlog);
       lines = new EventLines(() -> begun(number), (type, data) -> read(number, events, type, data));
       if (before == null) {
         before = stream;
@@ -208,9 +222,9 @@ final class Watches {
       silent.end();
     }
     CompletableFuture<HttpResponse<byte[]>> answer =
-        calls.events(asked, "watch?" + query + (pages ? "&pages=true" : ""), lines);
+        calls.events(asked, "watch?" + query + (terms == Terms.ALL ? "&pages=true" : ""), lines);
     lines.of(answer);
-    var unused = answer.whenComplete((end, failure) -> ended(lines, asked, pages, end));
+    var unused = answer.whenComplete((end, failure) -> ended(lines, asked, terms, end));
     lookLater(lines);
   }
 
@@ -240,12 +254,14 @@ final class Watches {
     events.read(type, event, data.length());
   }
 
-  private void tell(long number, Signal signal, JsonObject event) {
+  private void tell(long number, Terms terms, Signal signal, JsonObject event) {
     List<Watch> told = new ArrayList<>();
     synchronized (this) {
       boolean forAll = signal == Signal.SYNCED || signal == Signal.RESET;
       for (Selector selector : forAll ? watches.keySet() : selecting(event)) {
-        told.addAll(watches.getOrDefault(selector, List.of()));
+        if (terms.includes(selector)) {
+          told.addAll(watches.getOrDefault(selector, List.of()));
+        }
       }
     }
     synchronized (telling) {
@@ -283,16 +299,14 @@ final class Watches {
   }
 
   private void ended(
-      EventLines lines, URI asked, boolean pages, @Nullable HttpResponse<byte[]> answer) {
+      EventLines lines, URI asked, Terms terms, @Nullable HttpResponse<byte[]> answer) {
     long pause;
     synchronized (this) {
       if (lines != stream) {
         return;
       }
       stream = null;
-      if (pages && answer != null && answer.statusCode() == INVALID) {
-        // The node is older, and has not failed. The stream after this one asks for pages again.
-        withoutPages = true;
+      if (answer != null && answer.statusCode() == INVALID && askForLess(terms, asked)) {
         openLater(0);
         return;
       }
@@ -312,5 +326,23 @@ final class Watches {
               .orElse("status " + answer.statusCode()));
     }
     openLater(ThreadLocalRandom.current().nextLong(pause / 2, pause + 1));
+  }
+
+  /** Returns whether an older node may take a smaller request. Such a node has not failed. */
+  private synchronized boolean askForLess(Terms refused, URI asked) {
+    if (refused == Terms.ALL) {
+      next = Terms.WITHOUT_PAGES;
+      return true;
+    }
+    long collections = watches.keySet().stream().filter(Selector::isCollection).count();
+    if (refused == Terms.WITHOUT_COLLECTIONS || collections == 0 || collections == watches.size()) {
+      return false;
+    }
+    LOG.log(
+        System.Logger.Level.WARNING,
+        "{0} has no sets or maps, so their watches get no changes; upgrade it",
+        asked);
+    next = Terms.WITHOUT_COLLECTIONS;
+    return true;
   }
 }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param json one line of a batch, or all lines of an atomic one, each with its line break
  * @param needsStreams whether a cluster with older nodes refuses it
- * @param needsRetention whether it has a reset or an expiry, which need protocol 13
+ * @param needs what all nodes must support for it, besides streams
  * @param hasIdentity whether it consists of appends that each have an identity
  * @param optionalId identifies plain appends if their node takes ids
  */
@@ -17,31 +17,47 @@ record Write(
     byte[] json,
     Line.Repetition repetition,
     boolean needsStreams,
-    boolean needsRetention,
+    Needs needs,
     boolean hasIdentity,
     @Nullable String optionalId) {
+  /** Each needs a later protocol than the one before. */
+  enum Needs {
+    NOTHING,
+    /** A reset or an expiry. */
+    RETENTION,
+    /** Sets and maps. */
+    COLLECTIONS;
+
+    Needs and(Needs other) {
+      return compareTo(other) >= 0 ? this : other;
+    }
+  }
+
   /** A write whose retry only the same node recognizes. */
   static Write forOneNode(String json, Line.Repetition repetition, boolean needsStreams) {
-    return new Write(encode(json), repetition, needsStreams, false, false, null);
+    return new Write(encode(json), repetition, needsStreams, Needs.NOTHING, false, null);
   }
 
   /** A write to a counter, maximum or register. */
   static Write update(String json, boolean needsRetention) {
-    return new Write(encode(json), Line.Repetition.UPDATE, false, needsRetention, false, null);
+    return update(json, needsRetention ? Needs.RETENTION : Needs.NOTHING);
+  }
+
+  static Write update(String json, Needs needs) {
+    return new Write(encode(json), Line.Repetition.UPDATE, false, needs, false, null);
   }
 
   /** An atomic batch that has such a write. */
-  static Write atomicUpdate(String json, boolean needsStreams, boolean needsRetention) {
-    return new Write(
-        encode(json), Line.Repetition.ATOMIC, needsStreams, needsRetention, false, null);
+  static Write atomicUpdate(String json, boolean needsStreams, Needs needs) {
+    return new Write(encode(json), Line.Repetition.ATOMIC, needsStreams, needs, false, null);
   }
 
   static Write identified(String json, Line.Repetition repetition) {
-    return new Write(encode(json), repetition, true, false, true, null);
+    return new Write(encode(json), repetition, true, Needs.NOTHING, true, null);
   }
 
   static Write plainAppends(String json, Line.Repetition repetition) {
-    return new Write(encode(json), repetition, false, false, false, Append.newId());
+    return new Write(encode(json), repetition, false, Needs.NOTHING, false, Append.newId());
   }
 
   private static byte[] encode(String json) {

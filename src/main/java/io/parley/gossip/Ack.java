@@ -8,8 +8,14 @@ import java.util.Objects;
  * Confirms versions to a peer that sent an {@link AckRequest}.
  *
  * @param committed the sender's committed versions of some origins
+ * @param whole whether those are all that the sender has
  */
-public record Ack(Origin sender, VersionVector committed) implements Message {
+public record Ack(Origin sender, VersionVector committed, boolean whole) implements Message {
+  /** Confirms some origins. */
+  public Ack(Origin sender, VersionVector committed) {
+    this(sender, committed, false);
+  }
+
   /** Refuses nulls. */
   public Ack {
     Objects.requireNonNull(sender, "sender");

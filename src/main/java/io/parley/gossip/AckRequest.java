@@ -8,8 +8,14 @@ import java.util.Objects;
  * Asks a peer for an {@link Ack} now, and for one after each of its commits in the next seconds.
  *
  * @param wanted what the sender has and the peer has not confirmed
+ * @param whole whether each of them is to list all origins
  */
-public record AckRequest(Origin sender, VersionVector wanted) implements Message {
+public record AckRequest(Origin sender, VersionVector wanted, boolean whole) implements Message {
+  /** Asks only for the origins that change. */
+  public AckRequest(Origin sender, VersionVector wanted) {
+    this(sender, wanted, false);
+  }
+
   /** Refuses nulls. */
   public AckRequest {
     Objects.requireNonNull(sender, "sender");

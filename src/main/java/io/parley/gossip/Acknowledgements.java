@@ -2,6 +2,7 @@ package io.parley.gossip;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.replica.ElementCell;
 import io.parley.replica.Limits;
 import io.parley.replica.Replica;
 import io.parley.replica.ReplicaState;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -20,7 +22,12 @@ import java.util.stream.Collectors;
  *
  * <p>An {@link AckRequest} is a lease: while it lasts, the peer sends an {@link Ack} after each
  * commit. So a cluster in which no write waits sends none. Digests confirm versions too, which
- * covers lost messages and older peers. Not thread-safe.
+ * covers lost messages and older peers.
+ *
+ * <p>A write of a set or map must also learn of its rivals (I31). Its node then asks for
+ * <b>whole</b> acknowledgements, which list all origins as a digest does, and catches up with them.
+ *
+ * <p>Not thread-safe.
  */
 public final class Acknowledgements {
   /** How often to call {@link #request} while writes wait. */
@@ -40,6 +47,12 @@ public final class Acknowledgements {
 
   /** By peer, when its lease ends. */
   private final Map<String, Long> leases = new TreeMap<>();
+
+  /** The same for the leases of whole acknowledgements. */
+  private final Map<String, Long> wholeLeases = new HashMap<>();
+
+  /** By peer. It is empty until a write here waits for its rivals. */
+  private final Map<String, WholeReports> reports = new HashMap<>();
 
   private Consumer<List<Confirmed>> listener = peers -> {};
 
@@ -61,12 +74,28 @@ public final class Acknowledgements {
 
   /** Asks all peers to acknowledge their commits. Call between turns. */
   public void request() {
+    request(false);
+  }
+
+  /** As {@link #request}, for writes that wait for {@link Confirmed#hasShownRivals}. */
+  public void requestWhole() {
+    group
+        .peers
+        .members()
+        .forEach(peer -> reports.computeIfAbsent(peer, same -> new WholeReports()));
+    request(true);
+  }
+
+  private void request(boolean whole) {
     ReplicaState state = replica.state();
     for (String peer : group.peers.members()) {
       if (outgoing.speaks(peer, SINCE)) {
         outgoing.send(
             peer,
-            new AckRequest(state.current(), versions(state.version().above(of(peer)).keySet())));
+            new AckRequest(
+                state.current(),
+                versions(state.version().above(of(peer)).keySet()),
+                whole && outgoing.speaks(peer, ElementCell.SINCE)));
       }
     }
   }
@@ -74,6 +103,9 @@ public final class Acknowledgements {
   void onRequest(AckRequest request) {
     String peer = request.sender().node();
     leases.put(peer, turn.elapsed() + LEASE_MICROS);
+    if (request.whole()) {
+      wholeLeases.put(peer, turn.elapsed() + LEASE_MICROS);
+    }
     turn.afterCommit(() -> acknowledge(peer, request.wanted().asMap().keySet()));
   }
 
@@ -84,14 +116,45 @@ public final class Acknowledgements {
       Set<Origin> advanced = replica.state().version().above(before.version()).keySet();
       // A push confirms its sender's own writes.
       advanced.remove(replica.state().current());
-      leases.keySet().forEach(peer -> acknowledge(peer, advanced));
+      if (!advanced.isEmpty()) {
+        leases.keySet().forEach(peer -> acknowledge(peer, advanced));
+      }
+    }
+    if (catchUp()) {
+      publish();
     }
   }
 
   private void acknowledge(String peer, Set<Origin> origins) {
-    if (!origins.isEmpty()) {
+    if (!outgoing.speaks(peer, SINCE)) {
+      // The peer has come back with an older release since it asked.
+      return;
+    }
+    VersionVector all = replica.state().version();
+    // With more origins than fit a message, only digests report them all.
+    if (wholeLeases.getOrDefault(peer, Long.MIN_VALUE) >= turn.elapsed()
+        && all.size() <= Limits.MAX_MESSAGE_ORIGINS) {
+      outgoing.send(peer, new Ack(replica.state().current(), all, true));
+    } else if (!origins.isEmpty()) {
       outgoing.send(peer, new Ack(replica.state().current(), versions(origins)));
     }
+  }
+
+  /** Returns whether this node has reached a further report. */
+  private boolean catchUp() {
+    // Amid a long backlog, this node can have a replaced cell's version and not its replacement.
+    if (reports.isEmpty() || group.recovery.isFed(turn.elapsed())) {
+      return false;
+    }
+    boolean further = false;
+    for (WholeReports one : reports.values()) {
+      further |= one.advance(replica.state().version());
+    }
+    return further;
+  }
+
+  private Optional<WholeReports> wantedReports(String peer) {
+    return Optional.ofNullable(reports.get(peer));
   }
 
   /** The committed versions of as many of these origins as fit a message. */
@@ -106,6 +169,10 @@ public final class Acknowledgements {
     ack.committed()
         .asMap()
         .forEach((origin, version) -> raise(ack.sender(), origin, version, batch));
+    if (ack.whole()) {
+      wantedReports(ack.sender().node()).ifPresent(its -> its.add(ack.committed()));
+      catchUp();
+    }
     publish();
   }
 
@@ -125,6 +192,8 @@ public final class Acknowledgements {
   /** A digest replaces what was confirmed, because the peer's database may have gone back. */
   void onDigest(String peer, VersionVector versions) {
     confirmed.put(peer, versions);
+    wantedReports(peer).ifPresent(its -> its.replace(versions));
+    catchUp();
     publish();
   }
 
@@ -132,11 +201,16 @@ public final class Acknowledgements {
   void reset(String peer) {
     confirmed.remove(peer);
     leases.remove(peer);
+    wholeLeases.remove(peer);
+    reports.remove(peer);
     publish();
   }
 
   void round() {
     confirmed.keySet().removeIf(peer -> !group.peers.isKnown(peer));
+    wholeLeases.values().removeIf(end -> end < turn.elapsed());
+    reports.keySet().removeIf(peer -> !group.peers.isKnown(peer));
+    catchUp();
     publish();
   }
 
@@ -147,7 +221,11 @@ public final class Acknowledgements {
   private void publish() {
     listener.accept(
         group.peers.expected().stream()
-            .map(peer -> new Confirmed(peer, of(peer), group.faults.apart(peer)))
+            .map(peer -> new Confirmed(peer, of(peer), group.faults.apart(peer), reached(peer)))
             .toList());
+  }
+
+  private VersionVector reached(String peer) {
+    return wantedReports(peer).map(WholeReports::reached).orElse(VersionVector.EMPTY);
   }
 }

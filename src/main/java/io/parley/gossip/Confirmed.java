@@ -9,8 +9,15 @@ import java.util.Set;
  * What a peer has confirmed since it last joined.
  *
  * @param forked origins whose versions cannot be compared with this peer's
+ * @param caughtUp all that the peer had at some moment, of which this node has everything
  */
-public record Confirmed(String node, VersionVector versions, Set<Origin> forked) {
+public record Confirmed(
+    String node, VersionVector versions, Set<Origin> forked, VersionVector caughtUp) {
+  /** Of a peer that this node has not caught up with. */
+  public Confirmed(String node, VersionVector versions, Set<Origin> forked) {
+    this(node, versions, forked, VersionVector.EMPTY);
+  }
+
   /** Copies the set. */
   public Confirmed {
     forked = Set.copyOf(forked);
@@ -26,5 +33,14 @@ public record Confirmed(String node, VersionVector versions, Set<Origin> forked)
     }
     return !forked.contains(state.current())
         && forked.containsAll(state.version().above(versions).keySet());
+  }
+
+  /**
+   * Whether the peer holds a state, and this node has all that the peer had received before it. If
+   * that is so for a majority, this node has every concurrent write that reached a majority first,
+   * because two majorities share a node (I31).
+   */
+  public boolean hasShownRivals(ReplicaState state) {
+    return forked.isEmpty() && holds(state) && caughtUp.covers(state.version());
   }
 }

@@ -262,6 +262,9 @@ public final class Gossip {
       incarnationDue = false;
       incarnations.start(batch);
     }
+    if (group.starts != null) {
+      group.starts.begin(batch);
+    }
   }
 
   /**

@@ -25,7 +25,7 @@ final class Group {
   final Peers peers = new Peers(this::forget);
   final Faults faults = new Faults();
   final HeadChannel heads = new HeadChannel();
-  final Stability stability = new Stability();
+  final Stability stability;
   final MissingWrites missing = new MissingWrites(peers, faults);
 
   /** For each log that must expire here before it can jump to a cut, the peer that sent the cut. */
@@ -44,6 +44,9 @@ final class Group {
 
   /** Whether the repairs know of damaged or missing named cells, or have yet to look for them. */
   BooleanSupplier cellDamage = () -> false;
+
+  /** As {@link #cellDamage}, but only what reads have found. Asking starts no search. */
+  BooleanSupplier foundCellDamage = () -> false;
 
   /** The cuts that come from a file, and so prove no fork with a peer. */
   final Set<RetentionPeers.Cut> importedCuts = new HashSet<>();
@@ -72,6 +75,7 @@ final class Group {
     this.digests = new PeerDigests(trips);
     this.recovery = new LossRecovery(trips);
     this.clocks = new Clocks(maxAhead);
+    this.stability = new Stability(clocks::time);
     this.timestamps = new TimestampLimit(maxAhead, clocks, peers);
     this.trust = new Trust(peers, trips, settings);
   }

@@ -8,6 +8,7 @@ import io.parley.replica.Changes;
 import io.parley.replica.CounterBaselines;
 import io.parley.replica.CounterCell;
 import io.parley.replica.Delta;
+import io.parley.replica.Elements;
 import io.parley.replica.NamedCell;
 import io.parley.replica.OriginState;
 import io.parley.replica.Refusal;
@@ -35,6 +36,17 @@ final class LoneStarts {
     this.started = replica.state().of(replica.state().current());
   }
 
+  /** Call it at the beginning of each batch. */
+  void begin(WriteBatch batch) {
+    if (batch.current().equals(started.origin()) && isFirstAndAlone()) {
+      Elements.afterLoneStart(batch);
+    }
+  }
+
+  private boolean isFirstAndAlone() {
+    return replica.state().version(started.origin()) == started.version() && isAlone();
+  }
+
   /** Call it for each batch with local writes, after the last of them. */
   void mark(WriteBatch batch) {
     Origin own = batch.current();
@@ -42,7 +54,7 @@ final class LoneStarts {
       return;
     }
     StartMarks marks = replica.removals().starts();
-    if (replica.state().version(own) == started.version() && isAlone()) {
+    if (isFirstAndAlone()) {
       StartMark previous = marks.lastStart(own).orElse(null);
       CounterBaselines.mark(
           batch,

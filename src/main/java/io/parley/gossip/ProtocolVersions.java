@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  */
 public record ProtocolVersions(int lowest, int highest) {
   /** What this release can speak. */
-  public static final ProtocolVersions ALL = new ProtocolVersions(4, 18);
+  public static final ProtocolVersions ALL = new ProtocolVersions(4, 19);
 
   /** The versions of a node that states none, because its release is too old to do so. */
   public static final ProtocolVersions UNSTATED = new ProtocolVersions(2, 2);

@@ -3,6 +3,7 @@ package io.parley.gossip;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.Cell;
+import io.parley.replica.Damage;
 import io.parley.replica.DamagedException;
 import io.parley.replica.Delta;
 import io.parley.replica.Digest;
@@ -186,7 +187,9 @@ final class Reconciliation {
               .store()
               .named(theirs.origin(), theirs.from(), upTo, Limits.MAX_PAGE_CELLS, READ_BYTES);
     } catch (DamagedException e) {
-      return theirs.from();
+      // The repair may wait for this comparison. It asks for another if it stores such a cell.
+      ours = e.intact();
+      upTo = e.damage().stream().mapToLong(Damage::number).max().orElseThrow();
     }
     Set<Long> present = theirs.cells().stream().map(Cell::version).collect(Collectors.toSet());
     removeAbsent(ours, present, replica.state(), batch);

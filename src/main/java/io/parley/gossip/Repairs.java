@@ -18,6 +18,7 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -64,6 +65,10 @@ public final class Repairs {
   private final Random random;
   private final MissingPasswords passwords;
   private final Set<Damage> known = new TreeSet<>();
+
+  /** What reads have reported since the last tick. */
+  private final Set<Damage> suspects = new LinkedHashSet<>();
+
   private final Map<Origin, Attempt> attempts = new TreeMap<>();
   private final Deque<RepairMessage> responses = new ArrayDeque<>();
 
@@ -95,6 +100,7 @@ public final class Repairs {
     this.random = random;
     this.passwords = new MissingPasswords(replica);
     gossip.group().cellDamage = this::mayLackCells;
+    gossip.group().foundCellDamage = this::hasFoundCellDamage;
   }
 
   /** Only a sum of all cells shows that a row has vanished, so the first call asks for those. */
@@ -103,8 +109,19 @@ public final class Repairs {
       summing = true;
       unsummed.addAll(replica.state().origins().keySet());
     }
-    return !unsummed.isEmpty()
-        || known.stream().anyMatch(damage -> damage.part() != Damage.Part.ENTRY);
+    return !unsummed.isEmpty() || hasFoundCellDamage();
+  }
+
+  private boolean hasFoundCellDamage() {
+    collectSuspects();
+    return Stream.concat(known.stream(), suspects.stream())
+        .anyMatch(damage -> damage.part() != Damage.Part.ENTRY);
+  }
+
+  private void collectSuspects() {
+    store.takeSuspects().stream()
+        .filter(suspect -> suspects.size() < MAX_KNOWN && !known.contains(suspect))
+        .forEach(suspects::add);
   }
 
   private void sumCells() {
@@ -170,7 +187,7 @@ public final class Repairs {
           .forEach(user -> ask(user.origin(), false, user.version() - 1));
     }
     sumCells();
-    List<Damage> suspects = store.takeSuspects();
+    collectSuspects();
     recheck(known.stream().filter(this::isCut).toList());
     if (suspects.isEmpty() && known.isEmpty()) {
       return;
@@ -179,9 +196,10 @@ public final class Repairs {
     while (!responses.isEmpty()) {
       apply(responses.remove());
     }
-    for (Damage suspect :
-        Stream.concat(suspects.stream(), store.takeSuspects().stream()).distinct().toList()) {
-      if (known.size() < MAX_KNOWN && !known.contains(suspect) && isDamaged(suspect)) {
+    collectSuspects();
+    for (Damage suspect : List.copyOf(suspects)) {
+      suspects.remove(suspect);
+      if (known.size() < MAX_KNOWN && isDamaged(suspect)) {
         known.add(suspect);
       }
     }

@@ -2,6 +2,7 @@ package io.parley.gossip;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.gossip.internal.Coverage;
 import io.parley.replica.Absence;
 import io.parley.replica.Compatibility;
 import io.parley.replica.LogStart;
@@ -54,6 +55,11 @@ public final class RetentionPeers {
     return group.hasForks() || group.isImporting()
         ? VersionVector.EMPTY
         : group.stability.stable().minimum(state.version());
+  }
+
+  /** For Parley's other packages. Programs cannot use the result's type. */
+  public Coverage coverage() {
+    return group.hasForks() || group.isImporting() ? Coverage.NONE : group.stability.coverage();
   }
 
   /**
@@ -109,6 +115,12 @@ public final class RetentionPeers {
    */
   public boolean mayLackCells() {
     return group.faults.isResolving() || group.cellDamage.getAsBoolean();
+  }
+
+  /** For Parley's other packages. Whether a repair may be about to copy a peer's named cells. */
+  public boolean awaitsRepair() {
+    // A removed peer counts too, because it may return with deleted values.
+    return known > 0 && group.foundCellDamage.getAsBoolean();
   }
 
   /** Tells the policy which peers are silent, and whether the records of all cuts have arrived. */

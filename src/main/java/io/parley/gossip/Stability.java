@@ -1,10 +1,14 @@
 package io.parley.gossip;
 
 import io.parley.crdt.VersionVector;
+import io.parley.gossip.internal.Coverage;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongSupplier;
 
 /**
  * Finds the stable versions: every peer has reported them, and this node has caught up with each of
@@ -17,7 +21,25 @@ final class Stability {
   /** By peer, the report to catch up with. Under load, the latest one might never be reached. */
   private final Map<String, VersionVector> awaited = new HashMap<>();
 
+  /** By peer, when those two reports arrived. */
+  private final Map<String, Long> reachedAt = new HashMap<>();
+
+  private final Map<String, Long> awaitedAt = new HashMap<>();
+
+  private final LongSupplier time;
   private VersionVector stable = VersionVector.EMPTY;
+  private Coverage coverage = Coverage.NONE;
+
+  /**
+   * @param time this node's time in microseconds
+   */
+  Stability(LongSupplier time) {
+    this.time = time;
+  }
+
+  Coverage coverage() {
+    return coverage;
+  }
 
   VersionVector stable() {
     return stable;
@@ -30,22 +52,29 @@ final class Stability {
     }
     advance(peer, here);
     awaited.putIfAbsent(peer, versions);
+    awaitedAt.putIfAbsent(peer, time.getAsLong());
   }
 
   /** Nothing is stable until this peer reports again, because it may have lost its database. */
   void forget(String peer) {
     reached.remove(peer);
     awaited.remove(peer);
+    reachedAt.remove(peer);
+    awaitedAt.remove(peer);
     stable = VersionVector.EMPTY;
+    coverage = Coverage.NONE;
   }
 
   void round(Collection<String> peers, VersionVector here) {
     VersionVector least = here;
+    long until = Long.MAX_VALUE;
     for (String peer : peers) {
       advance(peer, here);
       least = least.minimum(reached.getOrDefault(peer, VersionVector.EMPTY));
+      until = Math.min(until, reachedAt.getOrDefault(peer, 0L));
     }
     stable = least;
+    coverage = new Coverage(Set.copyOf(peers), until);
   }
 
   private void advance(String peer, VersionVector here) {
@@ -53,6 +82,7 @@ final class Stability {
     if (next != null && here.covers(next)) {
       awaited.remove(peer);
       reached.put(peer, next);
+      reachedAt.put(peer, Objects.requireNonNull(awaitedAt.remove(peer)));
     }
   }
 

@@ -3,7 +3,6 @@ package io.parley.merkle;
 import java.nio.ByteBuffer;
 import java.security.DigestException;
 import java.security.MessageDigest;
-import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -20,27 +19,27 @@ final class Expansions {
 
   /**
    * Elements that were added lately, by their seeds. A value that changes often is soon removed
-   * again, which then costs no second expansion.
+   * again, which then costs no second expansion. Threads may race: a record's fields are final, and
+   * a missed one is expanded again.
    */
-  private static final AtomicReferenceArray<@Nullable Kept> ADDED =
-      new AtomicReferenceArray<>(KEPT);
+  private static final @Nullable Kept[] ADDED = new Kept[KEPT];
 
   private Expansions() {}
 
   /** The lanes of an element that may be removed soon. Nobody may change them. */
   static short[] ofAdded(Hash seed) {
     short[] lanes = of(seed);
-    ADDED.set(place(seed), new Kept(seed, lanes));
+    ADDED[place(seed)] = new Kept(seed, lanes);
     return lanes;
   }
 
   /** The lanes of an element that will not be needed again. Nobody may change them. */
   static short[] ofRemoved(Hash seed) {
-    Kept kept = ADDED.get(place(seed));
+    Kept kept = ADDED[place(seed)];
     if (kept == null || !kept.seed().equals(seed)) {
       return of(seed);
     }
-    ADDED.set(place(seed), null);
+    ADDED[place(seed)] = null;
     return kept.lanes();
   }
 

@@ -60,8 +60,8 @@ public final class SetHash {
    */
   private record Pending(SetHash before, Hash seed, int times, int depth) implements Value {}
 
-  /** Racing threads compute the same lanes. */
-  private volatile Value value;
+  /** Racing threads compute the same lanes. All its fields are final, so none sees half of it. */
+  private Value value;
 
   /** Computed lazily. Racing threads compute the same value. */
   private @Nullable Hash digest;

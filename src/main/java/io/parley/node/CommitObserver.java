@@ -34,7 +34,7 @@ final class CommitObserver implements WriterObserver {
     node.checkpoints.committed(changes);
     clusterUsers.committed(changes);
     node.platform.committed(changes);
-    node.applications.committed(changes);
+    node.components.committed(changes);
     node.erasures.committed(changes);
     node.metrics.committed(writes, commitNanos);
     // Some writes share a cell, and some requests have many writes.

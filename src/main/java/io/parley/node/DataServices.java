@@ -11,6 +11,7 @@ import io.parley.node.state.ArchivedRepeats;
 import io.parley.node.state.BatchService;
 import io.parley.node.state.CellService;
 import io.parley.node.state.CounterService;
+import io.parley.node.state.ElementService;
 import io.parley.node.state.EventLog;
 import io.parley.node.state.FeedService;
 import io.parley.node.state.RegisterService;
@@ -34,6 +35,7 @@ public record DataServices(
     CellService cells,
     CounterService counters,
     RegisterService registers,
+    ElementService elements,
     BatchService batches,
     GroupService groups,
     PollService polls,
@@ -75,6 +77,7 @@ public record DataServices(
         cells,
         new CounterService(writer, cells),
         new RegisterService(store, limits, time),
+        new ElementService(writer, store, limits, time),
         new BatchService(appends),
         new GroupService(cells, store, whole, limits.userGroups(), time),
         new PollService(writer, store, whole.index()),

@@ -20,6 +20,7 @@ import io.parley.node.oidc.SignOn;
 import io.parley.node.retention.CleanerTask;
 import io.parley.node.retention.WipeStatus;
 import io.parley.node.state.CellService;
+import io.parley.node.state.CounterExpiryService;
 import io.parley.node.state.CounterService;
 import io.parley.node.state.EventLog;
 import io.parley.node.token.Tokens;
@@ -28,6 +29,7 @@ import io.parley.persistence.query.LogReader;
 import io.parley.persistence.query.NamedCellReader;
 import io.parley.replica.Absence;
 import io.parley.replica.ArchiveCell;
+import io.parley.replica.ElementCell;
 import io.parley.replica.Entry;
 import io.parley.replica.GroupCell;
 import io.parley.replica.ReplicaState;
@@ -76,6 +78,11 @@ public class Node implements NodeStatus {
   @Produces final Service<EventLog> log = () -> running().data.log();
   @Produces final Service<CellService> cells = () -> running().data.cells();
   @Produces final Service<CounterService> counters = () -> running().data.counters();
+
+  @Produces
+  final Service<CounterExpiryService> counterExpiries =
+      () -> new CounterExpiryService(running().platform.definitions());
+
   @Produces final Service<DataServices> data = () -> running().data;
   @Produces final Service<ReplicationWaits> replication = () -> running().replication;
   @Produces final Service<NodeCheckpoints> checkpoints = () -> running().checkpoints;
@@ -205,6 +212,11 @@ public class Node implements NodeStatus {
   @Override
   public boolean acceptsGroups() {
     return running().writer.status().protocol() >= GroupCell.SINCE;
+  }
+
+  @Override
+  public boolean acceptsCollections() {
+    return running().writer.status().protocol() >= ElementCell.SINCE;
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.parley.node.export.NodeExports;
 import io.parley.node.retention.CutWarnings;
 import io.parley.node.token.TokenTask;
 import io.parley.node.token.Tokens;
+import io.parley.persistence.query.NamedCellReader;
 import io.parley.segment.Segments;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.NullMarked;
@@ -68,6 +69,10 @@ final class NodeComponents {
         new Component("housekeeping").tick(node.housekeeping::tick).stop(node.housekeeping::stop),
         new Component("the cache")
             .metrics(all -> NodeGauges.registerCache(all, node.store.cache())),
+        new MapConflicts(
+                new NamedCellReader(node.store).elements()::countContested,
+                node.platform.executor())
+            .component(),
         new Component("the database's size")
             .metrics(all -> NodeGauges.registerDisk(all, node.disk))
             .start(node.disk::measureIfDue)
@@ -104,6 +109,9 @@ final class NodeComponents {
             .tick(node.archive::tick)
             .warnings(node.archive::warnings)
             .stop(node.archive::stop),
+        new Component("counters")
+            .tick(() -> node.floors.tick(node.writer))
+            .metrics(all -> NodeGauges.registerCounterExpiry(all, node.cleaner)),
         new Component("the cleaner")
             .tick(node.cleaner::tick)
             .warnings(

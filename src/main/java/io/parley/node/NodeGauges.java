@@ -10,12 +10,14 @@ import io.parley.node.erasure.ErasureStatus;
 import io.parley.node.head.NodeHeads;
 import io.parley.node.monitor.DiskUsage;
 import io.parley.node.monitor.NodeMonitor;
+import io.parley.node.retention.CleanerTask;
 import io.parley.node.state.AppendCounts;
 import io.parley.node.token.TokenId;
 import io.parley.node.token.Tokens;
 import io.parley.node.writer.Writer;
 import io.parley.persistence.cell.CellCache;
 import io.parley.replica.Usage;
+import io.parley.retention.internal.CounterExpiryStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -68,19 +70,32 @@ final class NodeGauges {
   static void registerCache(Metrics metrics, CellCache cache) {
     metrics.count(
         "parley.cache.hits",
-        "Reads of a counter, maximum or register from memory",
+        "Reads of a counter, maximum, register or element from memory",
         cache::statistics,
         CellCache.Statistics::hits);
     metrics.count(
         "parley.cache.misses",
-        "Names of counters, maxima and registers that were read from the database",
+        "Counters, maxima, registers and elements that were read from the database",
         cache::statistics,
         CellCache.Statistics::misses);
     metrics.gauge(
         "parley.cache.bytes",
-        "The heap that cached counters, maxima and registers take",
+        "The heap that cached counters, maxima, registers and elements take",
         cache::statistics,
         CellCache.Statistics::bytes);
+  }
+
+  static void registerCounterExpiry(Metrics metrics, CleanerTask cleaner) {
+    metrics.count(
+        "parley.counters.expired",
+        "Idle counters that this node has reset",
+        cleaner::counterExpiry,
+        CounterExpiryStatus::expired);
+    metrics.gauge(
+        "parley.counters.expiry.waiting",
+        "1 while idle counters cannot expire, as when a peer is away",
+        cleaner::counterExpiry,
+        status -> status.waiting() ? 1 : 0);
   }
 
   static void registerTokens(Metrics metrics, Tokens tokens) {
@@ -174,7 +189,7 @@ final class NodeGauges {
         status -> status.incompatible().size());
     metrics.gauge(
         "parley.used.names",
-        "Counters and maxima, once for each node that writes them, and registers with a value",
+        "Counters and maxima, once for each node that writes them, and the values of registers, sets and maps",
         () -> writer.state().usage(),
         Usage::names);
     metrics.gauge(

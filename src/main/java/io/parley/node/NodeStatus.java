@@ -31,6 +31,11 @@ public interface NodeStatus {
   /** Whether all peers understand retention, erasure, resets and expiry. */
   boolean acceptsRetention();
 
+  /** Whether all peers understand sets and maps. */
+  default boolean acceptsCollections() {
+    return true;
+  }
+
   /** Whether all peers understand archive policies. */
   boolean acceptsArchive();
 

@@ -37,6 +37,7 @@ import io.parley.node.oidc.SignOn;
 import io.parley.node.retention.CleanerTask;
 import io.parley.node.state.DefinitionConflict;
 import io.parley.node.state.DefinitionService;
+import io.parley.node.state.FloorGuard;
 import io.parley.node.token.TokenTask;
 import io.parley.node.writer.NodeClock;
 import io.parley.node.writer.ReplicationWaits;
@@ -110,6 +111,7 @@ final class RunningNode implements AutoCloseable {
   final ForkService forks;
   final NodeBackups backups;
   final CleanerTask cleaner;
+  final FloorGuard floors;
   final NodeArchive archive;
   final NodeErasures erasures;
   final Verifier verifier;
@@ -117,7 +119,7 @@ final class RunningNode implements AutoCloseable {
   final Platform platform;
   final Components applications;
   final Integrity integrity;
-  private final Components components;
+  final Components components;
 
   static RunningNode start(
       DataSource dataSource,
@@ -248,6 +250,8 @@ final class RunningNode implements AutoCloseable {
     this.data =
         DataServices.of(
             settings, writer, store, store.index(), store.answers(), clock::time, archive.reader());
+    this.floors = new FloorGuard(gossip, records, core.minNodes());
+    data.counters().guardFloorsWith(floors::check);
     this.platform =
         new Platform(
             data,
@@ -328,6 +332,7 @@ final class RunningNode implements AutoCloseable {
     this.replication =
         new ReplicationWaits(
             () -> writer.tell(one -> one.acknowledgements().request()),
+            () -> writer.tell(one -> one.acknowledgements().requestWhole()),
             core.minNodes(),
             clock::elapsed,
             executor);

@@ -37,7 +37,6 @@ import io.parley.replica.ErasureCell;
 import io.parley.replica.LogStart;
 import io.parley.replica.NamedCell;
 import io.parley.replica.OriginState;
-import io.parley.replica.RegisterCell;
 import io.parley.replica.Reissue;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Restamping;
@@ -293,10 +292,9 @@ public final class JpaStore implements Store, StreamNames {
   }
 
   @Override
-  public List<RegisterCell> expired(long time, int max) {
+  public List<NamedCell> expiredCells(long time, int max) {
     return byName.removable(
-        "expired registers",
-        em -> new ExpiringCells(em, origins, suspects::add).expired(time, max));
+        "expired values", em -> new ExpiringCells(em, origins, suspects::add).expired(time, max));
   }
 
   @Override

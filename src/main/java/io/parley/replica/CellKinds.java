@@ -46,13 +46,15 @@ public final class CellKinds {
           DefinitionCell.BEHAVIOR,
           PatternPolicyCell.BEHAVIOR,
           PatternLockCell.BEHAVIOR,
-          RecordCell.BEHAVIOR);
+          RecordCell.BEHAVIOR,
+          ElementBehavior.SET,
+          ElementBehavior.MAP);
 
   public static final List<CellKind<?>> ALL =
       BEHAVIORS.stream().<CellKind<?>>map(KindBehavior::kind).toList();
 
-  private static final Map<Class<?>, KindBehavior<?>> BY_TYPE =
-      BEHAVIORS.stream().collect(Collectors.toMap(one -> one.kind().type(), Function.identity()));
+  private static final Map<Integer, KindBehavior<?>> BEHAVIOR_BY_TAG =
+      BEHAVIORS.stream().collect(Collectors.toMap(one -> one.kind().tag(), Function.identity()));
 
   private static final Map<Long, CellKind<?>> BY_TAG =
       ALL.stream().collect(Collectors.toMap(kind -> (long) kind.tag(), Function.identity()));
@@ -116,6 +118,11 @@ public final class CellKinds {
     return new BatchPolicies(batch);
   }
 
+  /** Writes the tombstone of a value that {@link Store#expiredCells} has found. */
+  public static void expire(NamedCell cell, WriteBatch batch) {
+    behavior(cell).expire(cell, batch);
+  }
+
   /** The behavior of a cell's kind. Pass it only cells of that kind. */
   static KindBehavior<NamedCell> behavior(NamedCell cell) {
     return behavior(cell.kind());
@@ -124,8 +131,11 @@ public final class CellKinds {
   /** A program's own kind is not listed, and gets the defaults. */
   @SuppressWarnings("unchecked") // An override casts its argument to the kind's class.
   private static KindBehavior<NamedCell> behavior(CellKind<?> kind) {
-    KindBehavior<?> listed = BY_TYPE.get(kind.type());
-    return (KindBehavior<NamedCell>) (listed != null ? listed : new KindBehavior<>(kind, "other"));
+    KindBehavior<?> listed = BEHAVIOR_BY_TAG.get(kind.tag());
+    return (KindBehavior<NamedCell>)
+        (listed != null && listed.kind().type().equals(kind.type())
+            ? listed
+            : new KindBehavior<>(kind, "other"));
   }
 
   /** As {@link #read(Stamp, byte[], int)}, of any kind. */

@@ -3,6 +3,7 @@ package io.parley.replica;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.parley.crdt.InvalidInputException;
+import io.parley.replica.internal.CounterExpiry;
 import io.parley.replica.internal.Definition;
 import io.parley.replica.internal.DefinitionKind;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +23,13 @@ record DefinitionCell(Stamp stamp, String name, @Nullable String json) implement
           false,
           (stamp, in) -> new DefinitionCell(stamp, in.name(), in.text()));
 
-  static final KindBehavior<DefinitionCell> BEHAVIOR = new KindBehavior<>(KIND, "definition");
+  static final KindBehavior<DefinitionCell> BEHAVIOR =
+      new KindBehavior<>(KIND, "definition") {
+        @Override
+        boolean definesCounterExpiry(DefinitionCell cell) {
+          return cell.name().startsWith(CounterExpiry.KIND);
+        }
+      };
 
   static final DefinitionKind<CellKind<?>, NamedCell, Stamp> ACCESS =
       new DefinitionKind<>() {

@@ -69,6 +69,9 @@ class KindBehavior<C extends NamedCell> implements KindTraits<C> {
     return kind.read(stamp, cell.content());
   }
 
+  /** Writes the tombstone of an expired value. A kind with {@link #expires} must override this. */
+  void expire(C cell, WriteBatch batch) {}
+
   // ---- forks ----
 
   /** False for a cell that only describes its history, and so is given up with it. */
@@ -109,4 +112,9 @@ class KindBehavior<C extends NamedCell> implements KindTraits<C> {
    * with {@link NamedCell#deletableFrom} must override this, or such a cell comes back.
    */
   void deleteAgain(C cell, Origin forked, WriteBatch batch) {}
+
+  /** Whether the cell sets or removes a rule for idle counters. */
+  boolean definesCounterExpiry(C cell) {
+    return false;
+  }
 }

@@ -20,6 +20,7 @@ public non-sealed interface NamedCell extends Cell {
 
   /**
    * The cell's name, 1 to {@link Limits#MAX_NAME_CHARS} characters; empty if it covers many names.
+   * That of an {@link ElementCell} has two such parts.
    */
   String name();
 

@@ -45,6 +45,16 @@ public record RegisterCell(
   static final KindBehavior<RegisterCell> BEHAVIOR =
       new KindBehavior<>(KIND, "register") {
         @Override
+        public long expires(RegisterCell cell) {
+          return cell.expires;
+        }
+
+        @Override
+        void expire(RegisterCell cell, WriteBatch batch) {
+          batch.writeImplied(cell::expiry);
+        }
+
+        @Override
         void deleteAgain(RegisterCell cell, Origin forked, WriteBatch batch) {
           batch.writeImplied(cell::expiry);
         }

@@ -1,6 +1,7 @@
 package io.parley.replica;
 
 import io.parley.crdt.Origin;
+import io.parley.replica.internal.CounterExpiry;
 import io.parley.replica.internal.Policies;
 import io.parley.replica.internal.StartMarks;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +37,9 @@ public final class Removals {
 
   private final StartMarks starts = new StartMarks();
   private boolean loaded;
+
+  /** Null until they are needed, and again after one has changed. */
+  private @Nullable List<CounterExpiry> counterExpiries;
 
   Removals(Store store) {
     this.store = store;
@@ -63,6 +68,11 @@ public final class Removals {
   }
 
   void committed(List<NamedCell> cells) {
+    for (NamedCell cell : cells) {
+      if (CellKinds.behavior(cell).definesCounterExpiry(cell)) {
+        counterExpiries = null;
+      }
+    }
     if (!loaded) {
       return;
     }
@@ -108,6 +118,23 @@ public final class Removals {
   public StartMarks starts() {
     load();
     return starts;
+  }
+
+  /**
+   * For Parley's other packages. Programs cannot use the result's type.
+   *
+   * @throws DamagedException while a definition is damaged, because it may be a rule that keeps
+   *     counters for longer
+   */
+  public List<CounterExpiry> counterExpiries() {
+    if (counterExpiries == null) {
+      counterExpiries =
+          store.all(DefinitionCell.KIND).stream()
+              .flatMap(cell -> Stream.ofNullable(DefinitionCell.ACCESS.read(cell)))
+              .flatMap(definition -> CounterExpiry.of(definition).stream())
+              .toList();
+    }
+    return counterExpiries;
   }
 
   /** The streams' own policies, by stream. It lacks those that they inherit from a pattern. */

@@ -62,7 +62,10 @@ public interface Store {
     List<C> all = new ArrayList<>();
     for (OriginState origin : load().origins()) {
       for (List<NamedCell> page : OriginPages.<NamedCell>of(this::named, origin)) {
-        page.stream().filter(kind.type()::isInstance).map(kind.type()::cast).forEach(all::add);
+        page.stream()
+            .filter(cell -> cell.kind().tag() == kind.tag())
+            .map(kind.type()::cast)
+            .forEach(all::add);
       }
     }
     return all;
@@ -150,6 +153,14 @@ public interface Store {
    */
   default List<RegisterCell> expired(long time, int max) {
     return all(RegisterCell.KIND).stream().filter(cell -> cell.isExpired(time)).limit(max).toList();
+  }
+
+  /** As {@link #expired}, for the values of all kinds that can expire. */
+  default List<NamedCell> expiredCells(long time, int max) {
+    return Scans.<NamedCell>all(this::named, this)
+        .filter(cell -> CellKinds.traits(cell.kind()).isExpired(cell, time))
+        .limit(max)
+        .toList();
   }
 
   /** As {@link #cells}, but only entries. */

@@ -8,6 +8,7 @@ import io.parley.merkle.Frontier;
 import io.parley.merkle.Hash;
 import io.parley.replica.internal.Overflow;
 import io.parley.replica.internal.Owners;
+import io.parley.replica.internal.StartMark;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -55,6 +56,7 @@ public final class WriteBatch {
   private final RemoteWrites remote;
   private WriteSet writeSet;
   private @Nullable Owners owners;
+  private long firstLane = -1;
 
   WriteBatch(
       ReplicaState base,
@@ -159,6 +161,19 @@ public final class WriteBatch {
   /** Whether all nodes speak this protocol version. */
   boolean supports(int since) {
     return compatibility.without(since).isEmpty();
+  }
+
+  /** The first lane of this node's {@link ElementCell}s, which changes at each lone start. */
+  long firstLane() {
+    if (firstLane < 0) {
+      firstLane =
+          writeSet.removals().starts().lastStart(current()).map(StartMark::start).orElse(0L);
+    }
+    return firstLane;
+  }
+
+  void takeNewLanes() {
+    firstLane = nextTimestamp();
   }
 
   /** Whether any log is cut, in the committed state. */

@@ -13,6 +13,7 @@ import io.parley.replica.Removals;
 import io.parley.replica.Replica;
 import io.parley.replica.RetentionCell;
 import io.parley.replica.WriteBatch;
+import io.parley.retention.internal.CounterExpiryStatus;
 import io.parley.retention.internal.StatementHolds;
 import java.time.Duration;
 import java.util.Collection;
@@ -65,6 +66,7 @@ public final class Cleaner {
       LogCutter cutter,
       BodyExpiry bodies,
       Tombstones tombstones,
+      IdleCounters counters,
       @Nullable IdentityUpkeep identities) {}
 
   private final Replica replica;
@@ -77,6 +79,7 @@ public final class Cleaner {
   private @Nullable ArchiveLink archive;
   private StatementHolds statements = StatementHolds.NONE;
   private CleanerStatus status = CleanerStatus.IDLE;
+  private long expiredCounters;
 
   /**
    * The streams that were planned in this second. Under load, each step would find a few entries.
@@ -120,6 +123,11 @@ public final class Cleaner {
     return status;
   }
 
+  /** As of the last step. Programs cannot use the result's type. */
+  public CounterExpiryStatus counterExpiry() {
+    return new CounterExpiryStatus(expiredCounters, jobs != null && jobs.counters().isWaiting());
+  }
+
   /**
    * Stages some work. Call it about once a second, after a turn's messages and writes, and then
    * commit or abandon the batch.
@@ -153,9 +161,11 @@ public final class Cleaner {
     Set<String> busy = new HashSet<>();
     more |= retain(step, current, busy);
     more |= keepIdentities(step, current.identities());
-    more |= attempt(step, () -> Tombstones.expireRegisters(step));
-    // An older peer could not tell a new node that tombstones are absent.
-    if (peers.allKnowPruning()) {
+    more |= attempt(step, () -> Tombstones.expireValues(step));
+    more |= attempt(step, () -> expireCounters(step, current.counters()));
+    // An older peer could not tell a new node that tombstones are absent. And a repair needs the
+    // tombstones to tell a peer's deleted value from a lost one.
+    if (peers.allKnowPruning() && !peers.awaitsRepair()) {
       List<Origin> due = current.tombstones().due(step);
       more |=
           due.stream()
@@ -179,6 +189,13 @@ public final class Cleaner {
       planned.clear();
     }
     return more;
+  }
+
+  private boolean expireCounters(Step step, IdleCounters counters) {
+    return counters.due(step).stream()
+        .limit(QUERIES)
+        .anyMatch(
+            scan -> attempt(step, () -> counters.expire(step, scan, () -> expiredCounters++)));
   }
 
   private boolean keepIdentities(Step step, @Nullable IdentityUpkeep identities) {
@@ -246,6 +263,7 @@ public final class Cleaner {
                   progress, TimeUnit.MICROSECONDS.convert(options.identities()), identities),
               new BodyExpiry(records),
               new Tombstones(TimeUnit.MICROSECONDS.convert(options.tombstones())),
+              new IdleCounters(),
               identities);
     }
     return jobs;

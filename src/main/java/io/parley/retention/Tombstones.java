@@ -2,13 +2,13 @@ package io.parley.retention;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.replica.CellKinds;
 import io.parley.replica.NamedCell;
-import io.parley.replica.RegisterCell;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Writes the tombstones of expired registers, and purges stable tombstones (I20). */
+/** Writes the tombstones of expired values, and purges stable tombstones (I20). */
 final class Tombstones {
 
   /** Each costs a lookup here and at every peer. */
@@ -28,13 +28,13 @@ final class Tombstones {
     this.graceMicros = graceMicros;
   }
 
-  /** Returns whether more registers may have expired. */
-  static boolean expireRegisters(Step step) {
-    List<RegisterCell> expired =
-        step.peers().leads() ? step.store().expired(step.now(), EXPIRED_AT_ONCE) : List.of();
-    for (RegisterCell cell : expired) {
+  /** Returns whether more values may have expired. */
+  static boolean expireValues(Step step) {
+    List<NamedCell> expired =
+        step.peers().leads() ? step.store().expiredCells(step.now(), EXPIRED_AT_ONCE) : List.of();
+    for (NamedCell cell : expired) {
       if (!step.batch().pruner().isFull()) {
-        step.batch().writeImplied(cell::expiry);
+        CellKinds.expire(cell, step.batch());
       }
     }
     return !expired.isEmpty();

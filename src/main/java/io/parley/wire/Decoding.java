@@ -87,8 +87,12 @@ final class Decoding {
       case PAGE -> new Arrived(decoding.page(envelope.getPage()));
       case PAGE_REQUEST ->
           new Arrived(new PageRequest(sender, versions(envelope.getPageRequest())));
-      case ACK_REQUEST -> new Arrived(new AckRequest(sender, versions(envelope.getAckRequest())));
-      case ACK -> new Arrived(new Ack(sender, versions(envelope.getAck())));
+      case ACK_REQUEST ->
+          new Arrived(
+              new AckRequest(
+                  sender, versions(envelope.getAckRequest()), envelope.getAckRequest().getWhole()));
+      case ACK ->
+          new Arrived(new Ack(sender, versions(envelope.getAck()), envelope.getAck().getWhole()));
       case STATES_REQUEST ->
           new Arrived(sender, TransferEncoding.statesRequest(envelope.getStatesRequest()));
       case STATES_HELD ->

@@ -50,9 +50,9 @@ final class Encoding {
     if (message instanceof PushMessage push) {
       envelope.setPush(push(push));
     } else if (message instanceof Ack ack) {
-      envelope.setAck(versions(ack.committed()));
+      envelope.setAck(versions(ack.committed()).setWhole(ack.whole()));
     } else if (message instanceof AckRequest request) {
-      envelope.setAckRequest(versions(request.wanted()));
+      envelope.setAckRequest(versions(request.wanted()).setWhole(request.whole()));
     } else if (message instanceof PageRequest request) {
       envelope.setPageRequest(versions(request.held()));
     } else if (message instanceof DigestMessage digest) {
@@ -112,8 +112,8 @@ final class Encoding {
         .build();
   }
 
-  private static VersionsBody versions(VersionVector versions) {
-    return VersionsBody.newBuilder().addAllVersions(vector(versions)).build();
+  private static VersionsBody.Builder versions(VersionVector versions) {
+    return VersionsBody.newBuilder().addAllVersions(vector(versions));
   }
 
   private static void repair(Envelope.Builder envelope, RepairMessage message) {

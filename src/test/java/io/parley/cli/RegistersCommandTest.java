@@ -47,6 +47,34 @@ class RegistersCommandTest extends ScriptedFixture {
   }
 
   @Test
+  void aValueCanHaveAnExpiryAndACondition() {
+    List<Headers> sent = new CopyOnWriteArrayList<>();
+    cluster.otherwise(
+        exchange -> {
+          sent.add(exchange.getRequestHeaders());
+          json(200, "{'expires':'2031-01-01T00:00:00Z'}").handle(exchange);
+        });
+    parley("registers set a 1 --expires 10m --if-absent").expect(0, "expires at 2031-01-01");
+    parley("registers set a 1 --if-match n1~1:2").expect(0);
+    parley("registers set a 1 --if-match *").expect(0);
+    assertEquals("10m", sent.get(0).getFirst("Parley-Expires"));
+    assertEquals("*", sent.get(0).getFirst("If-None-Match"));
+    assertEquals("\"n1~1:2\"", sent.get(1).getFirst("If-Match"));
+    assertEquals("*", sent.get(2).getFirst("If-Match"));
+
+    parley("registers set a 1 --if-absent --if-match *").expect(2, "exclude each other");
+    parley("registers set a 1 --expires", " ").expect(2, "--expires needs a value");
+    cluster.next("/registers/a", problem(412, "precondition-failed", "it has a value"));
+    parley("registers set a 1 --if-absent").expect(6, "it has a value");
+  }
+
+  @Test
+  void aDroppedExpiryIsReported() {
+    cluster.next("/registers/a", json(200, "{'droppedExpiry':'2031-01-01T00:00:00Z'}"));
+    parley("registers set a 1").expect(0, "was to expire at 2031-01-01T00:00:00Z");
+  }
+
+  @Test
   void anUnconfirmedDeletionHasNoBody() {
     cluster.next("/registers/a", json(202, ""));
     parley("registers delete a --nodes all").expect(7, "not confirmed");

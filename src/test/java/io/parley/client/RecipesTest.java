@@ -26,7 +26,7 @@ class RecipesTest {
           Stream.of(page.getDeclaredMethods())
               .filter(method -> method.isAnnotationPresent(Test.class))
               .toList();
-      assertEquals(5, recipes.size());
+      assertEquals(8, recipes.size());
       for (Method recipe : recipes) {
         Object test = ReflectionSupport.newInstance(page);
         try {

@@ -186,6 +186,7 @@ class ContinuousBackupTest {
         "insert into parley_user (name, roles, password) values ('leaver', 'r', 'p'), ('clerk', 'r', 'p')");
     startBackup();
     node.fill();
+    node.fillCollections();
     Files.writeString(secrets.resolve("hook"), "whsec");
     database.execute("delete from parley_user where name = 'leaver'");
     archive.delete("a/old");
@@ -217,6 +218,7 @@ class ContinuousBackupTest {
     Site restored = world.site("a", fresh.store());
     assertEquals(node.digest(), restored.digest());
     assertNotEquals(node.origin(), restored.origin());
+    assertEquals(List.of("<first>", "<member>", "<rival>"), restored.collections());
     assertEquals("<password>", fresh.store().all(UserCell.KIND).get(0).passwordHash());
     assertEquals(Optional.of(answer), fresh.store().answers().find("till 1"));
     node.stored

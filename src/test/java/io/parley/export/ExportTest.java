@@ -14,6 +14,8 @@ import io.parley.persistence.Database;
 import io.parley.postgres.SharedPostgres;
 import io.parley.replica.Absence;
 import io.parley.replica.Changes;
+import io.parley.replica.ElementCell;
+import io.parley.replica.Elements;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.NewEntry;
@@ -80,6 +82,25 @@ class ExportTest {
     ImportResult again = b.merge(file);
     assertEquals(0, again.entries() + again.cells() + again.states());
     assertEquals(first.entries() + first.cells(), again.skipped());
+  }
+
+  @Test
+  void setsAndMapsArriveWithTheirRivalsAndAnOldFileBringsNoMemberBack() {
+    a.fillCollections();
+    byte[] file = a.export();
+    assertFalse(contains(file, "<removed>"));
+    b.merge(file);
+    assertEquals(List.of("<first>", "<member>", "<rival>"), b.collections());
+    assertEquals(a.digest(), b.digest());
+
+    String member = ElementCell.nameOf("set", "<member>");
+    a.turn(batch -> Elements.remove(batch, ElementCell.SET, member, one -> true));
+    world.run(4);
+    b.merge(a.export());
+    for (Site site : List.of(a, b)) {
+      site.merge(file);
+      assertEquals(List.of("<first>", "<rival>"), site.collections());
+    }
   }
 
   @Test

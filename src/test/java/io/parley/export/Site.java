@@ -34,6 +34,8 @@ import io.parley.persistence.JpaStore;
 import io.parley.persistence.LocalRecords;
 import io.parley.persistence.log.JpaLogTiles;
 import io.parley.replica.Absence;
+import io.parley.replica.ElementCell;
+import io.parley.replica.Elements;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.LocalRecord;
@@ -257,6 +259,34 @@ final class Site implements ExportHost, ExportHost.States, Transport {
 
   void put(String name, String value) {
     turn(batch -> batch.put(name, "a/b", value.getBytes(StandardCharsets.UTF_8)));
+  }
+
+  /** Writes a member, a key with two values, and a key that is then removed. */
+  void fillCollections() {
+    String key = ElementCell.nameOf("map", "key");
+    String gone = ElementCell.nameOf("map", "gone");
+    turn(batch -> Elements.add(batch, ElementCell.nameOf("set", "<member>"), 0, one -> true));
+    turn(batch -> addValue(batch, key, "<first>"));
+    turn(batch -> addValue(batch, key, "<rival>"));
+    turn(batch -> addValue(batch, gone, "<removed>"));
+    turn(batch -> Elements.remove(batch, ElementCell.MAP, gone, one -> true));
+  }
+
+  private static void addValue(WriteBatch batch, String name, String value) {
+    Elements.put(batch, name, "a/b", value.getBytes(StandardCharsets.UTF_8), 0, one -> false);
+  }
+
+  /** The members of all sets and the values of all maps, sorted. */
+  List<String> collections() {
+    return Stream.concat(
+            store.all(ElementCell.SET).stream()
+                .filter(ElementCell::live)
+                .map(one -> ElementCell.keyOf(one.name())),
+            store.all(ElementCell.MAP).stream()
+                .filter(ElementCell::live)
+                .map(one -> new String(one.value(), StandardCharsets.UTF_8)))
+        .sorted()
+        .toList();
   }
 
   boolean has(String name) {

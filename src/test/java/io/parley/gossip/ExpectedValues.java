@@ -71,12 +71,6 @@ final class ExpectedValues {
     return writes.stream().map(write -> type.cast(write.cell())).toList();
   }
 
-  private static boolean saw(History.Write write, Cell cell) {
-    return cell.origin().equals(write.cell().origin())
-        ? cell.version() < write.cell().version()
-        : cell.version() <= write.seen().get(cell.origin());
-  }
-
   private void register(SimulatedNode node, String name, List<History.Write> all, boolean late) {
     List<History.Write> writes =
         all.stream().filter(write -> !((RegisterCell) write.cell()).isExpiry()).toList();
@@ -90,9 +84,7 @@ final class ExpectedValues {
     Optional<RegisterCell> got = node.store().only(RegisterCell.KIND, name);
     Violation.unless(
         got.equals(want)
-            || (late
-                && want.isEmpty()
-                && writes.stream().noneMatch(write -> saw(write, got.get()))),
+            || (late && want.isEmpty() && writes.stream().noneMatch(write -> write.saw(got.get()))),
         "I20 register %s of %s is %s, want %s",
         name,
         node.id(),
@@ -150,7 +142,7 @@ final class ExpectedValues {
                 && resets
                     .apply(got.get())
                     .noneMatch(
-                        one -> saw(world.history().write(one.origin(), one.version()), got.get()))),
+                        one -> world.history().write(one.origin(), one.version()).saw(got.get()))),
         "I20 maximum %s of %s is %s, want %d after %s",
         name,
         node.id(),

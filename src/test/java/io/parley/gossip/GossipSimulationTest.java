@@ -79,6 +79,29 @@ class GossipSimulationTest {
   }
 
   @Test
+  void i20IdleCountersExpireAndConcurrentChangesSurvive() {
+    simulate(
+        seed -> new IdleCounterWorld(seed).run(), IdleCounterWorld.IDLE_REACHED, (SEEDS + 9) / 10);
+  }
+
+  @Test
+  void i31NoValueOfASetOrMapVanishesUnseenAndNoTwoRivalsAreAlone() {
+    simulate(seed -> new ElementWorld(seed).run(), ElementWorld.ELEMENTS_REACHED);
+  }
+
+  /** In both runs a removed peer returns with a value that was deleted while a row was damaged. */
+  @Test
+  void i20ARepairBringsNoDeletedValueBack() {
+    new ElementWorld(91560056525L).run();
+    new ElementWorld(91560057761L).run();
+  }
+
+  @Test
+  void i20ARepairAndAReconciliationDoNotWaitForEachOther() {
+    new ElementWorld(91560061982L).run();
+  }
+
+  @Test
   void i22HoldsForStreamsThatAPatternArchives() {
     simulate(seed -> new ArchiveWorld(seed, true).run(), List.of("policy set"), (SEEDS + 49) / 50);
   }

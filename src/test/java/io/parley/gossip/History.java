@@ -31,7 +31,13 @@ import java.util.TreeSet;
  */
 final class History {
   /** A write: the expected cell, and the versions its writer had seen. */
-  record Write(Cell cell, VersionVector seen) {}
+  record Write(Cell cell, VersionVector seen) {
+    boolean saw(Cell other) {
+      return other.origin().equals(cell.origin())
+          ? other.version() < cell.version()
+          : other.version() <= seen.get(other.origin());
+    }
+  }
 
   private static final class Stream {
     private final List<Write> writes = new ArrayList<>();

@@ -5,6 +5,7 @@ import io.parley.replica.ReplicaState;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 
 /**
  * Lets some writes wait for all nodes. A node may count only once its disk has held the write
@@ -18,8 +19,14 @@ final class LevelChecker {
 
   private final Map<String, ReplicaState> waiting = new HashMap<>();
 
+  private BiConsumer<SimulatedNode, List<Confirmed>> listener = (node, peers) -> {};
+
   LevelChecker(SimulatedWorld world) {
     this.world = world;
+  }
+
+  void onConfirmed(BiConsumer<SimulatedNode, List<Confirmed>> newListener) {
+    listener = newListener;
   }
 
   void started(SimulatedNode node) {
@@ -46,6 +53,7 @@ final class LevelChecker {
   }
 
   private void check(SimulatedNode node, List<Confirmed> peers) {
+    listener.accept(node, peers);
     ReplicaState state = waiting.get(node.id());
     for (Confirmed peer : peers) {
       if (state != null && !peer.node().equals(TakenOverNode.ID) && peer.holds(state)) {

@@ -3,6 +3,7 @@ package io.parley.gossip;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.node.writer.ReplicationWaits;
 import io.parley.replica.MaxCell;
@@ -31,6 +32,7 @@ class ReplicationLevelsTest {
   private final ReplicationWaits waits =
       new ReplicationWaits(
           () -> a.gossip.acknowledgements().request(),
+          () -> a.gossip.acknowledgements().requestWhole(),
           () -> configured,
           () -> a.elapsed,
           Runnable::run);
@@ -45,16 +47,16 @@ class ReplicationLevelsTest {
   }
 
   private static void assertReached(ReplicationWaits.Wait wait, String... nodes) {
-    assertEquals(
-        new ReplicationWaits.Result(List.of(nodes), true),
-        wait.result().toCompletableFuture().getNow(null));
+    ReplicationWaits.Result result = wait.result().toCompletableFuture().getNow(null);
+    assertEquals(List.of(nodes), result.nodes());
+    assertTrue(result.enough());
   }
 
   private static void assertTimesOut(ReplicationWaits.Wait wait, String... nodes) {
     wait.timeout();
-    assertEquals(
-        new ReplicationWaits.Result(List.of(nodes), false),
-        wait.result().toCompletableFuture().getNow(null));
+    ReplicationWaits.Result result = wait.result().toCompletableFuture().getNow(null);
+    assertEquals(List.of(nodes), result.nodes());
+    assertFalse(result.enough());
   }
 
   @Test

@@ -6,6 +6,7 @@ import io.parley.replica.BodyChange;
 import io.parley.replica.Cell;
 import io.parley.replica.CellKinds;
 import io.parley.replica.Changes;
+import io.parley.replica.ElementCell;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
@@ -36,6 +37,7 @@ final class RetentionChecker extends Checker {
           .toList();
 
   final ExpectedValues values;
+  final ExpectedExpiries expiries;
 
   private final SimulatedWorld world;
 
@@ -51,6 +53,7 @@ final class RetentionChecker extends Checker {
     super(world.history());
     this.world = world;
     this.values = new ExpectedValues(world);
+    this.expiries = new ExpectedExpiries(world);
   }
 
   void diskLost() {
@@ -241,7 +244,7 @@ final class RetentionChecker extends Checker {
           cell instanceof RegisterCell register
               ? register.deleted() || register.expires() > 0
               : cell instanceof MaxCell max && max.reset();
-      if (due) {
+      if (due || (cell instanceof ElementCell one && (!one.live() || one.expires() > 0))) {
         return Optional.of(cell.toString());
       }
     }
@@ -256,7 +259,8 @@ final class RetentionChecker extends Checker {
     return entries.stream()
         .filter(entry -> entry.hasBody() && isCovered(entry, cells))
         .findFirst()
-        .map(entry -> "I19 " + entry + " keeps its body");
+        .map(entry -> "I19 " + entry + " keeps its body")
+        .or(() -> expiries.unfinished(node, cells));
   }
 
   private static long bodies(List<Entry> entries, String stream) {

@@ -59,7 +59,9 @@ class RetentionWorld extends StreamWorld {
   SimulatedWorld.Outcome run() {
     world.after(1, this::write);
     if (!world.scenario().mixedVersions() && random.nextInt(3) == 0) {
-      world.after(2_000_000 + random.nextInt(4_000_000), this::exile);
+      // It must come before the quiet phase, which is early in a small scenario.
+      int millis = Math.min(4_000, world.scenario().millis());
+      world.after(500L * millis + random.nextInt(1_000 * millis), this::exile);
     }
     return world.run();
   }
@@ -138,9 +140,11 @@ class RetentionWorld extends StreamWorld {
     Cleaner cleaner = cleaners.get(node.gossip());
     node.maintain(
         (batch, history, staged) -> {
+          long before = batch.version(batch.current());
           if (cleaner.step(batch, batch.now())) {
             expire(node);
           }
+          checker.expiries.staged(node, batch, before);
           RetentionWorkload.record(batch, history, staged);
           cleaner.status().holds().forEach(hold -> world.count("held by " + hold.kind()));
         });

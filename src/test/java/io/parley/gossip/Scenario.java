@@ -66,6 +66,30 @@ record Scenario(
         random.nextInt(4) == 0);
   }
 
+  /** The same faults in a run that takes a fraction of the time. */
+  Scenario small() {
+    return new Scenario(
+        nodes > 5 ? 3 : nodes,
+        millis / 3,
+        settings,
+        loss,
+        duplication,
+        latencyMillis,
+        frozenClocks,
+        skewMillis,
+        mixedVersions,
+        manyOrigins && nodes == 2,
+        bigPayloads,
+        bigBatches,
+        partitions,
+        crashes,
+        storeFailures,
+        lostDisks,
+        clockJumps,
+        clocksFarOff,
+        administration);
+  }
+
   private static double pick(Random random, double... values) {
     return values[random.nextInt(values.length)];
   }

@@ -8,6 +8,7 @@ import io.parley.replica.CellKey;
 import io.parley.replica.CellKind;
 import io.parley.replica.CellKinds;
 import io.parley.replica.Changes;
+import io.parley.replica.CounterCell;
 import io.parley.replica.Damage;
 import io.parley.replica.DamagedException;
 import io.parley.replica.Entry;
@@ -282,9 +283,34 @@ final class SimulatedDisk implements Store, RepairStore {
     }
     for (NamedCell cell : rewrite.put()) {
       Violation.unless(
-          damaged.remove(key(cell), cell), "a repair stores %s, which was not there", cell);
+          damaged.remove(key(cell), cell) || isTombstoneUnderDamage(cell) || isPurgedReset(cell),
+          "a repair stores %s, which was not there",
+          cell);
     }
     garbled.retainAll(damaged.keySet());
     change(rewrite.origins(), rewrite.put(), removed);
+  }
+
+  /**
+   * A repair takes a peer's tombstone for missing if its replacement here is damaged. No reader
+   * sees it, and the repair of the replacement removes it again.
+   */
+  private boolean isTombstoneUnderDamage(NamedCell cell) {
+    return !cell.live()
+        && damaged.values().stream()
+            .filter(called(cell.kind(), cell.name()))
+            .anyMatch(rival -> ((NamedCell) rival).replaces(cell));
+  }
+
+  /**
+   * A repair cannot tell a purged reset from a lost one, because the reset of a removed node's
+   * share is never purged. With the reset, the node holds what it held before the purge.
+   */
+  private boolean isPurgedReset(NamedCell cell) {
+    return cell instanceof CounterCell
+        && !cell.live()
+        && memory.load().origins().stream()
+            .filter(state -> state.origin().equals(cell.origin()))
+            .anyMatch(state -> cell.version() <= state.pruning().purgedVersion());
   }
 }

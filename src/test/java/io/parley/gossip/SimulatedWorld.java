@@ -78,7 +78,8 @@ final class SimulatedWorld {
     this.streams = streams;
     checker = prunes() ? new RetentionChecker(this) : new Checker(history);
     random = new Random(seed * 0x9E3779B97F4A7C15L + 1);
-    scenario = Scenario.of(random);
+    Scenario drawn = Scenario.of(random);
+    scenario = streams != null && streams.isSmall(seed) ? drawn.small() : drawn;
     network = new SimulatedNetwork(this);
     membership = new Membership(this);
     chaos = new Chaos(this);

@@ -95,6 +95,11 @@ class StreamWorld {
     producer.expire(node.store().index(), status.stable());
   }
 
+  /** Whether a seed gets a {@link Scenario#small} scenario. The constructor calls it. */
+  boolean isSmall(long seed) {
+    return false;
+  }
+
   /** What a node speaks before its upgrade: by default, the last release without streams. */
   ProtocolVersions older() {
     return ProtocolVersions.upTo(7);

@@ -39,7 +39,7 @@ class StreamsProtocolTest {
 
   @Test
   void stabilityAdvancesAlthoughEveryReportIsAhead() {
-    Stability stability = new Stability();
+    Stability stability = new Stability(() -> 0);
     Origin origin = new Origin("b", 1);
     for (int i = 1; i <= 30; i++) {
       VersionVector here = VersionVector.EMPTY.with(origin, i);

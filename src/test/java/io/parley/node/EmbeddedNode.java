@@ -42,6 +42,10 @@ final class EmbeddedNode implements AutoCloseable, Plugin {
   private final EntityManagerFactory factory;
 
   EmbeddedNode(Path folder) throws IOException {
+    this(folder, Map.of());
+  }
+
+  EmbeddedNode(Path folder, Map<String, String> settings) throws IOException {
     Map<String, String> given =
         Map.of(
             "parley.hazelcast.bind", "127.0.0.1",
@@ -57,7 +61,8 @@ final class EmbeddedNode implements AutoCloseable, Plugin {
     long start = EventTime.micros(Instant.parse("2027-01-01T06:00:00Z"));
     node =
         new RunningNode(
-            Settings.read(name -> Optional.ofNullable(given.get(name)), "n1"),
+            Settings.read(
+                name -> Optional.ofNullable(settings.getOrDefault(name, given.get(name))), "n1"),
             new NodeClock(() -> start + elapsed.getAsLong(), elapsed),
             NodeDatabase.open(pool, factory, new LocalTransactions(factory), false),
             workers,

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.parley.persistence.query.NamedCellReader;
 import io.parley.persistence.query.RegisterHead;
+import io.parley.replica.CellKinds;
 import io.parley.replica.NamedCell;
 import io.parley.replica.OriginState;
-import io.parley.replica.RegisterCell;
 import io.parley.replica.RepairStore;
 import io.parley.replica.Replica;
 import io.parley.replica.Replicas;
@@ -55,9 +55,9 @@ class ExpiringCellsTest {
     assertEquals(List.of(), expired(9, 300));
     assertEquals(200, expired(10, 300).size());
     for (int expected : List.of(300, 100)) {
-      List<RegisterCell> due = store.expired(11, 300);
+      List<NamedCell> due = store.expiredCells(11, 300);
       assertEquals(expected, due.size());
-      Replicas.write(replica, batch -> due.forEach(cell -> batch.write(cell::expiry)));
+      Replicas.write(replica, batch -> due.forEach(cell -> CellKinds.expire(cell, batch)));
     }
     assertEquals(List.of(403L, 404L), tombstones(402, 404, 9));
     List<NamedCell> all = store.tombstones(replica.state().current(), 0, 800, 1000);
@@ -104,7 +104,7 @@ class ExpiringCellsTest {
   @Test
   void aRepairIndexesItsCells() {
     put("r", 10);
-    List<NamedCell> copy = List.copyOf(store.expired(10, 1));
+    List<NamedCell> copy = List.copyOf(store.expiredCells(10, 1));
     for (String damage :
         List.of("delete from parley_cell", "update parley_expiry set expires = 99")) {
       database.execute(damage);
@@ -118,7 +118,7 @@ class ExpiringCellsTest {
   }
 
   private List<String> expired(long time, int max) {
-    return store.expired(time, max).stream().map(RegisterCell::name).toList();
+    return store.expiredCells(time, max).stream().map(NamedCell::name).toList();
   }
 
   private List<Long> tombstones(long after, long upTo, int max) {

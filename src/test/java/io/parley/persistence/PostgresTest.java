@@ -1,11 +1,19 @@
 package io.parley.persistence;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.parley.it.Tier;
+import io.parley.postgres.PostgresServer;
 import io.parley.postgres.SharedPostgres;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.UUID;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Runs the H2 tests on PostgreSQL too. */
@@ -132,6 +140,42 @@ class PostgresTest {
     @Override
     Address address() throws SQLException {
       return Address.postgres();
+    }
+  }
+
+  @Nested
+  class Elements extends StoredElementsTest {
+    @Override
+    Database create() throws SQLException {
+      return Database.postgres();
+    }
+  }
+
+  @Nested
+  class ElementsInALanguage extends StoredElementsTest {
+    @Override
+    Database create() throws SQLException {
+      PostgresServer server = SharedPostgres.server();
+      String name = "english" + UUID.randomUUID().toString().replace("-", "");
+      server.execute(
+          "create database %s template template0 encoding 'UTF8' locale_provider icu icu_locale 'en-u-ka-shifted'"
+              .formatted(name));
+      return Database.at(new Address(server.url(name), server.user(), server.password()));
+    }
+
+    @Test
+    void anIndexGivesTheElementsInTheOrderOfTheirBytes() throws SQLException {
+      try (Connection connection = database.connection();
+          Statement statement = connection.createStatement()) {
+        statement.execute("set enable_sort = off");
+        try (ResultSet plan =
+            statement.executeQuery(
+                "explain (format json) select name from parley_cell where kind = 37"
+                    + " and name collate \"C\" >= 'a' order by kind, name collate \"C\"")) {
+          assertTrue(plan.next());
+          assertTrue(plan.getString(1).contains("parley_cell_element"), plan.getString(1));
+        }
+      }
     }
   }
 }

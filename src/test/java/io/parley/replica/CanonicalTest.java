@@ -146,6 +146,8 @@ class CanonicalTest {
               "r",
               VersionVector.EMPTY.with(origin, 2),
               new byte[] {7});
+      case "member of a set", "removed member", "entry of a map" ->
+          ofElement(vector.getString("kind"), new Stamp(origin, version, timestamp));
       case "deleted definition" ->
           new DefinitionCell(new Stamp(origin, version, timestamp), "view/v", null);
       case "pattern policy",
@@ -167,6 +169,18 @@ class CanonicalTest {
       case "id window", "cut identities", "source" ->
           ofIdentities(vector.getString("kind"), new Stamp(origin, version, timestamp));
       default -> checkpoint(vector, origin, version, timestamp);
+    };
+  }
+
+  private static Cell ofElement(String kind, Stamp stamp) {
+    VersionVector seen = VersionVector.EMPTY.with(stamp.origin(), 2);
+    String ann = ElementCell.nameOf("s", "ann");
+    String tea = ElementCell.nameOf("m", "tea");
+    return switch (kind) {
+      case "member of a set" ->
+          new ElementCell(ElementCell.SET, stamp, ann, 0, seen, null, new byte[0], 9);
+      case "removed member" -> new ElementCell(ElementCell.SET, stamp, ann, 1, seen, null, null, 0);
+      default -> new ElementCell(ElementCell.MAP, stamp, tea, 0, seen, "a/b", new byte[] {7}, 0);
     };
   }
 

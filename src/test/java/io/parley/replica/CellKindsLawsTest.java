@@ -94,6 +94,7 @@ class CellKindsLawsTest {
       boolean competes =
           checkpoint
               || next.name().equals("a")
+              || next.name().equals(ElementCell.nameOf("a", "a"))
               || next instanceof ErasureCell
               || next instanceof PatternPolicyCell
               || next instanceof PatternLockCell;

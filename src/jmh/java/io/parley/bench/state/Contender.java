@@ -72,11 +72,26 @@ final class Contender implements AutoCloseable {
     startGenerator("", first, first + MEMBERS - 1);
   }
 
+  /**
+   * @param writeBehind how long its store may delay a write, or {@code off}
+   */
+  void startPekko(String writeBehind) throws IOException {
+    int first = Ports.consecutive(MEMBERS);
+    for (int i = MEMBERS - 1; i >= 0; i--) {
+      String log = i == 0 ? "generator" : "member-" + i;
+      Path store = folder.resolve("store-" + i).toAbsolutePath();
+      connect(java(log, "", PekkoState.class, first + i, first, store, writeBehind));
+    }
+  }
+
   private void startGenerator(String classesFirst, Object... arguments) throws IOException {
-    Process generator = java("generator", classesFirst, LoadGenerator.class, arguments);
+    connect(java("generator", classesFirst, LoadGenerator.class, arguments));
+    run("prepare");
+  }
+
+  private void connect(Process generator) {
     commands = generator.outputWriter(UTF_8);
     results = generator.inputReader(UTF_8);
-    run("prepare");
   }
 
   private Process java(String log, String classesFirst, Class<?> main, Object... arguments)
@@ -85,6 +100,9 @@ final class Contender implements AutoCloseable {
         Stream.of(
             ServerNode.tool("java"),
             "-Xmx512m",
+            // Pekko's store needs these.
+            "--add-opens=java.base/java.nio=ALL-UNNAMED",
+            "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED",
             "-cp",
             classesFirst + System.getProperty("java.class.path"),
             ParentWatchdog.class.getName(),

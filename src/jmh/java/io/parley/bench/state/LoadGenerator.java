@@ -45,7 +45,7 @@ public final class LoadGenerator {
   private final LongAdder added = new LongAdder();
   private int manyNames;
 
-  private LoadGenerator(StateClient client, StateClient atLastNode) {
+  LoadGenerator(StateClient client, StateClient atLastNode) {
     this.client = client;
     this.atLastNode = atLastNode;
     new Random(7).nextBytes(value);
@@ -63,10 +63,15 @@ public final class LoadGenerator {
       generator =
           new LoadGenerator(ParleyClient.at(first, password), ParleyClient.at(last, password));
     }
+    generator.serve();
+  }
+
+  /** Runs the commands of the standard input, and ends the JVM. */
+  void serve() {
     BufferedReader commands = new BufferedReader(new InputStreamReader(System.in, UTF_8));
     try {
       for (String line = commands.readLine(); line != null; line = commands.readLine()) {
-        System.out.println(generator.run(line.split(" ", -1)));
+        System.out.println(run(line.split(" ", -1)));
       }
     } catch (Exception | AssertionError e) {
       e.printStackTrace(System.err);
@@ -77,11 +82,18 @@ public final class LoadGenerator {
 
   private String run(String[] command) throws Exception {
     return switch (command[0]) {
-      case "prepare" -> Double.toString(fill(REGISTERS::get, REGISTERS.size()));
+      case "prepare" ->
+          Double.toString(
+              fill(number -> client.put(REGISTERS.get(number), value), REGISTERS.size()));
       case "fill" -> {
         manyNames = Integer.parseInt(command[1]);
-        yield Double.toString(fill(number -> MANY + number, manyNames));
+        yield Double.toString(fill(number -> client.put(MANY + number, value), manyNames));
       }
+      case "fill-set" ->
+          Double.toString(
+              fill(
+                  number -> client.addMember(command[1], MANY + number),
+                  Integer.parseInt(command[2])));
       case "watch" -> watchDelays(Integer.parseInt(command[1]));
       case "check" -> Long.toString(checkCounters());
       default ->
@@ -110,6 +122,14 @@ public final class LoadGenerator {
       case "get" -> random -> check(client.get(REGISTERS.get(random % REGISTERS.size())));
       case "put-many" -> random -> client.put(MANY + random % manyNames, value);
       case "get-many" -> random -> check(client.get(MANY + random % manyNames));
+      case "member" -> random -> client.addMember("set", REGISTERS.get(random % REGISTERS.size()));
+      case "entry" ->
+          random -> client.putEntry("map", REGISTERS.get(random % REGISTERS.size()), value);
+      case "small", "large" ->
+          random -> {
+            client.addMember(name, MANY + random + ".new");
+            client.removeMember(name, MANY + random + ".new");
+          };
       case "live" -> {
         Function<String, byte[]> view = client.liveView(REGISTER);
         yield random -> check(view.apply(REGISTERS.get(random % REGISTERS.size())));
@@ -139,14 +159,14 @@ public final class LoadGenerator {
         });
   }
 
-  private double fill(Function<Integer, String> name, int count) throws Exception {
+  private double fill(IntConsumer write, int count) throws Exception {
     AtomicInteger next = new AtomicInteger();
     return rate(
         64,
         () -> {
           long calls = 0;
           for (int i = next.getAndIncrement(); i < count; i = next.getAndIncrement()) {
-            client.put(name.apply(i), value);
+            write.accept(i);
             calls++;
           }
           return calls;

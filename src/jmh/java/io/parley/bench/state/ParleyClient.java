@@ -17,7 +17,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Uses only what the client of version 1.1.0 has, so that it runs with that jar too. */
+/** Except for sets and maps, it runs with the client of version 1.1.0 too. */
 record ParleyClient(Parley parley, HttpClient http, URI node, String authorization)
     implements StateClient {
   static ParleyClient at(int port, String password) {
@@ -81,5 +81,20 @@ record ParleyClient(Parley parley, HttpClient http, URI node, String authorizati
       throw new AssertionError("The live view has not loaded within a minute");
     }
     return name -> Objects.requireNonNull(view.get(name));
+  }
+
+  @Override
+  public void addMember(String set, String member) {
+    parley.set(set).add(member);
+  }
+
+  @Override
+  public void removeMember(String set, String member) {
+    parley.set(set).remove(member);
+  }
+
+  @Override
+  public void putEntry(String map, String key, byte[] value) {
+    parley.map(map, Codec.bytes()).put(key, value);
   }
 }

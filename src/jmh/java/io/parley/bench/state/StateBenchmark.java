@@ -1,5 +1,8 @@
 package io.parley.bench.state;
 
+import static io.parley.bench.state.Turns.TURN;
+import static io.parley.bench.state.Turns.perSecond;
+
 import io.parley.bench.Row;
 import io.parley.bench.ServerNode;
 import io.parley.bench.metering.Options;
@@ -10,7 +13,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -18,14 +20,11 @@ import java.util.Map;
 
 /**
  * Measures blocking calls against three members each of this checkout, a release and Hazelcast.
- * Each is started and warmed alone. They then take short turns, so that a change in the machine's
- * speed affects all of them.
+ * Each is started and warmed alone. They then take {@link Turns}.
  */
 public final class StateBenchmark {
   private static final Released RELEASE = Released.FORMAT_6;
   private static final Path CLIENT = ServerNode.WAR.resolveSibling("parley-client.jar");
-  private static final Duration TURN = Duration.ofSeconds(3);
-  private static final int TURNS = 3;
   private static final int WATCHED_WRITES = 300;
 
   /**
@@ -77,8 +76,14 @@ public final class StateBenchmark {
         warm(hazelcast);
         compare(on, ours, release, hazelcast);
       }
+      CollectionLoads collections = new CollectionLoads(on, ours, this::report);
+      collections.besideRegisters();
+      if (database == Database.H2) {
+        collections.besidePekko(folder);
+      }
       if (names > 0) {
         manyNames(on, ours);
+        collections.inALargeSet(names);
       }
     }
   }
@@ -154,15 +159,7 @@ public final class StateBenchmark {
   /** The median rate of each contender. */
   private static double[] medians(List<Contender> all, String call, int threads)
       throws IOException {
-    double[][] rates = new double[all.size()][TURNS];
-    for (int turn = 0; turn < TURNS; turn++) {
-      for (int i = 0; i < all.size(); i++) {
-        rates[i][turn] = all.get(i).rate(call, threads, TURN);
-      }
-    }
-    return Arrays.stream(rates)
-        .mapToDouble(turns -> Arrays.stream(turns).sorted().toArray()[TURNS / 2])
-        .toArray();
+    return Turns.medians(all.stream().map(one -> new Turns.Entrant(one, call)).toList(), threads);
   }
 
   private void manyNames(String on, Contender ours) throws IOException, InterruptedException {
@@ -191,10 +188,6 @@ public final class StateBenchmark {
   private static Row rates(String line, double ours, Contender other, double theirs, double least) {
     return Row.atLeast(
         line, perSecond(ours), other.name() + " " + perSecond(theirs), ours / theirs, least);
-  }
-
-  private static String perSecond(double rate) {
-    return Row.number(rate) + "/s";
   }
 
   private static String milliseconds(double[] delays) {

@@ -4,27 +4,53 @@ import java.math.BigInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** The blocking calls of one product's Java client. Thread-safe. */
+/** The blocking calls of one product's Java client, as far as they are measured. Thread-safe. */
 interface StateClient {
-  void add(String counter);
+  default void add(String counter) {
+    throw unsupported();
+  }
 
-  BigInteger count(String counter);
+  default BigInteger count(String counter) {
+    throw unsupported();
+  }
 
-  void put(String register, byte[] value);
+  default void put(String register, byte[] value) {
+    throw unsupported();
+  }
 
   /** Fails if the register has no value. */
-  byte[] get(String register);
+  default byte[] get(String register) {
+    throw unsupported();
+  }
 
   /** Reports the values that a register gets from now on. */
-  AutoCloseable watch(String register, Consumer<byte[]> listener);
+  default AutoCloseable watch(String register, Consumer<byte[]> listener) {
+    throw unsupported();
+  }
 
   /** As {@link #add}, by a plain HTTP request without an idempotency key. */
   default void post(String counter) {
-    throw new UnsupportedOperationException("This product takes no HTTP requests");
+    throw unsupported();
+  }
+
+  default void addMember(String set, String member) {
+    throw unsupported();
+  }
+
+  default void removeMember(String set, String member) {
+    throw unsupported();
+  }
+
+  default void putEntry(String map, String key, byte[] value) {
+    throw unsupported();
   }
 
   /** Reads the registers of a prefix from the caller's memory. */
   default Function<String, byte[]> liveView(String prefix) throws InterruptedException {
-    throw new UnsupportedOperationException("This client has no live view");
+    throw unsupported();
+  }
+
+  private static UnsupportedOperationException unsupported() {
+    return new UnsupportedOperationException("This call is not measured for this product");
   }
 }

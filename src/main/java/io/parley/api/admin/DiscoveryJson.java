@@ -42,6 +42,9 @@ public final class DiscoveryJson {
     if (node.acceptsViews()) {
       features.add("views").add("statements");
     }
+    if (node.acceptsCollections()) {
+      features.add("collections");
+    }
     if (sinks) {
       features.add("sinks").add("sites");
     }

@@ -126,7 +126,7 @@ record BatchLine<T>(
     Supplier<DataWrite<?>> write = op.parse(data, name, fields, caller.rights());
     String key = key(fields, caller);
     Part<Supplier<JsonObjectBuilder>> part =
-        part(() -> write.get().under(key, data), new CellKey(op.kind(), name));
+        part(() -> write.get().under(key, data), op.key(name, fields));
     return new BatchLine<>(part, done -> Response.Status.OK, Supplier::get, Optional.empty());
   }
 
@@ -158,6 +158,12 @@ record BatchLine<T>(
         fields
             .text(NAME, "a name in a string")
             .orElseThrow(() -> RequestException.invalid("name: got none, want one")));
+  }
+
+  boolean isOfElement() {
+    CellKey name = part.name();
+    return name != null
+        && (name.kind().equals(DataTypes.SET.kind()) || name.kind().equals(DataTypes.MAP.kind()));
   }
 
   /** The line's result: the {@code status} and {@code body} that a single call would return. */

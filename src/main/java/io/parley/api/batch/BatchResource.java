@@ -3,6 +3,7 @@ package io.parley.api.batch;
 import io.parley.access.Caller;
 import io.parley.access.RightsFormat;
 import io.parley.api.body.BatchBudget;
+import io.parley.api.data.RivalReport;
 import io.parley.api.http.Lines;
 import io.parley.api.http.MediaTypes;
 import io.parley.api.http.QueryFlag;
@@ -89,7 +90,7 @@ public class BatchResource {
     budget.reserve(RequestContext.of(request), bytes, maxLines);
     List<Lines.Line> source =
         array ? Lines.ofArray(bytes, maxLines) : split(data.settings(), bytes);
-    responses.when(
+    responses.whenWritten(
         write(
             data,
             RequestContext.of(request).caller(),
@@ -125,7 +126,10 @@ public class BatchResource {
     // Only the numbers are kept, so that the lines' bytes are freed while the batch waits.
     String unit = source.get(0).unit();
     int[] numbers = source.stream().mapToInt(Lines.Line::number).toArray();
-    return commit(data, caller, body, parse(source, data, caller), key, atomic, instance)
+    List<BatchLine<?>> lines = parse(source, data, caller);
+    boolean hasElements = lines.stream().anyMatch(BatchLine::isOfElement);
+    return commit(data, caller, body, lines, key, atomic, instance)
+        .thenApply(written -> hasElements ? new RivalReport(written, data) : written)
         .exceptionally(
             failure -> {
               Throwable cause =

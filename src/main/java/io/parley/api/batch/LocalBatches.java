@@ -9,6 +9,7 @@ import io.parley.api.http.Paths;
 import io.parley.api.problem.Problem;
 import io.parley.api.problem.Problems;
 import io.parley.api.response.AsyncResponses;
+import io.parley.api.response.JsonBody;
 import io.parley.api.response.Replication;
 import io.parley.api.route.RequestContext;
 import io.parley.api.session.IdempotencyKey;
@@ -121,20 +122,20 @@ public class LocalBatches {
       Caller caller, byte[] body, @Nullable String key, Optional<ReplicationLevel> level) {
     metrics.get().counter("parley.local.batches").increment();
     try {
-      byte[] answer =
+      JsonBody written =
           BatchResource.write(data.get(), caller, body, key, false, INSTANCE)
               .toCompletableFuture()
-              .get(AsyncResponses.WAIT.toSeconds(), TimeUnit.SECONDS)
-              .bytes();
+              .get(AsyncResponses.WAIT.toSeconds(), TimeUnit.SECONDS);
       if (level.isEmpty()) {
-        return answer(200, MediaTypes.JSON, answer);
+        return answer(200, MediaTypes.JSON, written.bytes());
       }
       Replication.Holders holders =
           replication
-              .of(level.get())
+              .of(level.get(), written)
               .toCompletableFuture()
               .get(AsyncResponses.WAIT.toSeconds(), TimeUnit.SECONDS);
-      Map<String, String> response = answer(holders.enough() ? 200 : 202, MediaTypes.JSON, answer);
+      Map<String, String> response =
+          answer(holders.enough() ? 200 : 202, MediaTypes.JSON, holders.complete(written).bytes());
       response.put("nodes", String.join(", ", holders.nodes()));
       return response;
     } catch (ExecutionException e) {

@@ -1,6 +1,7 @@
 package io.parley.api.data;
 
 import io.parley.access.Rights;
+import io.parley.api.http.JsonFields;
 import io.parley.api.http.Names;
 import io.parley.api.http.RequestBody;
 import io.parley.api.response.DataWrites;
@@ -23,6 +24,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.io.InputStream;
 import java.util.List;
+import java.util.Optional;
 
 /** Named counters. */
 @Path("counters")
@@ -58,27 +60,15 @@ public class CounterResource {
   @Path("{name}/increments")
   public void increment(
       @PathParam("name") String name, InputStream body, @Context HttpServletRequest request) {
-    Names.check(name);
-    long by = by(body, request);
-    Rights rights = RequestContext.of(request).caller().rights();
-    writes.respond(
-        NameRights.write(rights, name, DataTypes.COUNTER.adding(data.get(), name, by)),
-        request,
-        Responses::json);
+    add(name, 1, CounterType.INCREMENT_FIELDS, body, request);
   }
 
-  /** Takes away from a counter. */
+  /** Takes away from a counter, unless it would fall below the floor that the body names. */
   @POST
   @Path("{name}/decrements")
   public void decrement(
       @PathParam("name") String name, InputStream body, @Context HttpServletRequest request) {
-    Names.check(name);
-    long by = by(body, request);
-    Rights rights = RequestContext.of(request).caller().rights();
-    writes.respond(
-        NameRights.write(rights, name, DataTypes.COUNTER.adding(data.get(), name, -by)),
-        request,
-        Responses::json);
+    add(name, -1, CounterType.DECREMENT_FIELDS, body, request);
   }
 
   /** Resets a counter, which is then unknown until its next write. */
@@ -93,7 +83,20 @@ public class CounterResource {
         Resets::response);
   }
 
-  private static long by(InputStream body, HttpServletRequest request) {
-    return CounterType.by(RequestBody.fields(body, request, List.of("by")));
+  private void add(
+      String name, int sign, List<String> known, InputStream body, HttpServletRequest request) {
+    Names.check(name);
+    JsonFields fields = RequestBody.fields(body, request, known);
+    long change = sign * CounterType.by(fields);
+    Optional<Long> floor = CounterType.floor(fields);
+    Rights rights = RequestContext.of(request).caller().rights();
+    if (floor.isPresent()) {
+      // A floor is a read, because its outcome tells how great the value is.
+      rights.requireReadName(name);
+    }
+    writes.respond(
+        NameRights.write(rights, name, DataTypes.COUNTER.adding(data.get(), name, change, floor)),
+        request,
+        Responses::json);
   }
 }

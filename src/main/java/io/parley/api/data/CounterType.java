@@ -21,6 +21,9 @@ import java.util.Optional;
 
 /** Numbers that every node can add to. */
 public final class CounterType implements DataType<PnCounter> {
+  static final String AT_LEAST = "atLeast";
+  static final List<String> INCREMENT_FIELDS = List.of("by");
+  static final List<String> DECREMENT_FIELDS = List.of("by", AT_LEAST);
   private static final String RESET = "resetCounter";
 
   @Override
@@ -41,8 +44,8 @@ public final class CounterType implements DataType<PnCounter> {
   @Override
   public List<BatchOp> batchOps() {
     return List.of(
-        batchOp("increment", 1),
-        batchOp("decrement", -1),
+        batchOp("increment", 1, INCREMENT_FIELDS),
+        batchOp("decrement", -1, DECREMENT_FIELDS),
         new BatchOp(
             CounterCell.KIND,
             RESET,
@@ -97,11 +100,16 @@ public final class CounterType implements DataType<PnCounter> {
     return fields.whole("by", 1, Long.MAX_VALUE).orElse(1L);
   }
 
-  DataWrite<PnCounter> adding(DataServices data, String name, long change) {
+  static Optional<Long> floor(JsonFields fields) {
+    return fields.whole(AT_LEAST, Long.MIN_VALUE, Long.MAX_VALUE);
+  }
+
+  /** Only a negative change may have a floor. */
+  DataWrite<PnCounter> adding(DataServices data, String name, long change, Optional<Long> floor) {
     return new DataWrite<>(
-        write(data, name, change),
+        write(data, name, change, floor),
         counter -> json(name, counter),
-        List.of(change > 0 ? "increment" : "decrement", name, Math.abs(change)));
+        request(change > 0 ? "increment" : "decrement", name, Math.abs(change), floor));
   }
 
   DataWrite<PnCounter> resetting(DataServices data, String name) {
@@ -110,24 +118,34 @@ public final class CounterType implements DataType<PnCounter> {
   }
 
   /** A line responds with only the name and value, because the rest may be long. */
-  private static BatchOp batchOp(String op, int sign) {
+  private static BatchOp batchOp(String op, int sign, List<String> known) {
     return new BatchOp(
         CounterCell.KIND,
         op,
-        List.of("by"),
+        known,
         (data, name, fields) -> {
           long change = sign * by(fields);
+          Optional<Long> floor = floor(fields);
           return () ->
               new DataWrite<>(
-                  write(data, name, change),
+                  write(data, name, change, floor),
                   counter -> CounterJson.brief(name, counter),
-                  List.of("count", name, change));
+                  request("count", name, change, floor));
         });
   }
 
-  private static Write<PnCounter> write(DataServices data, String name, long change) {
-    return change > 0
-        ? data.counters().incrementing(name, change)
-        : data.counters().decrementing(name, -change);
+  /** Without a floor it is the same as in earlier releases, so a retry survives an upgrade. */
+  private static List<?> request(String op, String name, long amount, Optional<Long> floor) {
+    return floor.isEmpty() ? List.of(op, name, amount) : List.of(op, name, amount, floor.get());
+  }
+
+  private static Write<PnCounter> write(
+      DataServices data, String name, long change, Optional<Long> floor) {
+    if (change > 0) {
+      return data.counters().incrementing(name, change);
+    }
+    return floor.isEmpty()
+        ? data.counters().decrementing(name, -change)
+        : data.counters().decrementing(name, -change, floor.get());
   }
 }

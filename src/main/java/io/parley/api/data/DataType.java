@@ -5,6 +5,8 @@ import io.parley.access.Rights;
 import io.parley.api.http.JsonFields;
 import io.parley.api.http.Names;
 import io.parley.api.response.DataWrite;
+import io.parley.api.stream.WatchFilter;
+import io.parley.api.stream.Watchable;
 import io.parley.api.text.Json;
 import io.parley.api.text.Quoted;
 import io.parley.node.DataServices;
@@ -12,12 +14,14 @@ import io.parley.node.NodeStatus;
 import io.parley.node.error.UnknownNameException;
 import io.parley.persistence.query.NamedCellReader;
 import io.parley.persistence.query.NamedPage;
+import io.parley.replica.CellKey;
 import io.parley.replica.CellKind;
 import io.parley.replica.NamedCell;
 import io.parley.replica.ReplicaState;
 import jakarta.json.JsonObjectBuilder;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -37,13 +41,18 @@ public interface DataType<V> {
    * @param fields those besides {@code op}, {@code name} and {@code key}
    */
   record BatchOp(CellKind<?> kind, String name, List<String> fields, Parser parser) {
+    /** The name of the cells that a line writes. */
+    public CellKey key(String item, JsonFields line) {
+      return new CellKey(kind, DataTypes.of(kind).cellName(item, line));
+    }
+
     /**
      * Parses a line. The supplier throws a {@link ForbiddenException} unless the rights allow it.
      */
     public Supplier<DataWrite<?>> parse(
         DataServices data, String item, JsonFields line, Rights rights) {
       Supplier<DataWrite<?>> write = parser.parse(data, item, line);
-      boolean conditional = RegisterType.isConditional(line);
+      boolean conditional = WriteTerms.isConditional(line);
       return () -> {
         if (conditional) {
           rights.requireReadName(item);
@@ -61,12 +70,39 @@ public interface DataType<V> {
   /** The watch parameter for a name, and the member that has the name in events. */
   String singular();
 
-  /** The path, and the watch parameter for a prefix. Its first letter marks list cursors. */
+  /** The path, and the watch parameter for a prefix. */
   String plural();
+
+  /** Tells the cursors of its lists from those of other lists. */
+  default char cursorLetter() {
+    return plural().charAt(0);
+  }
 
   CellKind<?> kind();
 
   List<BatchOp> batchOps();
+
+  /** The name of the cells that a batch line with this {@code name} writes. */
+  default String cellName(String name, JsonFields line) {
+    return name;
+  }
+
+  /** The names of the cells that a request to {@code /reads} asks for. */
+  default List<String> cellNames(JsonFields request) {
+    return request.texts(plural(), "names in strings").orElse(List.of()).stream()
+        .map(Names::check)
+        .toList();
+  }
+
+  /** The name by which rights apply to these cells. */
+  default String nameForRights(String cellName) {
+    return cellName;
+  }
+
+  /** Selects the cells that a watch of these names and prefixes follows. */
+  default WatchFilter filter(Watchable cells, Set<String> names, Set<String> prefixes) {
+    return new WatchFilter(cells, names, prefixes);
+  }
 
   /** The state at this node, which may be a deletion; empty if it is unknown or was reset. */
   Optional<V> read(DataServices data, String name);

@@ -21,7 +21,18 @@ import org.jspecify.annotations.NullMarked;
 public final class NameRights {
   /** The response fields that describe the caller's own write, and nothing that was there. */
   private static final List<String> OWN_FIELDS =
-      List.of("name", "stamp", "origin", "timestamp", "mediaType", "size", "expires");
+      List.of(
+          "name",
+          "set",
+          "member",
+          "map",
+          "key",
+          "stamp",
+          "origin",
+          "timestamp",
+          "mediaType",
+          "size",
+          "expires");
 
   /** Reads the items with one prefix. */
   interface Pages<T> {

@@ -22,7 +22,7 @@ public record NamedList(char letter, String prefix, int limit, String after) {
   /** Reads the query parameters. */
   public static NamedList of(
       DataType<?> type, @Nullable String prefix, @Nullable String limit, @Nullable String after) {
-    char letter = type.plural().charAt(0);
+    char letter = type.cursorLetter();
     return new NamedList(
         letter,
         Names.prefix(prefix),

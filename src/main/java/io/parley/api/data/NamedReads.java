@@ -3,7 +3,6 @@ package io.parley.api.data;
 import io.parley.access.ForbiddenException;
 import io.parley.access.Rights;
 import io.parley.api.http.JsonFields;
-import io.parley.api.http.Names;
 import io.parley.api.problem.Problem;
 import io.parley.api.problem.Problems;
 import io.parley.api.problem.RequestException;
@@ -51,8 +50,8 @@ public final class NamedReads {
   public static NamedReads of(JsonFields request) {
     List<Wanted> wanted = new ArrayList<>();
     for (DataType<?> type : DataTypes.ALL) {
-      for (String name : request.texts(type.plural(), "names in strings").orElse(List.of())) {
-        wanted.add(new Wanted(type, Names.check(name)));
+      for (String name : type.cellNames(request)) {
+        wanted.add(new Wanted(type, name));
       }
     }
     if (wanted.isEmpty() || wanted.size() > MAX_NAMES) {
@@ -75,7 +74,7 @@ public final class NamedReads {
   public byte[] read(DataServices data, Rights rights, Optional<ReplicaLag> lag, String instance) {
     List<CellKey> readable = new ArrayList<>(wanted.size());
     for (Wanted one : wanted) {
-      if (rights.mayReadName(one.name())) {
+      if (rights.mayReadName(one.type().nameForRights(one.name()))) {
         readable.add(new CellKey(one.type().kind(), one.name()));
       }
     }
@@ -83,7 +82,7 @@ public final class NamedReads {
     JsonArrayBuilder items = Json.array();
     for (Wanted one : wanted) {
       try {
-        rights.requireReadName(one.name());
+        rights.requireReadName(one.type().nameForRights(one.name()));
         items.add(Json.object().add("status", 200).add("body", body(data, one.type(), one.name())));
       } catch (ParleyException | ForbiddenException | RequestException | DamagedException e) {
         Problem plain = Problems.of(e);
@@ -99,8 +98,8 @@ public final class NamedReads {
     int bytes = type.valueBytes(state);
     if (bytes > MAX_VALUE_BYTES - valueBytes) {
       throw RequestException.tooLarge(
-          "The value of %s does not fit in this response, which takes %d bytes of values. Read it with GET /%s/{name}."
-              .formatted(Quoted.of(name), MAX_VALUE_BYTES, type.plural()));
+          "The value of %s does not fit in this response, which takes %d bytes of values. Read it with a GET below /%s."
+              .formatted(Quoted.of(type.nameForRights(name)), MAX_VALUE_BYTES, type.plural()));
     }
     valueBytes += bytes;
     return type.withValue(name, state);

@@ -1,12 +1,10 @@
 package io.parley.api.data;
 
 import io.parley.access.Rights;
-import io.parley.api.http.EntityTags;
 import io.parley.api.http.MediaTypes;
 import io.parley.api.http.Names;
 import io.parley.api.http.QueryFlag;
 import io.parley.api.http.RequestBody;
-import io.parley.api.problem.RequestException;
 import io.parley.api.response.DataWrites;
 import io.parley.api.response.StoredBytes;
 import io.parley.api.route.ParleyHeader;
@@ -38,8 +36,6 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.io.InputStream;
-import java.util.Collections;
-import java.util.List;
 
 /** Named last-writer-wins values. */
 @Path("registers")
@@ -94,8 +90,8 @@ public class RegisterResource {
     Names.check(name);
     String mediaType = MediaTypes.ofBody(request.getHeader(HttpHeaders.CONTENT_TYPE));
     Rights rights = RequestContext.of(request).caller().rights();
-    Precondition precondition = precondition(rights, name, request);
-    Expiry expiry = expiry(request);
+    Precondition precondition = WriteTerms.precondition(rights, name, request);
+    Expiry expiry = WriteTerms.expiry(request);
     byte[] value =
         RequestBody.read(
             body, request, data.get().settings().get(LimitSettings.MAX_VALUE), "parley.max-value");
@@ -116,29 +112,11 @@ public class RegisterResource {
   public void delete(@PathParam("name") String name, @Context HttpServletRequest request) {
     Names.check(name);
     Rights rights = RequestContext.of(request).caller().rights();
-    Precondition precondition = precondition(rights, name, request);
+    Precondition precondition = WriteTerms.precondition(rights, name, request);
     writes.respond(
         NameRights.write(rights, name, DataTypes.REGISTER.deleting(data.get(), name, precondition)),
         request,
         RegisterResource::written);
-  }
-
-  /** A precondition is a read: its outcome tells whether the register exists, and its stamp. */
-  private static Precondition precondition(Rights rights, String name, HttpServletRequest request) {
-    Precondition precondition = EntityTags.precondition(request);
-    if (!precondition.equals(Precondition.NONE)) {
-      rights.requireReadName(name);
-    }
-    return precondition;
-  }
-
-  private static Expiry expiry(HttpServletRequest request) {
-    List<String> given = Collections.list(request.getHeaders(EXPIRES));
-    if (given.size() > 1) {
-      throw RequestException.invalid(
-          "%s: got %d of them, want one".formatted(EXPIRES, given.size()));
-    }
-    return given.isEmpty() ? Expiry.NEVER : ExpiryText.parse(EXPIRES, given.get(0));
   }
 
   private static Response written(JsonObjectBuilder json) {

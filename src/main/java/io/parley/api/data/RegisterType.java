@@ -12,6 +12,7 @@ import io.parley.node.DataServices;
 import io.parley.node.NodeStatus;
 import io.parley.node.state.Expiry;
 import io.parley.node.state.Precondition;
+import io.parley.node.state.RegisterService;
 import io.parley.node.state.Value;
 import io.parley.persistence.query.NamedCellReader;
 import io.parley.persistence.query.NamedPage;
@@ -27,14 +28,11 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 
 /** Last-writer-wins values. */
 public final class RegisterType implements DataType<RegisterCell> {
-  static final String EXPIRES = "expires";
-  private static final String IF_MATCH = "ifMatch";
-  private static final String IF_NONE_MATCH = "ifNoneMatch";
+  static final String EXPIRES = WriteTerms.EXPIRES;
 
   @Override
   public String singular() {
@@ -57,10 +55,20 @@ public final class RegisterType implements DataType<RegisterCell> {
         new BatchOp(
             RegisterCell.KIND,
             "put",
-            List.of("json", "text", "base64", "mediaType", EXPIRES, IF_MATCH, IF_NONE_MATCH),
+            List.of(
+                "json",
+                "text",
+                "base64",
+                "mediaType",
+                EXPIRES,
+                WriteTerms.IF_MATCH,
+                WriteTerms.IF_NONE_MATCH),
             this::putLine),
         new BatchOp(
-            RegisterCell.KIND, "delete", List.of(IF_MATCH, IF_NONE_MATCH), this::deleteLine));
+            RegisterCell.KIND,
+            "delete",
+            List.of(WriteTerms.IF_MATCH, WriteTerms.IF_NONE_MATCH),
+            this::deleteLine));
   }
 
   @Override
@@ -172,7 +180,7 @@ public final class RegisterType implements DataType<RegisterCell> {
     return expires == 0 ? json : json.add(EXPIRES, Times.rfc3339(expires));
   }
 
-  DataWrite<RegisterCell> putting(
+  DataWrite<RegisterService.Put> putting(
       DataServices data, String name, Value value, Precondition asked, Expiry expiry) {
     List<Object> request =
         new ArrayList<>(List.of("put", name, value.mediaType(), value.bytes(), asked.text()));
@@ -180,8 +188,11 @@ public final class RegisterType implements DataType<RegisterCell> {
       request.add(expiry.text());
     }
     return new DataWrite<>(
-        data.registers().putting(name, value.mediaType(), value.bytes(), asked, expiry),
-        cell -> json(name, cell),
+        data.registers().replacing(name, value.mediaType(), value.bytes(), asked, expiry),
+        put ->
+            put.droppedExpiry() == 0
+                ? json(name, put.cell())
+                : json(name, put.cell()).add("droppedExpiry", Times.rfc3339(put.droppedExpiry())),
         request);
   }
 
@@ -194,35 +205,13 @@ public final class RegisterType implements DataType<RegisterCell> {
 
   private Supplier<DataWrite<?>> putLine(DataServices data, String name, JsonFields fields) {
     Value value = ValueFields.read(fields, data.settings());
-    Precondition asked = precondition(fields);
-    Expiry expiry =
-        fields
-            .text(EXPIRES, "a string with " + ExpiryText.FORMS)
-            .map(text -> ExpiryText.parse(EXPIRES, text))
-            .orElse(Expiry.NEVER);
+    Precondition asked = WriteTerms.precondition(fields);
+    Expiry expiry = WriteTerms.expiry(fields);
     return () -> putting(data, name, value, asked, expiry);
   }
 
   private Supplier<DataWrite<?>> deleteLine(DataServices data, String name, JsonFields fields) {
-    Precondition asked = precondition(fields);
+    Precondition asked = WriteTerms.precondition(fields);
     return () -> deleting(data, name, asked);
-  }
-
-  static boolean isConditional(JsonFields line) {
-    return line.has(IF_MATCH) || line.has(IF_NONE_MATCH);
-  }
-
-  private static Precondition precondition(JsonFields fields) {
-    return new Precondition(stamps(fields, IF_MATCH), stamps(fields, IF_NONE_MATCH));
-  }
-
-  private static Optional<Precondition.Stamps> stamps(JsonFields fields, String name) {
-    return fields
-        .text(name, "a stamp in a string, or \"*\"")
-        .map(
-            text ->
-                text.equals("*")
-                    ? Precondition.Stamps.all()
-                    : new Precondition.Stamps(false, Set.of(text)));
   }
 }

@@ -94,7 +94,7 @@ public record WatchQuery(List<Selection> selections, WatchFormat format) {
     return selections.stream()
         .map(
             one ->
-                new WatchFilter(
+                one.type.filter(
                     new Watched(one.type, data, index, reader), one.names, one.prefixes))
         .toList();
   }

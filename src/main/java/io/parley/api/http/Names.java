@@ -2,6 +2,7 @@ package io.parley.api.http;
 
 import io.parley.api.problem.RequestException;
 import io.parley.api.text.Quoted;
+import io.parley.replica.ElementCell;
 import io.parley.replica.Limits;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +12,17 @@ public final class Names {
 
   public static String check(String name) {
     return check("name", name, 1);
+  }
+
+  /** Checks a set's member or a map's key, and returns the name of its cells. */
+  public static String element(String collection, String field, String key) {
+    String name = ElementCell.nameOf(check(collection), check(field, key, 1));
+    if (name.length() > ElementCell.MAX_NAME_UNITS) {
+      throw RequestException.invalid(
+          "name and %s: got %d UTF-16 units together, want at most %d"
+              .formatted(field, name.length() - 1, ElementCell.MAX_NAME_UNITS - 1));
+    }
+    return name;
   }
 
   /** Checks a prefix. Null or empty matches all names. */

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 /** Treats an empty query parameter as absent, as a script sends it on its first call. */
 public final class Queries {
   /** The prefixes of a watch. An empty one selects every name. */
-  private static final Set<String> MEANINGFUL = Set.of("counters=", "maxima=", "registers=");
+  private static final Set<String> MEANINGFUL =
+      Set.of("counters=", "maxima=", "registers=", "sets=", "maps=");
 
   private Queries() {}
 

@@ -15,6 +15,7 @@ public enum ProblemKind {
   METHOD_NOT_ALLOWED("method-not-allowed", 405, "The path does not take this method"),
   NOT_ACCEPTABLE("not-acceptable", 406, "No acceptable media type is available"),
   MERGE_CONFLICT("merge-conflict", 409, "The request contradicts what is stored"),
+  BELOW_FLOOR("below-floor", 409, "The counter would fall below the floor"),
   STALE_STATE("stale-state", 409, "The request is out of date"),
   STALE_EPOCH("stale-epoch", 409, "The group was rewound or created again"),
   NOT_OWNER("not-owner", 409, "The member does not own the partition"),

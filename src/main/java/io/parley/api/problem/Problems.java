@@ -4,6 +4,7 @@ import io.parley.access.ForbiddenException;
 import io.parley.archive.ArchiveException;
 import io.parley.crdt.InvalidInputException;
 import io.parley.group.GroupRefusedException;
+import io.parley.node.error.BelowFloorException;
 import io.parley.node.error.CheckpointVerificationFailedException;
 import io.parley.node.error.LimitReachedException;
 import io.parley.node.error.MergeConflictException;
@@ -50,6 +51,7 @@ public final class Problems {
           Map.entry(
               CheckpointVerificationFailedException.class,
               ProblemKind.CHECKPOINT_VERIFICATION_FAILED),
+          Map.entry(BelowFloorException.class, ProblemKind.BELOW_FLOOR),
           Map.entry(LimitReachedException.class, ProblemKind.LIMIT_REACHED),
           Map.entry(MergeConflictException.class, ProblemKind.MERGE_CONFLICT),
           Map.entry(NodeNotRegisteredException.class, ProblemKind.NODE_NOT_REGISTERED),

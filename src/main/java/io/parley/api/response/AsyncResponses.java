@@ -67,6 +67,28 @@ public class AsyncResponses {
     when(stage, request, request.getRequestURI(), WAIT, answer, done -> List.of());
   }
 
+  /** The same for a body that may depend on the nodes that hold the write. */
+  public void whenWritten(
+      CompletionStage<JsonBody> stage,
+      HttpServletRequest request,
+      Function<JsonBody, Response> response) {
+    ReplicationLevel level = ReplicationLevel.of(request).orElse(null);
+    String path = request.getRequestURI();
+    respond(
+        request,
+        level == null
+            ? new PendingResponse<>(stage, response, path, WAIT)
+            : new PendingResponse<>(
+                stage.thenCompose(body -> replication.of(level, body)),
+                held -> held.in(response.apply(held.complete(stage.toCompletableFuture().join()))),
+                path,
+                WAIT));
+  }
+
+  private void respond(HttpServletRequest request, PendingResponse<?> pending) {
+    RequestContext.of(request).setResponder((in, out) -> pending.send(in, out, scheduler));
+  }
+
   private <T> void when(
       CompletionStage<T> stage,
       HttpServletRequest request,
@@ -85,6 +107,6 @@ public class AsyncResponses {
                 held -> held.in(answer.apply(stage.toCompletableFuture().join())),
                 path,
                 wait);
-    RequestContext.of(request).setResponder((in, out) -> pending.send(in, out, scheduler));
+    respond(request, pending);
   }
 }

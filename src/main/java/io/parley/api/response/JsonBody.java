@@ -13,6 +13,16 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 @FunctionalInterface
 public interface JsonBody extends Supplier<JsonObjectBuilder> {
+  /** A body that says more once this node has caught up with those that hold the write. */
+  interface WithRivals extends JsonBody {
+    /**
+     * The body with what this node knows now.
+     *
+     * @param majority whether those nodes are one
+     */
+    JsonBody withRivals(boolean majority);
+  }
+
   default byte[] bytes() {
     return Json.bytes(get());
   }

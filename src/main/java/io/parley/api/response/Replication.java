@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
 
 /** Delays the response to a write until it has reached its replication level. Thread-safe. */
 @ApplicationScoped
@@ -25,8 +26,14 @@ public class Replication {
    * The nodes that have a write.
    *
    * @param enough whether the requested number was reached
+   * @param majority whether they are more than half of the cluster
    */
-  public record Holders(List<String> nodes, boolean enough) {
+  public record Holders(List<String> nodes, boolean enough, boolean majority) {
+    /** The body of a write that has waited as {@link #of(ReplicationLevel, JsonBody)} does. */
+    public JsonBody complete(JsonBody body) {
+      return body instanceof JsonBody.WithRivals report ? report.withRivals(majority) : body;
+    }
+
     /** Adds the node names to the response. Sets status 202 if there are too few. */
     Response in(Response answer) {
       Response.ResponseBuilder response =
@@ -42,28 +49,39 @@ public class Replication {
 
   /**
    * The nodes that have all that this node has now. Completes when there are enough, or on timeout.
+   * For a body that reports rivals, this node must have caught up with them too.
    */
-  public CompletionStage<Holders> of(ReplicationLevel level) {
-    return of(level, List.of());
+  public CompletionStage<Holders> of(ReplicationLevel level, JsonBody body) {
+    return body instanceof JsonBody.WithRivals
+        ? await(level, () -> replication.get().awaitRivals(node.state(), level.count()))
+        : of(level, List.of());
   }
 
-  /** As {@link #of(ReplicationLevel)}, but a node must also hold the bytes of these states. */
+  /** The same for any response. A node must also hold the bytes of these states. */
   CompletionStage<Holders> of(ReplicationLevel level, List<StateHead> states) {
-    try {
-      NodeCheckpoints checkpoints = nodeCheckpoints.get();
-      ReplicationWaits.Wait wait =
-          replication
+    return await(
+        level,
+        () -> {
+          NodeCheckpoints checkpoints = nodeCheckpoints.get();
+          return replication
               .get()
               .await(
                   node.state(),
                   level.count(),
                   () -> states.isEmpty() ? peer -> true : checkpoints.holders(states)::contains);
+        });
+  }
+
+  private CompletionStage<Holders> await(
+      ReplicationLevel level, Supplier<ReplicationWaits.Wait> begin) {
+    try {
+      ReplicationWaits.Wait wait = begin.get();
       Future<?> timeout = scheduler.after(level.patience(), wait::timeout);
       return wait.result()
           .thenApply(
               result -> {
                 timeout.cancel(false);
-                return new Holders(result.nodes(), result.enough());
+                return new Holders(result.nodes(), result.enough(), result.majority());
               });
     } catch (ReplicationException | RejectedExecutionException e) {
       // The write is committed, so the response must not invite a retry.

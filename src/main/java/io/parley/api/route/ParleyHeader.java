@@ -10,10 +10,11 @@ import java.util.Set;
 /** The request headers that ask for a guarantee. A route refuses those that it cannot honour. */
 public enum ParleyHeader {
   CURSOR("Parley-Cursor", "on any route"),
-  EXPIRES("Parley-Expires", "only on a PUT to /registers/{name}"),
+  EXPIRES("Parley-Expires", "only on a PUT of a register, a set's member or a map's entry"),
   ID("Parley-Id", ParleyHeader.ON_APPENDS),
   KEY("Parley-Key", ParleyHeader.ON_APPENDS),
   NODES("Parley-Nodes", "only on writes of replicated data"),
+  REPLACES("Parley-Replaces", "only on a PUT or DELETE of a set's member or a map's entry"),
   ROOT("Parley-Root", "only with a checkpoint's state"),
   SOURCE("Parley-Source", ParleyHeader.ON_APPENDS),
   SOURCE_SEQUENCE("Parley-Source-Sequence", ParleyHeader.ON_APPENDS),
@@ -45,7 +46,9 @@ public enum ParleyHeader {
     if (known.filter(accepted::contains).isEmpty()) {
       throw RequestException.invalid(
           "header: got %s, which this route cannot honour, want %s"
-              .formatted(Quoted.of(name), known.map(header -> "it " + header.where).orElse(all())));
+              .formatted(
+                  Quoted.of(known.map(header -> header.label).orElse(name)),
+                  known.map(header -> "it " + header.where).orElse(all())));
     }
   }
 

@@ -9,6 +9,7 @@ import static io.parley.api.route.ParleyHeader.EXPIRES;
 import static io.parley.api.route.ParleyHeader.ID;
 import static io.parley.api.route.ParleyHeader.KEY;
 import static io.parley.api.route.ParleyHeader.NODES;
+import static io.parley.api.route.ParleyHeader.REPLACES;
 import static io.parley.api.route.ParleyHeader.ROOT;
 import static io.parley.api.route.ParleyHeader.SOURCE;
 import static io.parley.api.route.ParleyHeader.SOURCE_SEQUENCE;
@@ -89,10 +90,20 @@ public final class Routes {
           group("groups/*", "PUT", "DELETE").audited("DELETE").accepts(NODES),
           group("groups/**").accepts(NODES).indexed(),
           dataType("counters/**", "POST", "DELETE"),
+          path("counter-expiries/**", READER).accepts(NODES).cells().indexed(),
           dataType("registers/**", "PUT", "DELETE")
               .accepts("PUT", EXPIRES)
               .with(Trait.CONDITIONAL, "v1/registers/*"),
           dataType("maxima/**", "POST", "DELETE"),
+          dataType("sets/**", "PUT", "DELETE")
+              .accepts("PUT", EXPIRES, REPLACES)
+              .accepts("DELETE", REPLACES)
+              .with(Trait.CONDITIONAL, "v1/sets/*/members/*"),
+          dataType("maps/**", "PUT", "DELETE")
+              .accepts("PUT", EXPIRES, REPLACES)
+              .accepts("DELETE", REPLACES)
+              .with(Trait.CONDITIONAL, "v1/maps/*/entries/*"),
+          path("conflicts/**", READER).cells().indexed(),
           path("reads", READER).allow(READER, "POST").readOnly().cells().indexed(),
           path("watch/**", READER).with(Trait.EVENT_STREAM, "v1/watch").indexed(),
           path("batch/**", ADMIN).allow(WRITER, "POST").accepts(NODES).gzip().indexed(),

@@ -36,7 +36,8 @@ public final class AccessOptions {
       names = "--read-names",
       split = ",",
       paramLabel = "PREFIX",
-      description = "Counters, maxima and registers that the caller may read; '*' is all.")
+      description =
+          "Counters, maxima, registers, sets and maps that the caller may read; '*' is all.")
   List<String> readNames = new ArrayList<>();
 
   @Option(

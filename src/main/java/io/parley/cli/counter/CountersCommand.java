@@ -7,8 +7,10 @@ import io.parley.cli.remote.ReplicationOptions;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
 import io.parley.cli.support.Table;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Lists counters, and reads, changes or resets one. */
@@ -19,7 +21,10 @@ import picocli.CommandLine.Parameters;
       CountersCommand.CounterList.class,
       CountersCommand.Get.class,
       CountersCommand.Add.class,
-      CountersCommand.Reset.class
+      CountersCommand.Reset.class,
+      ExpiryCommands.Expire.class,
+      ExpiryCommands.Keep.class,
+      ExpiryCommands.Expiries.class
     })
 public final class CountersCommand extends NodeCommand {
   @Override
@@ -68,6 +73,12 @@ public final class CountersCommand extends NodeCommand {
     @Parameters(index = "1", arity = "0..1", paramLabel = "AMOUNT", description = "Default: 1.")
     long amount = 1;
 
+    @Option(
+        names = "--at-least",
+        paramLabel = "FLOOR",
+        description = "Subtract only if this node's value stays at or above FLOOR.")
+    @Nullable Long floor;
+
     @Mixin ReplicationOptions replication = new ReplicationOptions();
 
     @Override
@@ -75,8 +86,15 @@ public final class CountersCommand extends NodeCommand {
       if (amount == 0 || amount == Long.MIN_VALUE) {
         throw CommandException.usage("AMOUNT: want 1 to 2^63 - 1, with or without a minus");
       }
+      if (floor != null && amount > 0) {
+        throw CommandException.usage("--at-least limits a subtraction, so give a negative AMOUNT");
+      }
+      Fields body = Fields.of("by", Math.abs(amount));
+      if (floor != null) {
+        body.json().addProperty("atLeast", floor);
+      }
       String path = path() + (amount < 0 ? "/decrements" : "/increments");
-      Api.Reply reply = replication.send(api(), "POST", path, Fields.of("by", Math.abs(amount)));
+      Api.Reply reply = replication.send(api(), "POST", path, body);
       // A user who may only write the counter gets no value.
       String now = reply.body().has("value") ? ", which is now " + reply.body().text("value") : "";
       print(reply.body(), "Added " + amount + " to the counter " + name + now);

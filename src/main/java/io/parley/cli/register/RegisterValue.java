@@ -1,17 +1,11 @@
 package io.parley.cli.register;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.parley.cli.remote.Api;
 import io.parley.cli.remote.Fields;
-import io.parley.cli.remote.Payloads;
+import io.parley.cli.remote.ValueBytes;
 import io.parley.cli.support.Terminal;
-import io.parley.cli.support.Units;
 import java.io.ByteArrayOutputStream;
 import java.net.http.HttpHeaders;
-import java.util.Arrays;
-import java.util.Base64;
-import java.util.Optional;
 
 /** A register as the node has it now. */
 final class RegisterValue {
@@ -55,40 +49,15 @@ final class RegisterValue {
   }
 
   Fields addedTo(Fields register) {
-    text()
-        .ifPresentOrElse(
-            text -> register.json().addProperty("text", text),
-            () -> register.json().addProperty("base64", base64()));
-    return register;
+    return new ValueBytes(bytes).addedTo(register);
   }
 
   String summary() {
-    return text()
-        .map(text -> Payloads.shortened(text.stripTrailing()))
-        .orElseGet(() -> "(binary, %s)".formatted(Units.bytes(bytes.length)));
+    return new ValueBytes(bytes).summary();
   }
 
   void print(Terminal terminal) {
-    Optional<String> text = text();
-    if (terminal.interactive()) {
-      text.orElseGet(() -> "base64:" + base64()).lines().forEach(terminal::print);
-    } else if (text.isPresent() && !text.get().endsWith("\n")) {
-      terminal.data(text.get());
-    } else {
-      terminal.out().writeBytes(bytes);
-    }
-  }
-
-  /** Judged by the content, because curl gives text the media type of a form. */
-  private Optional<String> text() {
-    String text = new String(bytes, UTF_8);
-    return text.indexOf(0) < 0 && Arrays.equals(text.getBytes(UTF_8), bytes)
-        ? Optional.of(text)
-        : Optional.empty();
-  }
-
-  private String base64() {
-    return Base64.getEncoder().encodeToString(bytes);
+    new ValueBytes(bytes).print(terminal);
   }
 
   private String header(String header) {

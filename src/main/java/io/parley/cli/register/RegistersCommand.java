@@ -1,12 +1,16 @@
 package io.parley.cli.register;
 
 import io.parley.cli.remote.Api;
+import io.parley.cli.remote.Fields;
 import io.parley.cli.remote.NodeCommand;
 import io.parley.cli.remote.ReplicationOptions;
+import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
 import java.net.http.HttpRequest;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Lists registers, and reads, writes or deletes one. */
@@ -66,8 +70,16 @@ public final class RegistersCommand extends RegisterList {
 
     final Exit send(HttpRequest.Builder request, String done) {
       Api.Reply reply = replication.send(api(), request);
+      Fields written = reply.body();
+      if (written.has("droppedExpiry")) {
+        terminal()
+            .warn(
+                "the register was to expire at %s, and now never does; give --expires to set an expiry"
+                    .formatted(written.text("droppedExpiry")));
+      }
       replication.requireConfirmed(reply);
-      print(reply.body(), done + " the register " + name);
+      String end = written.has("expires") ? ", which expires at " + written.text("expires") : "";
+      print(written, done + " the register " + name + end);
       return Exit.OK;
     }
   }
@@ -77,10 +89,50 @@ public final class RegistersCommand extends RegisterList {
     @Parameters(index = "1", paramLabel = "VALUE", description = "It is stored as text/plain.")
     String value = "";
 
+    @Option(
+        names = "--expires",
+        paramLabel = "WHEN",
+        description =
+            "A duration such as 10m, or a time such as 2031-01-01T00:00:00Z. Default: never.")
+    @Nullable String expires;
+
+    @Option(names = "--if-absent", description = "Only if the register has no value at this node.")
+    boolean ifAbsent;
+
+    @Option(
+        names = "--if-match",
+        paramLabel = "STAMP",
+        description =
+            "Only if this node's value has the stamp from get --json, or * for any value.")
+    @Nullable String stamp;
+
     @Override
     protected Exit run() {
       requireDecoded("the name or the value", name + value);
-      return send(api().request("PUT", RegisterValue.path(name), "text/plain", value), "Set");
+      if (ifAbsent && stamp != null) {
+        throw CommandException.usage("--if-absent and --if-match exclude each other; give one");
+      }
+      HttpRequest.Builder request =
+          api().request("PUT", RegisterValue.path(name), "text/plain", value);
+      if (expires != null) {
+        request.header("Parley-Expires", headerValue("--expires", expires));
+      }
+      if (ifAbsent) {
+        request.header("If-None-Match", "*");
+      }
+      if (stamp != null) {
+        String bare = headerValue("--if-match", stamp.replace("\"", ""));
+        request.header("If-Match", bare.equals("*") ? bare : '"' + bare + '"');
+      }
+      return send(request, "Set");
+    }
+
+    /** A proxy may drop an empty header, and the write would then lose its expiry or condition. */
+    private static String headerValue(String option, String text) {
+      if (!text.strip().matches("\\p{Print}+")) {
+        throw CommandException.usage(option + " needs a value of printable ASCII characters");
+      }
+      return text.strip();
     }
   }
 

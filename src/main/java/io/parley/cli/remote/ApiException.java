@@ -83,7 +83,9 @@ public final class ApiException extends CommandException {
       hint = " (the node's release may be too old for this command)";
     } else if (problem.text("detail").contains("disk is full")) {
       hint = " (free some space there, and repeat the command)";
-    } else if (problem.text("detail").matches("query parameter \\S+: unknown.*")) {
+    } else if (problem
+        .text("detail")
+        .matches("(query parameter \\S+|field \"?atLeast\"?): unknown.*")) {
       hint = " (the node's release is too old for one of these options)";
     }
     return (problem.has("detail")

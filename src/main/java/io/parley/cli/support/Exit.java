@@ -42,6 +42,8 @@ public enum Exit {
                   "append",
                   "counters",
                   "registers",
+                  "sets",
+                  "maps",
                   "checkpoints",
                   "audit",
                   "erase",

@@ -96,8 +96,8 @@ public final class InMemoryCluster implements AutoCloseable {
   }
 
   /**
-   * Moves the clocks of all nodes forward. When it returns, the registers, entries and checkpoints
-   * that are due have expired.
+   * Moves the clocks of all nodes forward. When it returns, the registers, counters, entries and
+   * checkpoints that are due have expired.
    */
   public void advance(Duration time) {
     if (time.isNegative() || time.compareTo(Duration.ofDays(365)) > 0) {

@@ -34,8 +34,8 @@ import io.parley.replica.Entry;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.NamedCell;
 import io.parley.replica.OriginState;
-import io.parley.replica.RegisterCell;
 import io.parley.replica.ReplicaState;
+import io.parley.replica.internal.CounterExpiry;
 import io.parley.segment.MemoryPages;
 import io.parley.segment.Segments;
 import java.util.HashMap;
@@ -121,10 +121,12 @@ final class MemoryNode implements NodeStatus {
     // The policies of streams and of patterns are different kinds with this label.
     return CellKinds.traits(cell.kind()).label().equals("retention")
         || cell instanceof ErasureCell
-        || (cell instanceof RegisterCell register && register.expires() != 0);
+        || (cell.kind().equals(CellKinds.definitions().kind())
+            && cell.name().startsWith(CounterExpiry.KIND))
+        || CellKinds.traits(cell.kind()).expires(cell) > 0;
   }
 
-  /** Whether it has ever stored a policy, an erasure or an expiring value. */
+  /** Whether it has ever stored a policy, an erasure, an expiring value or a rule for counters. */
   boolean needsCleaner() {
     return needsCleaner;
   }

@@ -1,8 +1,12 @@
 package io.parley.client.testing;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.parley.api.data.RivalReport;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.Problems;
 import io.parley.api.problem.RequestException;
+import io.parley.api.response.JsonBody;
 import io.parley.api.session.ReplicationLevel;
 import io.parley.api.session.Target;
 import io.parley.crdt.VersionVector;
@@ -116,7 +120,7 @@ final class MemoryNodes {
     Poll poll = first.poll();
     Reply reply = poll == null ? first : await(poll);
     replicate();
-    return level.map(asked -> withHolders(reply, node, asked)).orElse(reply);
+    return level.map(asked -> withHolders(call, reply, node, asked)).orElse(reply);
   }
 
   /** Lets other requests run meanwhile. Advancing the clock shortens the wait. */
@@ -148,14 +152,21 @@ final class MemoryNodes {
   }
 
   /** Does not wait, because only the test can bring another node into reach. */
-  private Reply withHolders(Reply reply, MemoryNode writer, ReplicationLevel level) {
+  private Reply withHolders(Call call, Reply reply, MemoryNode writer, ReplicationLevel level) {
     List<String> holders =
         byHost.values().stream()
             .filter(node -> node.state().version().covers(writer.state().version()))
             .map(node -> node.state().current().node())
             .toList();
     boolean enough = holders.size() >= level.count().applyAsInt(byHost.size());
-    return (enough ? reply : reply.withStatus(202))
+    Reply reported =
+        call.matches("POST batch")
+            ? Reply.json(
+                new RivalReport(JsonBody.of(new String(reply.body(), UTF_8)), writer.data())
+                    .withRivals(holders.size() > byHost.size() / 2)
+                    .bytes())
+            : reply;
+    return (enough ? reported : reported.withStatus(202))
         .with(ReplicationLevel.HEADER, String.join(", ", holders));
   }
 

@@ -2,6 +2,8 @@ package io.parley.client.testing;
 
 import io.parley.api.data.DataType;
 import io.parley.api.data.DataTypes;
+import io.parley.api.data.ElementLists;
+import io.parley.api.data.ElementType;
 import io.parley.api.data.NamedList;
 import io.parley.api.data.NamedReads;
 import io.parley.api.data.WatchQuery;
@@ -21,7 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reads, lists and watches of counters, maxima and registers. */
+/** Reads, lists and watches of counters, maxima, registers, sets and maps. */
 final class NameRoutes {
   private NameRoutes() {}
 
@@ -46,14 +48,35 @@ final class NameRoutes {
   }
 
   static Reply list(DataType<?> type, MemoryNode node, Call call) {
-    NamedList list =
-        NamedList.of(
-            type, call.parameter("prefix"), call.parameter("limit"), call.parameter("after"));
+    NamedList list = query(type, call);
     NamedPage<String> page = names(node, type, list.prefix(), list.after(), list.limit());
     if (QueryFlag.of("values", call.parameter("values"))) {
       return Reply.json(DataTypes.REGISTER.listWithValues(node.data(), list, page));
     }
     return Reply.json(list.json(page, name -> type.show(node.data(), name)));
+  }
+
+  private static NamedList query(DataType<?> type, Call call) {
+    return NamedList.of(
+        type, call.parameter("prefix"), call.parameter("limit"), call.parameter("after"));
+  }
+
+  static Reply collections(ElementType type, MemoryNode node, Call call) {
+    return Reply.json(lists(type, node).collections(query(type, call), Routes.CALLER.rights()));
+  }
+
+  static Reply elements(ElementType type, MemoryNode node, Call call) {
+    return Reply.json(lists(type, node).elements(call.segment(1), query(type, call)));
+  }
+
+  private static ElementLists lists(ElementType type, MemoryNode node) {
+    return new ElementLists(
+        type, node.data(), (same, prefix, after, max) -> names(node, type, prefix, after, max));
+  }
+
+  static Reply element(ElementType type, MemoryNode node, Call call) {
+    String name = type.cellName(call.segment(1), call.segment(3));
+    return Reply.json(type.withValues(name, type.require(node.data(), name)));
   }
 
   static Reply watch(MemoryNode node, Call call) {

@@ -1,12 +1,14 @@
 package io.parley.client.testing;
 
+import io.parley.api.data.CounterExpiries;
 import io.parley.api.http.JsonFields;
 import io.parley.api.http.QueryFlag;
 import io.parley.api.log.RetentionWrites;
 import io.parley.api.response.DataWrite;
 import io.parley.app.erasure.http.ErasureWrites;
+import io.parley.node.state.CounterExpiryService;
 
-/** Policies and erasures. */
+/** Policies, erasures and the expiry of counters. */
 final class RetentionRoutes {
   private RetentionRoutes() {}
 
@@ -36,6 +38,23 @@ final class RetentionRoutes {
   static Reply eraseKey(MemoryNode node, Call call) {
     JsonFields fields = JsonFields.parse(call.body(), ErasureWrites.KEY_FIELDS);
     return commit(node, call, erasures(node).eraseKey(fields, null));
+  }
+
+  static Reply counterExpiries(MemoryNode node, Call call) {
+    return Reply.json(expiries(node).list(Routes.CALLER.rights()));
+  }
+
+  static Reply expireCounters(MemoryNode node, Call call) {
+    JsonFields fields = JsonFields.parse(call.body(), CounterExpiries.FIELDS);
+    return commit(node, call, expiries(node).put(call.segment(1), fields));
+  }
+
+  static Reply keepCounters(MemoryNode node, Call call) {
+    return commit(node, call, expiries(node).delete(call.segment(1)));
+  }
+
+  private static CounterExpiries expiries(MemoryNode node) {
+    return new CounterExpiries(new CounterExpiryService(node.views().definitions()));
   }
 
   private static ErasureWrites erasures(MemoryNode node) {

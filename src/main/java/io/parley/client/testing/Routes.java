@@ -7,12 +7,14 @@ import io.parley.api.admin.ReplicaResource;
 import io.parley.api.batch.BatchResource;
 import io.parley.api.data.DataType;
 import io.parley.api.data.DataTypes;
+import io.parley.api.data.ElementType;
 import io.parley.api.http.QueryFlag;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
 import io.parley.crdt.Origin;
 import io.parley.node.config.LimitSettings;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -43,12 +45,25 @@ final class Routes {
     routes.put("PATCH streams/*", RetentionRoutes::policy);
     routes.put("DELETE log/entries/*/*/payload", RetentionRoutes::eraseEntry);
     routes.put("POST log/erasures", RetentionRoutes::eraseKey);
-    for (DataType<?> type : DataTypes.ALL) {
+    routes.put("GET counter-expiries", RetentionRoutes::counterExpiries);
+    routes.put("PUT counter-expiries/*", RetentionRoutes::expireCounters);
+    routes.put("DELETE counter-expiries/*", RetentionRoutes::keepCounters);
+    for (DataType<?> type : List.of(DataTypes.COUNTER, DataTypes.MAXIMUM, DataTypes.REGISTER)) {
       routes.put("GET " + type.plural(), (node, call) -> NameRoutes.list(type, node, call));
       routes.put("GET " + type.plural() + "/*", (node, call) -> NameRoutes.one(type, node, call));
     }
     // A register responds with its bytes instead.
     routes.put("GET registers/*", NameRoutes::register);
+    for (ElementType type : List.of(DataTypes.SET, DataTypes.MAP)) {
+      routes.put("GET " + type.plural(), (node, call) -> NameRoutes.collections(type, node, call));
+      routes.put(
+          "GET " + type.plural() + "/*", (node, call) -> NameRoutes.elements(type, node, call));
+    }
+    routes.put(
+        "GET sets/*/members/*", (node, call) -> NameRoutes.element(DataTypes.SET, node, call));
+    routes.put(
+        "GET maps/*/entries/*/values",
+        (node, call) -> NameRoutes.element(DataTypes.MAP, node, call));
     routes.put("POST reads", NameRoutes::reads);
     routes.put("GET watch", NameRoutes::watch);
     routes.put("POST checkpoints", checkpoints::open);

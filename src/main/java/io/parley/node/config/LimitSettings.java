@@ -38,7 +38,7 @@ public final class LimitSettings {
           1,
           1_000_000_000,
           "names",
-          "Counters and maxima, once for each node that writes them, and registers with a value."
+          "Counters and maxima, once for each node that writes them, and the values of registers, sets and maps."
               + " Beyond it no new one is made here: 507.");
 
   /** Bytes in the store. */

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * answers.
  */
 public abstract sealed class ParleyException extends RuntimeException
-    permits CheckpointVerificationFailedException,
+    permits BelowFloorException,
+        CheckpointVerificationFailedException,
         LimitReachedException,
         MergeConflictException,
         NodeNotRegisteredException,

@@ -3,6 +3,7 @@ package io.parley.node.retention;
 import io.parley.node.writer.Writer;
 import io.parley.retention.Cleaner;
 import io.parley.retention.CleanerStatus;
+import io.parley.retention.internal.CounterExpiryStatus;
 import java.util.function.LongSupplier;
 
 /** Runs the {@link Cleaner} in the writer's turns. Thread-safe. */
@@ -12,6 +13,7 @@ public final class CleanerTask {
   private final Writer writer;
   private final LongSupplier time;
   private volatile CleanerStatus status = CleanerStatus.IDLE;
+  private volatile CounterExpiryStatus counterExpiry = CounterExpiryStatus.IDLE;
 
   /**
    * @param time what ages are measured by, in microseconds since the epoch
@@ -28,6 +30,7 @@ public final class CleanerTask {
         batch -> {
           boolean more = cleaner.step(batch, Math.min(batch.now(), time.getAsLong()));
           status = cleaner.status();
+          counterExpiry = cleaner.counterExpiry();
           return more;
         });
   }
@@ -35,5 +38,10 @@ public final class CleanerTask {
   /** As of the last step. */
   public CleanerStatus status() {
     return status;
+  }
+
+  /** As of the last step. */
+  public CounterExpiryStatus counterExpiry() {
+    return counterExpiry;
   }
 }

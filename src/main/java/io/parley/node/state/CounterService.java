@@ -3,6 +3,7 @@ package io.parley.node.state;
 import io.parley.crdt.PnCounter;
 import io.parley.gossip.Fork;
 import io.parley.gossip.GossipStatus;
+import io.parley.node.error.BelowFloorException;
 import io.parley.node.error.LimitReachedException;
 import io.parley.node.error.MergeConflictException;
 import io.parley.node.writer.Write;
@@ -15,12 +16,14 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Named counters. Thread-safe. */
 public final class CounterService {
   private final Writes writer;
   private final CellService cells;
+  private volatile Consumer<WriteBatch> floorGuard = batch -> {};
 
   /** Writes through {@code cells}. */
   public CounterService(Writes writer, CellService cells) {
@@ -71,6 +74,30 @@ public final class CounterService {
   /** As {@link #incrementing}, downwards. */
   public Write<PnCounter> decrementing(String name, long by) {
     return change(name, batch -> batch.decrement(name, by));
+  }
+
+  /**
+   * As {@link #decrementing(String, long)}, but fails with {@link BelowFloorException} if this
+   * node's value would be less than {@code atLeast}. An unknown counter is 0.
+   */
+  public Write<PnCounter> decrementing(String name, long by, long atLeast) {
+    return change(
+        name,
+        batch -> {
+          floorGuard.accept(batch);
+          BigInteger value = batch.counter(name).value();
+          if (value.subtract(BigInteger.valueOf(by)).compareTo(BigInteger.valueOf(atLeast)) < 0) {
+            throw new BelowFloorException(
+                "Counter \"%s\" is %d at this node, so subtracting %d would take it below %d. Subtract less, or add to it first"
+                    .formatted(name, value, by, atLeast));
+          }
+          return batch.decrement(name, by);
+        });
+  }
+
+  /** Lets a check refuse the decrements that have a floor. */
+  public void guardFloorsWith(Consumer<WriteBatch> check) {
+    floorGuard = check;
   }
 
   /** Removes what this node has counted or received, and returns the counter as it was. */

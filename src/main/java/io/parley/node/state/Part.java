@@ -31,7 +31,7 @@ public final class Part<T> {
     this.name = name;
   }
 
-  @Nullable CellKey name() {
+  public @Nullable CellKey name() {
     return name;
   }
 

@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What a register must be for a write to happen; checked only against this node's replica (RFC
- * 9110, section 13).
+ * What a register or an element must be for a write to happen; checked only against this node's
+ * replica (RFC 9110, section 13).
  *
  * @param match the present value must be one of these; empty: not checked
  * @param noneMatch the present value must be none of these; empty: not checked
@@ -60,24 +60,36 @@ public record Precondition(Optional<Stamps> match, Optional<Stamps> noneMatch) {
   }
 
   void check(String name, Optional<RegisterCell> stored) {
-    Optional<String> present = stored.filter(c -> !c.deleted()).map(Precondition::stamp);
+    check(
+        "register \"" + name + '"',
+        "stamp",
+        stored.filter(c -> !c.deleted()).map(Precondition::stamp));
+  }
+
+  /**
+   * @param name names the item in a message
+   * @param tag what the item's entity tag is called
+   */
+  void check(String name, String tag, Optional<String> present) {
     String has =
         present
-            .map(s -> "exists at this node with stamp " + s)
+            .map(s -> "exists at this node with " + tag + " " + s)
             .orElse("does not exist at this node");
     if (match.isPresent() && present.filter(match.get()::have).isEmpty()) {
       throw failed(
-          name, has, match.get().any() ? "it to exist" : "a stamp of " + match.get().named());
+          name, has, match.get().any() ? "it to exist" : "a " + tag + " of " + match.get().named());
     }
     if (noneMatch.isPresent() && present.filter(noneMatch.get()::have).isPresent()) {
       throw failed(
           name,
           has,
-          noneMatch.get().any() ? "it not to exist" : "no stamp of " + noneMatch.get().named());
+          noneMatch.get().any()
+              ? "it not to exist"
+              : "no " + tag + " of " + noneMatch.get().named());
     }
   }
 
   private static PreconditionFailedException failed(String name, String has, String want) {
-    return new PreconditionFailedException("register \"" + name + "\": " + has + ", want " + want);
+    return new PreconditionFailedException(name + ": " + has + ", want " + want);
   }
 }

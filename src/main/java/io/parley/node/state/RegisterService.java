@@ -58,15 +58,34 @@ public final class RegisterService {
   /** Writes a value that expires, which all peers must support. */
   public Write<RegisterCell> putting(
       String name, String mediaType, byte[] value, Precondition precondition, Expiry expiry) {
+    Write<Put> put = replacing(name, mediaType, value, precondition, expiry);
+    return new Write<>(batch -> put.operation().stage(batch).cell(), put.bytes());
+  }
+
+  /**
+   * A written value.
+   *
+   * @param droppedExpiry when the replaced value would have expired, if the new one never does;
+   *     otherwise 0
+   */
+  public record Put(RegisterCell cell, long droppedExpiry) {}
+
+  /** As {@link #putting}, and also tells of an expiry that the write drops. */
+  public Write<Put> replacing(
+      String name, String mediaType, byte[] value, Precondition precondition, Expiry expiry) {
     refuseReserved(name);
     guard.accept(name, false);
     return new Write<>(
         batch -> {
           Optional<RegisterCell> present = present(batch, name, precondition);
-          precondition.check(name, asOf(batch.now(), present));
+          Optional<RegisterCell> shown = asOf(batch.now(), present);
+          precondition.check(name, shown);
           limits.requireForRegister(batch, present, value.length);
           long expires = expiry.time(batch.now());
-          return CellService.known(same -> same.put(name, mediaType, value, expires), batch);
+          boolean drops = expires == 0 && shown.isPresent() && shown.get().live();
+          return new Put(
+              CellService.known(same -> same.put(name, mediaType, value, expires), batch),
+              drops ? shown.get().expires() : 0);
         },
         value.length + 400);
   }

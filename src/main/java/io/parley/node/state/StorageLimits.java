@@ -64,10 +64,18 @@ public record StorageLimits(
    */
   void requireForRegister(WriteBatch batch, Optional<RegisterCell> present, long valueBytes) {
     byte[] old = present.map(RegisterCell::value).orElse(null);
-    if (old == null) {
-      requireForName(batch, valueBytes + ROW_BYTES);
-    } else if (valueBytes > old.length) {
-      bytes.require(batch.usage().bytes(), valueBytes - old.length);
+    requireForValue(batch, old == null, valueBytes - (old == null ? 0 : old.length));
+  }
+
+  /**
+   * @param added whether the value replaces none
+   * @param growth its bytes, less those that it replaces
+   */
+  void requireForValue(WriteBatch batch, boolean added, long growth) {
+    if (added) {
+      requireForName(batch, growth + ROW_BYTES);
+    } else if (growth > 0) {
+      bytes.require(batch.usage().bytes(), growth);
     }
   }
 

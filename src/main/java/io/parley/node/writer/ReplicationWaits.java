@@ -26,18 +26,24 @@ public final class ReplicationWaits {
    * The nodes that hold a write, this one first.
    *
    * @param enough whether the requested number was reached
+   * @param majority whether they are more than half of the cluster
    */
-  public record Result(List<String> nodes, boolean enough) {}
+  public record Result(List<String> nodes, boolean enough, boolean majority) {}
 
   /** One waiting write. */
   public final class Wait {
     private final ReplicaState state;
     private final IntUnaryOperator required;
     private final Supplier<Predicate<String>> condition;
+    private final boolean forRivals;
     private final CompletableFuture<Result> result = new CompletableFuture<>();
 
     private Wait(
-        ReplicaState state, IntUnaryOperator required, Supplier<Predicate<String>> condition) {
+        ReplicaState state,
+        IntUnaryOperator required,
+        Supplier<Predicate<String>> condition,
+        boolean forRivals) {
+      this.forRivals = forRivals;
       this.state = state;
       this.required = required;
       this.condition = condition;
@@ -58,32 +64,60 @@ public final class ReplicationWaits {
       Predicate<String> fulfils = condition.get();
       List<String> nodes = new ArrayList<>(List.of(state.current().node()));
       for (Confirmed peer : confirmed) {
-        if (peer.holds(state) && fulfils.test(peer.node())) {
+        if ((forRivals ? peer.hasShownRivals(state) : peer.holds(state))
+            && fulfils.test(peer.node())) {
           nodes.add(peer.node());
         }
       }
       int total = Math.max(confirmed.size() + 1, minNodes.getAsInt());
-      return new Result(nodes, nodes.size() >= required.applyAsInt(total));
+      return new Result(
+          nodes, nodes.size() >= required.applyAsInt(total), nodes.size() > total / 2);
     }
   }
 
-  private final Runnable request;
+  /** Asks the peers for one kind of acknowledgement, at most once in each period. */
+  private final class Renewal {
+    private final Runnable request;
+    private final AtomicLong due = new AtomicLong(Long.MIN_VALUE);
+
+    Renewal(Runnable request) {
+      this.request = request;
+    }
+
+    void renew() {
+      long now = elapsed.getAsLong();
+      long next = due.get();
+      if (now >= next
+          && due.compareAndSet(
+              next, now + TimeUnit.MICROSECONDS.convert(Acknowledgements.RENEWAL))) {
+        request.run();
+      }
+    }
+  }
+
+  private final Renewal plain;
+  private final Renewal whole;
   private final IntSupplier minNodes;
   private final LongSupplier elapsed;
   private final Executor responses;
   private final Queue<Wait> waiting = new ConcurrentLinkedQueue<>();
-  private final AtomicLong renewalDue = new AtomicLong(Long.MIN_VALUE);
   private volatile List<Confirmed> peers = List.of();
 
   /**
    * @param request causes a call of {@link Acknowledgements#request}
+   * @param requestWhole causes a call of {@link Acknowledgements#requestWhole}
    * @param minNodes the least size of the cluster, however few peers this node knows
    * @param elapsed the monotonic clock, in microseconds
    * @param responses completes groups of waits, so that they do not delay the writer
    */
   public ReplicationWaits(
-      Runnable request, IntSupplier minNodes, LongSupplier elapsed, Executor responses) {
-    this.request = request;
+      Runnable request,
+      Runnable requestWhole,
+      IntSupplier minNodes,
+      LongSupplier elapsed,
+      Executor responses) {
+    this.plain = new Renewal(request);
+    this.whole = new Renewal(requestWhole);
     this.minNodes = minNodes;
     this.elapsed = elapsed;
     this.responses = responses;
@@ -98,7 +132,15 @@ public final class ReplicationWaits {
    */
   public Wait await(
       ReplicaState state, IntUnaryOperator required, Supplier<Predicate<String>> condition) {
-    Wait wait = new Wait(state, required, condition);
+    return begin(new Wait(state, required, condition, false));
+  }
+
+  /** As {@link #await}, but a peer counts only once it {@link Confirmed#hasShownRivals}. */
+  public Wait awaitRivals(ReplicaState state, IntUnaryOperator required) {
+    return begin(new Wait(state, required, () -> peer -> true, true));
+  }
+
+  private Wait begin(Wait wait) {
     // Queued before the first count, so that no confirmation falls between the two.
     waiting.add(wait);
     Result now = wait.count(peers);
@@ -106,7 +148,7 @@ public final class ReplicationWaits {
       waiting.remove(wait);
       wait.result.complete(now);
     } else {
-      renew();
+      renew(wait);
     }
     return wait;
   }
@@ -126,12 +168,11 @@ public final class ReplicationWaits {
       if (now.enough()) {
         all.remove();
         done.add(() -> wait.result.complete(now));
+      } else {
+        renew(wait);
       }
     }
     complete(done);
-    if (!waiting.isEmpty()) {
-      renew();
-    }
   }
 
   private void complete(List<Runnable> done) {
@@ -143,14 +184,8 @@ public final class ReplicationWaits {
     }
   }
 
-  private void renew() {
-    long now = elapsed.getAsLong();
-    long due = renewalDue.get();
-    if (now >= due
-        && renewalDue.compareAndSet(
-            due, now + TimeUnit.MICROSECONDS.convert(Acknowledgements.RENEWAL))) {
-      request.run();
-    }
+  private void renew(Wait wait) {
+    (wait.forRivals ? whole : plain).renew();
   }
 
   /** Ends all waits, because the node is stopping. */

@@ -4,6 +4,7 @@ import io.parley.replica.CellKey;
 import io.parley.replica.CellKind;
 import io.parley.replica.Changes;
 import io.parley.replica.CounterCell;
+import io.parley.replica.ElementCell;
 import io.parley.replica.MaxCell;
 import io.parley.replica.NamedCell;
 import io.parley.replica.RegisterCell;
@@ -20,8 +21,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The committed cells of recently used counters, maxima and registers, within a limit on memory.
- * Thread-safe.
+ * The committed cells of recently used counters, maxima, registers and elements, within a limit on
+ * memory. Thread-safe.
  *
  * <p>The cache never shows an uncommitted write, and never an older value than the database has
  * shown to anyone:
@@ -90,7 +91,9 @@ public final class CellCache {
     int tag = kind.tag();
     return tag == CounterCell.KIND.tag()
         || tag == RegisterCell.KIND.tag()
-        || tag == MaxCell.KIND.tag();
+        || tag == MaxCell.KIND.tag()
+        || tag == ElementCell.SET.tag()
+        || tag == ElementCell.MAP.tag();
   }
 
   /** The cells of a name; null if only the database can tell. */

@@ -4,10 +4,10 @@ import io.parley.crdt.Origin;
 import io.parley.persistence.log.OriginKey;
 import io.parley.persistence.log.Origins;
 import io.parley.persistence.transaction.Statements;
+import io.parley.replica.CellKinds;
 import io.parley.replica.Damage;
 import io.parley.replica.Limits;
 import io.parley.replica.NamedCell;
-import io.parley.replica.RegisterCell;
 import jakarta.persistence.EntityManager;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 
 /**
- * Finds expired registers and tombstones. The table {@code parley_expiry} indexes the expiry times;
+ * Finds expired values and tombstones. The table {@code parley_expiry} indexes the expiry times;
  * its foreign key deletes a row with its cell. Damaged rows are skipped, so they block no others.
  */
 public final class ExpiringCells {
@@ -44,8 +44,9 @@ public final class ExpiringCells {
       EntityManager em, List<NamedCell> cells, ToIntFunction<Origin> originNo) {
     List<Object[]> rows = new ArrayList<>();
     for (NamedCell cell : cells) {
-      if (cell instanceof RegisterCell register && register.expires() > 0) {
-        rows.add(new Object[] {id(cell, originNo), register.expires()});
+      long expires = CellKinds.traits(cell.kind()).expires(cell);
+      if (expires > 0) {
+        rows.add(new Object[] {id(cell, originNo), expires});
       }
     }
     if (!rows.isEmpty()) {
@@ -70,9 +71,9 @@ public final class ExpiringCells {
     return OriginKey.of(originNo.applyAsInt(cell.origin()), cell.version());
   }
 
-  /** As {@link io.parley.replica.Store#expired}. Takes those that expired first. */
-  public List<RegisterCell> expired(long time, int max) {
-    List<RegisterCell> found = new ArrayList<>();
+  /** As {@link io.parley.replica.Store#expiredCells}. Takes those that expired first. */
+  public List<NamedCell> expired(long time, int max) {
+    List<NamedCell> found = new ArrayList<>();
     long room = Limits.MAX_REPLACED_BYTES;
     Due last = new Due(0, Long.MIN_VALUE, 0);
     while (found.size() < max && room > 0) {
@@ -81,9 +82,9 @@ public final class ExpiringCells {
         break;
       }
       for (NamedCell cell : intact(rows(due))) {
-        if (cell instanceof RegisterCell register && register.isExpired(time)) {
-          found.add(register);
-          room -= register.weight();
+        if (CellKinds.traits(cell.kind()).isExpired(cell, time)) {
+          found.add(cell);
+          room -= cell.weight();
         }
       }
       last = due.get(due.size() - 1);

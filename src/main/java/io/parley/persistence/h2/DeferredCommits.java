@@ -6,13 +6,13 @@ import io.parley.persistence.transaction.CommitCounter.Position;
 import io.parley.persistence.transaction.Transactions;
 import io.parley.replica.Attachment;
 import io.parley.replica.CellKey;
+import io.parley.replica.CellKinds;
 import io.parley.replica.Changes;
 import io.parley.replica.CheckpointCells;
 import io.parley.replica.Entry;
 import io.parley.replica.InDoubtException;
 import io.parley.replica.NamedCell;
 import io.parley.replica.OriginState;
-import io.parley.replica.RegisterCell;
 import io.parley.replica.Stamp;
 import io.parley.replica.StoreException;
 import jakarta.persistence.EntityManager;
@@ -144,7 +144,7 @@ final class DeferredCommits {
     for (NamedCell cell : commit.put()) {
       names.add(CellKey.of(cell));
       put.put(cell.stamp(), cell);
-      if (!cell.live() || (cell instanceof RegisterCell register && register.expires() > 0)) {
+      if (!cell.live() || CellKinds.traits(cell.kind()).expires(cell) > 0) {
         removable = true;
       }
     }

@@ -33,9 +33,19 @@ final class NameOrder {
   <Q extends Query> Q bind(EntityManager em, Q query, String prefix) {
     if (!range(em, prefix).isEmpty()) {
       query.setParameter("from", prefix);
-      query.setParameter("end", prefix + greatest(em).repeat(MANY));
+      query.setParameter("end", end(em, prefix));
     }
     return query;
+  }
+
+  /** The name's column in an order in which names with one prefix are adjacent. */
+  String inByteOrder(EntityManager em) {
+    return greatest(em).isEmpty() ? "name collate \"C\"" : "name";
+  }
+
+  /** A name that follows all with this prefix, {@link #inByteOrder}. */
+  String end(EntityManager em, String prefix) {
+    return prefix + (greatest(em).isEmpty() ? GREATEST.get(1) : greatest(em)).repeat(MANY);
   }
 
   private String greatest(EntityManager em) {

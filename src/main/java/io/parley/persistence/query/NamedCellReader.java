@@ -232,6 +232,11 @@ public final class NamedCellReader {
         .getResultList();
   }
 
+  /** The names of the elements of sets and maps. */
+  public ElementNames elements() {
+    return new ElementNames(reads, order);
+  }
+
   /** Whether a name without cells may have had some since this node started. */
   public boolean mayBePurged(CellKind<?> kind, String name) {
     return store.removedNames().mayContain(kind, name);

@@ -112,7 +112,8 @@ public final class Migration {
             new CellMigration(),
             new ChecksumMigration(),
             new StreamMigration(),
-            new UserMigration())
+            new UserMigration(),
+            new ElementIndexMigration())
         .baselineOnMigrate(true)
         .baselineVersion("0")
         // By default, Flyway lets an older version run on a newer one's schema.

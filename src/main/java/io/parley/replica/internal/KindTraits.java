@@ -58,6 +58,16 @@ public interface KindTraits<C> {
     return false;
   }
 
+  /** When a cell's value expires, in microseconds since the epoch; 0: never. */
+  default long expires(C cell) {
+    return 0;
+  }
+
+  /** Whether a cell has a value that has expired at this time. */
+  default boolean isExpired(C cell, long time) {
+    return expires(cell) > 0 && time >= expires(cell);
+  }
+
   /** Whether a cell competes only with those of its kind and name. */
   default boolean mergesByName() {
     return true;

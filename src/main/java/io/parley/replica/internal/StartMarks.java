@@ -3,7 +3,6 @@ package io.parley.replica.internal;
 import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
 import java.nio.ByteBuffer;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +36,7 @@ public final class StartMarks {
 
   /** The mark of an origin's last lone start. */
   public Optional<StartMark> lastStart(Origin origin) {
-    return of(origin).stream().max(Comparator.comparingLong(StartMark::version));
+    return Optional.ofNullable(marks.get(origin)).map(its -> its.lastEntry().getValue());
   }
 
   /** A hash of the lone starts before an entry. Two histories that share the entry agree on it. */

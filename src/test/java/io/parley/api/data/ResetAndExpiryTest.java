@@ -87,6 +87,24 @@ class ResetAndExpiryTest {
   }
 
   @Test
+  void aWriteReportsOnlyAnExpiryThatItDrops() {
+    String plain = "{'op':'put','name':'r','text':'y'}";
+    String expiring = "{'op':'put','name':'r','text':'y','expires':'1s'}";
+    node.line(200, expiring);
+    JsonObject renewed = node.line(200, expiring);
+    assertFalse(renewed.containsKey("droppedExpiry"));
+    assertEquals(renewed.get("expires"), node.line(200, plain).get("droppedExpiry"));
+    assertFalse(node.line(200, plain).containsKey("droppedExpiry"));
+    node.line(200, expiring);
+    node.now += 2_000_000;
+    assertFalse(node.line(200, plain).containsKey("droppedExpiry"));
+
+    node.line(200, expiring);
+    node.rights = RightsFormat.of(Map.of("readNames", List.of("m"), "writeNames", List.of("r")));
+    assertFalse(node.line(200, plain).containsKey("droppedExpiry"));
+  }
+
+  @Test
   void aRegisterIsAbsentFromTheMicrosecondOfItsExpiry() {
     JsonObject written = node.line(200, PUT);
     assertEquals(Times.rfc3339(node.now + 1_000_000), written.getString("expires"));

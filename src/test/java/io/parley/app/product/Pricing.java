@@ -21,7 +21,9 @@ record Pricing(Company company, Model model, Comparison comparison, Consumer<Str
     requireLatest(second);
     Step.require(!first.equals(second));
     int lost = model.prices.next();
-    boolean both = define(first, firstFrom) & define(second, secondFrom);
+    boolean firstDefined = define(first, firstFrom);
+    boolean secondDefined = define(second, secondFrom);
+    boolean both = firstDefined && secondDefined;
     if (both) {
       model.prices.lost(lost);
       spread();

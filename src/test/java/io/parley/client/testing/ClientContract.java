@@ -12,6 +12,7 @@ import io.parley.client.AppendOptions;
 import io.parley.client.Appended;
 import io.parley.client.AtomicBatch;
 import io.parley.client.BatchResult;
+import io.parley.client.BelowFloorException;
 import io.parley.client.Checkpoint;
 import io.parley.client.Checkpoints;
 import io.parley.client.Codec;
@@ -19,6 +20,7 @@ import io.parley.client.Counter;
 import io.parley.client.CursorStore;
 import io.parley.client.Entry;
 import io.parley.client.EventLog;
+import io.parley.client.Floor;
 import io.parley.client.Lag;
 import io.parley.client.LogConsumer;
 import io.parley.client.Maximum;
@@ -42,6 +44,7 @@ import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -138,6 +141,40 @@ public interface ClientContract {
       assertTrue(threads.awaitTermination(1, TimeUnit.MINUTES));
       assertEquals(List.of(), List.copyOf(consumed));
     }
+  }
+
+  @Test
+  default void concurrentSubtractionsStopAtTheFloor() {
+    Counter stock = client("n1").counter(name("stock"));
+    Floor floor = new Floor(2, "n1");
+    assertFalse(stock.trySubtract(1, floor));
+    stock.add(12);
+    List<CompletableFuture<Boolean>> sales =
+        Stream.generate(() -> stock.trySubtractAsync(1, floor)).limit(30).toList();
+    assertEquals(10, sales.stream().filter(CompletableFuture::join).count());
+    assertEquals(BigInteger.TWO, stock.value());
+    assertTrue(stock.trySubtract(5, new Floor(-3, "n1")));
+    assertFalse(stock.trySubtract(Long.MAX_VALUE, new Floor(Long.MIN_VALUE, "n1")));
+    assertThrows(IllegalArgumentException.class, () -> stock.trySubtract(0, floor));
+  }
+
+  @Test
+  default void aFloorRefusesItsWholeBatch() {
+    Parley parley = client("n1");
+    Counter from = parley.counter(name("from"));
+    Counter to = parley.counter(name("to"));
+    Floor floor = new Floor(0, "n1");
+    from.add(5);
+    AtomicBatch tooMuch =
+        parley.batch().add(to, 6).subtract(from, 3, floor).subtract(from, 3, floor);
+    String detail = assertThrows(BelowFloorException.class, tooMuch::commit).detail();
+    assertTrue(detail.contains(from.name()), detail);
+    assertEquals(Map.of(from.name(), BigInteger.valueOf(5)), parley.counters(name("")).list());
+
+    assertEquals(
+        Map.of(from.name(), BigInteger.ZERO, to.name(), BigInteger.valueOf(6)),
+        parley.batch().add(from, 1).subtract(from, 6, floor).add(to, 6).commit().counters());
+    assertThrows(IllegalArgumentException.class, () -> tooMuch.subtract(to, 1, new Floor(0, "n2")));
   }
 
   @Test

@@ -41,7 +41,7 @@ class DataTypesTest {
 
   @Test
   void typesShareNoCursorLetterAndNoOperation() {
-    List<Character> letters = DataTypes.ALL.stream().map(type -> type.plural().charAt(0)).toList();
+    List<Character> letters = DataTypes.ALL.stream().map(DataType::cursorLetter).toList();
     assertEquals(letters.stream().distinct().toList(), letters);
     List<String> ops =
         DataTypes.ALL.stream()

@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** What an application sees of live maps, whether the nodes are real or in memory. */
-public interface LiveMapsContract extends ClientContract {
+public interface LiveMapsContract extends CollectionsContract {
   @Test
   default void countersAndMaximaHaveLiveMaps() throws InterruptedException {
     Counter counter = client("n1").counter(name("live.a"));

@@ -14,12 +14,15 @@ import io.parley.client.Appended;
 import io.parley.client.BatchResult;
 import io.parley.client.ConfirmationRequiredException;
 import io.parley.client.Counter;
+import io.parley.client.Counters;
 import io.parley.client.Entry;
 import io.parley.client.Erasure;
 import io.parley.client.Erasures;
 import io.parley.client.EventLog;
 import io.parley.client.Maximum;
 import io.parley.client.Parley;
+import io.parley.client.ParleyMap;
+import io.parley.client.ParleySet;
 import io.parley.client.Receipts;
 import io.parley.client.Register;
 import io.parley.client.ReplicationLevel;
@@ -35,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Stream;
@@ -282,6 +286,49 @@ public interface RetentionContract extends ClientContract {
     assertEquals(List.of(), client("n3").registers(name(""), TEXT).names());
     register.create("d");
     assertThrows(IllegalArgumentException.class, () -> register.expiringAfter(Duration.ZERO));
+  }
+
+  @Test
+  default void membersAndValuesExpire() {
+    ParleySet set = client("n1").set(name("set"));
+    ParleyMap<String> map = client("n1").map(name("map"), TEXT);
+    Instant end = Instant.parse("2100-01-01T00:00:00Z");
+    set.expiringAt(end).add("stays");
+    map.expiringAt(end).put("stays", "a");
+    assertEquals(Optional.of(end), set.get("stays").orElseThrow().expires());
+    assertEquals(Optional.of(end), map.get("stays").orElseThrow().values().get(0).expires());
+
+    Duration brief = Duration.ofMillis(200);
+    client("n1")
+        .batch()
+        .add(set.expiringAfter(brief), "goes")
+        .put(map.expiringAfter(brief), "goes", "b")
+        .commit();
+    advance(brief);
+    eventually("expired", () -> assertEquals(Set.of("stays"), set.members()));
+    eventually("expired", () -> assertEquals(Optional.empty(), map.get("goes")));
+    map.create("goes", "again");
+  }
+
+  @Test
+  default void idleCountersExpire() {
+    Counters idle = client("n1").counters(name("idle/"));
+    client("n2").counter(name("idle/a")).add(1);
+    client("n2").counter(name("idle")).add(1);
+    awaitReplication();
+    assertEquals(Optional.empty(), idle.expiry());
+    idle.expireWhenIdle(Duration.ofSeconds(1));
+    try {
+      assertEquals(Optional.of(Duration.ofSeconds(1)), idle.expiry());
+      advance(Duration.ofSeconds(1));
+      eventually(
+          "expired",
+          () ->
+              assertEquals(Set.of(name("idle")), client("n2").counters(name("")).list().keySet()));
+    } finally {
+      assertTrue(idle.removeExpiry());
+    }
+    assertFalse(idle.removeExpiry());
   }
 
   @Test

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -71,6 +72,26 @@ class CommandLineIT extends ApiTest {
     line("counters list @").expect(0, "/ü  9007199254740993");
     line("counters reset @/ü").expect(0, "was 9007199254740993");
     line("counters get @/ü").expect(6, name);
+  }
+
+  @Test
+  void aMapShowsItsRivalsUntilAWriteResolvesThem() {
+    String read = json(line("maps put @/ü jam 1 --if-absent --json")).text("stamp");
+    line("maps put @/ü jam 2 --replaces", read).expect(0, "Wrote the key jam");
+    line("maps put @/ü jam 3 --replaces", read).expect(0, "has a rival");
+    assertEquals("3\n", line("maps get @/ü jam").expect(0, "latest of 2").out());
+    assertEquals(3, line("maps conflicts @").expect(0, "  2\n", "  3\n").out().lines().count());
+    String version = json(line("maps get @/ü jam --json")).text("version");
+    line("maps get @/ü jam --all").expect(0, "Version: " + version, "  2\n", "  3\n");
+    line("maps put @/ü jam 5 --nodes 1 --if-match", version).expect(0);
+    assertEquals(List.of(), json(line("maps conflicts @ --json")).objects("items"));
+    line("maps remove @/ü jam").expect(0, "Removed the key jam");
+    line("maps get @/ü jam").expect(6, "jam");
+
+    line("sets add @ ann --expires 1h").expect(0, "which expires at");
+    line("sets members @").expect(0, "ann");
+    line("sets remove @ ann").expect(0, "Removed the member ann");
+    line("sets remove @ ann").expect(0, "Nothing was removed");
   }
 
   @Test

@@ -120,12 +120,12 @@ public final class Cluster {
   }
 
   /** Cuts one node off from the others. Clients still reach all. */
-  void split(Server alone) {
+  public void split(Server alone) {
     without(alone).forEach(other -> splitFrom(other, List.of(alone)));
     splitFrom(alone, without(alone));
   }
 
-  void heal() {
+  public void heal() {
     servers.stream().filter(Server::isAlive).forEach(server -> splitFrom(server, List.of()));
   }
 

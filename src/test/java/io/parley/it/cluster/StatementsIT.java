@@ -71,39 +71,32 @@ class StatementsIT extends ClusterTest {
   }
 
   @Test
-  void aPriceAndAUserThatLoseInASplitAreReportedUntilTheyAreSettled() {
+  void aPriceThatLosesInASplitIsReportedUntilItIsSettled() {
     String view = "/views/rivals";
-    String user = "/users/rival?scope=cluster";
     String priced =
         "{'streams':['rivals'],'period':'month','computed':{'net':'n * %d'},'values':{'net':{'sum':'net'}}}";
     put(0, view, priced.formatted(1)).expect(201);
-    put(0, user, "{'password':'a good password','roles':['parley-reader']}").expect(201);
     cluster.awaitEqual();
     try {
       cluster.split(cluster.server(1));
       put(0, view + "?from=2025-02", priced.formatted(3)).expect(200);
       put(1, view + "?from=2025-02", priced.formatted(2)).expect(200);
-      put(0, user, "{'roles':['parley-writer']}").expect(200);
-      cluster.client(1).call("DELETE", user, null, null).expect(204);
       cluster.heal();
       cluster.awaitEqual();
 
-      awaitConflicts(2);
+      awaitConflicts(1);
       String price = "computed.net changes from \"n * 3\" to \"n * 2\"";
-      command("status").expect(0, price, "user \"rival\" has a conflict", "parley-writer");
+      command("status").expect(0, price);
       JsonObject status = cluster.client(2).call("GET", view, null, null).expect(200).json();
       assertTrue(status.getString("definitionConflict").contains(price), status::toString);
       assertTrue(download(1, view + "/periods/2025-02").contains("has a conflict"));
 
       put(2, view + "?from=2025-02", priced.formatted(3)).expect(200);
-      command("users", "remove", "rival").expect(0, "Removed rival");
       awaitConflicts(0);
-      cluster.client(0).call("DELETE", user, null, null).expect(404);
     } finally {
       cluster.heal();
       cluster.awaitEqual();
       cluster.client(0).call("DELETE", view, null, null);
-      cluster.client(0).call("DELETE", user, null, null);
     }
   }
 

@@ -46,6 +46,8 @@ class PageIT extends ClusterTest {
           Map.entry("sites", "One set of rules for many sites"),
           Map.entry("counters", "activity"),
           Map.entry("registers", "0-of-the-page"),
+          Map.entry("sets", "0-of-the-page"),
+          Map.entry("maps", "0-of-the-page"),
           Map.entry("checkpoints", "of-the-page"),
           Map.entry("storage", "For ever"),
           Map.entry("tlog", "parley/witness/n2+"),
@@ -396,6 +398,8 @@ class PageIT extends ClusterTest {
     node.call("PUT", "/views/0-of-the-page", NodeClient.JSON, "{\"streams\":[\"default\"]}")
         .expect(201);
     node.call("PUT", "/registers/0-of-the-page", "text/plain", "x").expect(200);
+    node.call("PUT", "/sets/0-of-the-page/members/x", null, null).expect(200);
+    node.call("PUT", "/maps/0-of-the-page/entries/x", "text/plain", "x").expect(200);
     node.call("POST", "/checkpoints", NodeClient.JSON, "{\"id\":\"of-the-page\"}").expect(201);
     page.logIn(cluster.server(0));
     awaitNode("n1", "Ready");

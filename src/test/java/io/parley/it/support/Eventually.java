@@ -13,9 +13,10 @@ public final class Eventually {
 
   /**
    * The deadline for all tests. It only stops hangs and measures nothing. Even a busy machine meets
-   * it easily.
+   * it easily. While you debug a test, {@code -Dit.deadline=PT1M} makes it fail sooner.
    */
-  public static final Duration DEADLINE = Duration.ofMinutes(DEADLINE_MINUTES);
+  public static final Duration DEADLINE =
+      Duration.parse(System.getProperty("it.deadline", "PT" + DEADLINE_MINUTES + "M"));
 
   /** The first pause between polls. Pauses double up to a maximum. */
   private static final Duration FIRST_PAUSE = Duration.ofMillis(1);

@@ -39,6 +39,8 @@ class ReleasedApiIT extends ApiTest {
     log();
     countersAndMaxima();
     registers();
+    floorsAndExpiries();
+    setsAndMaps();
     batches();
     checkpoints();
     users();
@@ -124,6 +126,53 @@ class ReleasedApiIT extends ApiTest {
     shapes.events("/watch?register=@.expiring", 1);
     shapes.call("DELETE", "/registers/@.expiring", null, null);
     shapes.events("/watch?register=@.expiring#deleted", 1);
+  }
+
+  private void floorsAndExpiries() {
+    shapes.json("POST", "/counters/@.a/decrements#floor", "{'atLeast':0}");
+    shapes.json("POST", "/counters/@.a/decrements#refused", "{'by':9,'atLeast':0}");
+    shapes.json("PUT", "/counter-expiries/@.idle.", "{'idle':'1h'}");
+    shapes.getOwn("/counter-expiries");
+    shapes.call("DELETE", "/counter-expiries/@.idle.", null, null);
+    shapes.call("PUT", "/registers/@.renewed", TEXT, "a", "Parley-Expires", "30d");
+    shapes.call("PUT", "/registers/@.renewed#dropped", TEXT, "b");
+  }
+
+  private void setsAndMaps() throws Exception {
+    shapes.call("PUT", "/sets/@.a/members/a", null, null, "Parley-Expires", "30d");
+    shapes.call("PUT", "/sets/@.a/members/b", null, null, "If-None-Match", "*");
+    shapes.call("PUT", "/sets/@.b/members/a", null, null);
+    shapes.get("/sets?prefix=@&limit=1");
+    shapes.get("/sets/@.a?limit=1");
+    shapes.get("/sets/@.a/members/a");
+    shapes.events("/watch?set=@.b", 1);
+    shapes.call("DELETE", "/sets/@.a/members/b", null, null);
+
+    String entry = "/maps/@.a/entries/a";
+    shapes.let("read", tag(shapes.call("PUT", entry, TEXT, "a")));
+    shapes.json("PUT", entry + "#replaces", "{}", "Parley-Replaces", "{read}");
+    shapes.call("PUT", entry + "#rival", TEXT, "b", "Parley-Replaces", "{read}");
+    shapes.get(entry, "If-None-Match", tag(shapes.get(entry)));
+    shapes.get(entry + "/values");
+    shapes.get("/maps?prefix=@");
+    shapes.get("/maps/@.a");
+    shapes.get("/conflicts?prefix=@");
+    shapes.events("/watch?map=@.a", 1);
+    shapes.json(
+        "POST",
+        "/reads#elements",
+        "{'sets':[{'name':'@.a','member':'a'}],'maps':[{'name':'@.a','key':'a'}]}");
+    shapes.call("DELETE", entry, null, null);
+    shapes.call(
+        "POST",
+        "/batch#elements",
+        LINES,
+        """
+        {"op":"add","name":"@.c","member":"a"}
+        {"op":"remove","name":"@.c","member":"a"}
+        {"op":"putEntry","name":"@.c","entry":"a","text":"a"}
+        {"op":"removeEntry","name":"@.c","entry":"a"}
+        """);
   }
 
   private void batches() {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.cli.Run;
 import io.parley.client.Codec;
 import io.parley.client.Parley;
 import io.parley.client.Processor;
@@ -24,6 +25,7 @@ import io.parley.it.support.NodeClient;
 import io.parley.it.support.SignedHeads;
 import io.parley.released.OneRelease;
 import io.parley.released.Released;
+import io.parley.replica.ElementCell;
 import io.parley.replica.Entry;
 import io.parley.replica.UserCell;
 import jakarta.json.JsonArray;
@@ -97,6 +99,9 @@ class ReleasedNodesIT {
       useEveryNode();
       billing.ifPresent(UpgradeBilling::billAtEveryNode);
       assertWhoSigns(server, release);
+      if (server != cluster.server(2) && !release.has(ElementCell.SET)) {
+        assertCollectionsWaitForOldPeers(server.client());
+      }
       if (server != cluster.server(2) && !release.has(UserCell.KIND)) {
         String refusal = putUser(server, "the first password").expect(503).body();
         assertTrue(refusal.matches(".*n[23].*"), refusal);
@@ -107,7 +112,9 @@ class ReleasedNodesIT {
       assertAllEntriesAreInDefault();
     }
     useStreams();
+    useMap();
     useClusterUser();
+    settleConflictOfUser();
     useGroup();
     eraseFirst(cluster.client(0)).expect(200);
     cluster.awaitEqual();
@@ -142,6 +149,31 @@ class ReleasedNodesIT {
           logs.get(writer.client().origin()).getString("role"),
           writer + " at " + upgraded);
     }
+  }
+
+  private static void assertCollectionsWaitForOldPeers(NodeClient node) {
+    for (NodeClient.Answer response :
+        List.of(
+            node.call("PUT", "/sets/online/members/ann", null, null),
+            node.call("PUT", "/maps/seats/entries/a1", "text/plain", "ann"),
+            Calls.send(
+                node,
+                "POST",
+                "/batch?atomic=true",
+                "[{'op':'add','name':'online','member':'ann'}]"),
+            Calls.send(node, "PUT", "/counter-expiries/rate.", "{'idle':'1h'}"))) {
+      String detail = response.expect(503).json().getString("detail");
+      assertTrue(detail.matches(".*n[23].*"), detail);
+    }
+    assertEquals(List.of(), Calls.items(Calls.get(node, "/sets")));
+  }
+
+  private void useMap() {
+    NodeClient.Answer claim =
+        cluster
+            .client(0)
+            .call("PUT", "/maps/seats/entries/a1", "text/plain", "ann", "Parley-Nodes", "all");
+    assertTrue(claim.expect(200).json().getBoolean("alone"));
   }
 
   private void assertNewWritesWaitForOldPeers(Server upgraded) {
@@ -243,6 +275,42 @@ class ReleasedNodesIT {
 
   private static NodeClient.Answer putGroup(NodeClient node) {
     return node.call("PUT", "/groups/audit", NodeClient.JSON, "{\"streams\":[\"default\"]}");
+  }
+
+  /** The shared cluster cannot show this, because its users come from a file. */
+  private void settleConflictOfUser() {
+    String user = "/users/rival?scope=cluster";
+    Calls.send(
+            cluster.client(0),
+            "PUT",
+            user,
+            "{'password':'a good password','roles':['parley-reader']}")
+        .expect(201);
+    cluster.awaitEqual();
+    cluster.split(cluster.server(1));
+    Calls.send(cluster.client(0), "PUT", user, "{'roles':['parley-writer']}").expect(200);
+    cluster.client(1).call("DELETE", user, null, null).expect(204);
+    cluster.heal();
+    cluster.awaitEqual();
+    awaitConflicts(true);
+    command("status").expect(0, "user \"rival\" has a conflict", "parley-writer");
+    command("users", "remove", "rival").expect(0, "Removed rival");
+    awaitConflicts(false);
+    cluster.client(0).call("DELETE", user, null, null).expect(404);
+  }
+
+  private Run command(String... words) {
+    String url = cluster.server(1).url();
+    return Run.of(words, "--url", url, "--user", Admin.NAME, "--password-file", Admin.file());
+  }
+
+  private void awaitConflicts(boolean open) {
+    for (Server server : cluster.servers()) {
+      eventually(
+          server + (open ? " has a conflict" : " has no conflict"),
+          () -> Calls.get(server.client(), "/status"),
+          status -> status.containsKey("conflicts") == open);
+    }
   }
 
   private void useClusterUser() {

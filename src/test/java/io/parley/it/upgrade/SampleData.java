@@ -12,6 +12,7 @@ import io.parley.released.Released;
 import io.parley.released.SavedFiles;
 import io.parley.replica.Absence;
 import io.parley.replica.ArchiveCell;
+import io.parley.replica.ElementCell;
 import io.parley.replica.MaxCell;
 import io.parley.replica.UserCell;
 import io.parley.replica.internal.Definition;
@@ -105,6 +106,9 @@ final class SampleData {
     if (release.speaks(Provenance.SINCE)) {
       sites();
     }
+    if (release.speaks(ElementCell.SINCE)) {
+      setsAndMaps();
+    }
     streams.ifPresent(SampleStreams::writeWhatStaysLocal);
     checkpoints();
     streams.ifPresent(SampleStreams::writeGroups);
@@ -159,6 +163,18 @@ final class SampleData {
     send(n2, "POST", "/maxima/peak", "{'value':4}").expect(200);
     send(n1, "PUT", "/registers/lease", "{}", "Parley-Expires", "2200-01-01T00:00:00Z").expect(200);
     send(n1, "PUT", "/registers/expired", "{}", "Parley-Expires", "1s").expect(200);
+  }
+
+  /** The last write names a value that is gone, so the entry keeps two. */
+  private void setsAndMaps() {
+    for (String member : List.of("ann", "gone", UNICODE)) {
+      n2.call("PUT", "/sets/online/members/" + member, null, null).expect(200);
+    }
+    n2.call("DELETE", "/sets/online/members/gone", null, null).expect(200);
+    String tea = "/maps/cart/entries/tea";
+    String first = send(n1, "PUT", tea, "1").expect(200).json().getString("stamp");
+    send(n1, "PUT", tea, "2").expect(200);
+    send(n1, "PUT", tea, "3", "Parley-Replaces", first).expect(200);
   }
 
   private void viewsAndPatterns() {

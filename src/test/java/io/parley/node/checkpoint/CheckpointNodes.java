@@ -158,7 +158,7 @@ public final class CheckpointNodes implements AutoCloseable {
   }
 
   /** Restarts a node with an empty database. The node receives nothing yet. */
-  Member wipe(String name) throws IOException {
+  public Member wipe(String name) throws IOException {
     Member old = members.remove(name);
     old.database.close();
     try (var files = Files.list(folder.resolve(name))) {

@@ -23,11 +23,16 @@ import io.parley.persistence.admin.ClusterEvent;
 import io.parley.persistence.admin.StoredClusterEvents;
 import io.parley.persistence.log.StoredEntries;
 import io.parley.persistence.transaction.Statements;
+import io.parley.replica.CellKinds;
+import io.parley.replica.ElementCell;
+import io.parley.replica.Elements;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryRef;
 import io.parley.replica.Identity;
+import io.parley.replica.NamedCell;
 import io.parley.replica.NewEntry;
+import io.parley.replica.Replicas;
 import io.parley.replica.StoreException;
 import io.parley.replica.WriteBatch;
 import java.io.IOException;
@@ -56,6 +61,10 @@ record Hideouts(WipingNode node) {
           "marker-writer",
           "marker-deleted-register",
           "marker-overwritten-register",
+          "marker-removed-entry",
+          "marker-removed-rival",
+          "marker-replaced-entry",
+          "marker-expired-entry",
           "marker-state",
           "marker-parked-error",
           "marker-retried-error",
@@ -72,6 +81,10 @@ record Hideouts(WipingNode node) {
     write(Hideouts::appendBlock);
     write(batch -> batch.put("deleted", "a/b", "marker-deleted-register".getBytes(UTF_8)));
     write(batch -> batch.put("changed", "a/b", "marker-overwritten-register".getBytes(UTF_8)));
+    putEntry("removed", "marker-removed-entry", 0);
+    putEntry("removed", "marker-removed-rival", 0);
+    putEntry("replaced", "marker-replaced-entry", 0);
+    putEntry("expired", "marker-expired-entry", 1);
     storeState();
     var options = new Groups.Options(List.of("s"), 1, 0, Duration.ofHours(1), 2, null);
     write(batch -> Groups.put(batch, "g", options));
@@ -106,6 +119,10 @@ record Hideouts(WipingNode node) {
   void remove() {
     write(batch -> batch.delete("deleted"));
     write(batch -> batch.put("changed", "a/b", new byte[1]));
+    write(batch -> Elements.remove(batch, ElementCell.MAP, entry("removed"), one -> true));
+    write(batch -> Elements.put(batch, entry("replaced"), "a/b", new byte[1], 0, one -> true));
+    List<NamedCell> due = node.store.expiredCells(1, 9);
+    Replicas.write(node.replica, batch -> due.forEach(cell -> CellKinds.expire(cell, batch)));
     assertFalse(node.database.chunks().sweep(Set.of(), 100));
     EntryRef discarded = node.data.groups().get("g").partition(0).parked().get(1).ref();
     write(
@@ -126,6 +143,16 @@ record Hideouts(WipingNode node) {
     assertEquals(List.of(), FileSearch.find(folder, "marker-"));
     assertTrue(batch().contains("\"status\":409") && !batch().contains("marker-"), batch());
     assertEquals(1, node.data.groups().get("g").partition(0).parked().size());
+  }
+
+  private static String entry(String key) {
+    return ElementCell.nameOf("map", key);
+  }
+
+  private void putEntry(String key, String value, long expires) {
+    write(
+        batch ->
+            Elements.put(batch, entry(key), "a/b", value.getBytes(UTF_8), expires, one -> false));
   }
 
   private <T> T write(Operation<T> operation) {

@@ -67,7 +67,8 @@ class ViewsTest {
     assertTrue(node.views.advance());
     ViewStatus filling = node.views.get("v").status(stream -> true);
     assertEquals(ViewStatus.State.FILLING, filling.state());
-    assertEquals(3001 - filling.counts().entries(), filling.lag());
+    // The definition and the record of its change count as writes too.
+    assertEquals(3002 - filling.counts().entries(), filling.lag());
     assertEquals(1 / 3.0, filling.progress(), 0.1);
     node.finishViews();
     ViewStatus ready = node.views.get("v").status(stream -> true);

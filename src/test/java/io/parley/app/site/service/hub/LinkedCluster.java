@@ -159,6 +159,7 @@ final class LinkedCluster {
           data.cells(),
           data.counters(),
           data.registers(),
+          data.elements(),
           data.batches(),
           data.groups(),
           data.polls(),

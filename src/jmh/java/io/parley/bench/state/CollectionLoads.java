@@ -1,0 +1,69 @@
+package io.parley.bench.state;
+
+import static io.parley.bench.state.Turns.perSecond;
+
+import io.parley.bench.Row;
+import io.parley.bench.state.Turns.Entrant;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Consumer;
+
+/**
+ * Measures sets and maps in a cluster that is warm already.
+ *
+ * @param on begins the label of each row
+ */
+record CollectionLoads(String on, Contender ours, Consumer<Row> report) {
+  private static final Duration WARM_UP = Duration.ofSeconds(15);
+  private static final List<Integer> THREADS = List.of(64, 1);
+  private static final double OF_REGISTERS = 0.7;
+
+  void besideRegisters() throws IOException {
+    List<Entrant> calls =
+        List.of(new Entrant(ours, "put"), new Entrant(ours, "member"), new Entrant(ours, "entry"));
+    ours.rate("member", 64, WARM_UP);
+    ours.rate("entry", 64, WARM_UP);
+    for (int threads : THREADS) {
+      double[] rates = Turns.medians(calls, threads);
+      compare("`set.add`, threads: " + threads, rates[1], "`register.put`", rates[0], OF_REGISTERS);
+      compare("`map.put`, threads: " + threads, rates[2], "`register.put`", rates[0], OF_REGISTERS);
+    }
+  }
+
+  /** Without a delay, Pekko's store syncs each change. With one, a crash loses the last changes. */
+  void besidePekko(Path folder) throws IOException {
+    for (String writeBehind : List.of("off", "200ms")) {
+      String name = "Pekko, write-behind " + writeBehind;
+      try (Contender pekko = new Contender(name, folder.resolve("pekko-" + writeBehind))) {
+        pekko.startPekko(writeBehind);
+        pekko.rate("member", 64, WARM_UP.multipliedBy(2));
+        for (int threads : THREADS) {
+          double[] rates =
+              Turns.medians(
+                  List.of(new Entrant(ours, "member"), new Entrant(pekko, "member")), threads);
+          compare("`set.add`, threads: " + threads, rates[0], name, rates[1], 1);
+        }
+      }
+    }
+  }
+
+  /** Each call adds a new member, and removes it again. */
+  void inALargeSet(int members) throws IOException {
+    ours.run("fill-set small 10");
+    ours.run("fill-set large " + members);
+    ours.rate("large", 64, WARM_UP);
+    double[] rates =
+        Turns.medians(List.of(new Entrant(ours, "large"), new Entrant(ours, "small")), 64);
+    String label = String.format(Locale.ROOT, "`add` and `remove` among %,d members", members);
+    compare(label, rates[0], "among ten", rates[1], 1);
+  }
+
+  private void compare(String label, double rate, String other, double theirs, double goal) {
+    report.accept(
+        Row.atLeast(
+            on + label, perSecond(rate), other + " " + perSecond(theirs), rate / theirs, goal));
+  }
+}

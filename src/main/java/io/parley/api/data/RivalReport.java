@@ -1,0 +1,77 @@
+package io.parley.api.data;
+
+import io.parley.api.response.JsonBody;
+import io.parley.api.text.Json;
+import io.parley.node.DataServices;
+import io.parley.node.error.UnconfirmedException;
+import io.parley.replica.ElementCell;
+import io.parley.replica.StoreException;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
+import java.util.List;
+
+/**
+ * The response to writes of elements. Once they have reached their level, it says anew how many
+ * values each element has, and after a majority whether each write was {@code alone} (I31).
+ *
+ * <p>It works from the response alone, because that is all that a repeated request has.
+ *
+ * @param written the response to one write, or to a batch
+ */
+public record RivalReport(JsonBody written, DataServices data) implements JsonBody.WithRivals {
+  private static final String ITEMS = "items";
+  private static final String BODY = "body";
+
+  @Override
+  public JsonObjectBuilder get() {
+    return written.get();
+  }
+
+  @Override
+  public byte[] bytes() {
+    return written.bytes();
+  }
+
+  @Override
+  public JsonBody withRivals(boolean majority) {
+    return () -> {
+      JsonObject response = written.get().build();
+      if (!response.containsKey(ITEMS)) {
+        return reported(response, majority);
+      }
+      return Json.object()
+          .add(
+              ITEMS,
+              Json.array(
+                  response.getJsonArray(ITEMS).getValuesAs(JsonObject.class),
+                  line ->
+                      Json.PROVIDER
+                          .createObjectBuilder(line)
+                          .add(BODY, reported(line.getJsonObject(BODY), majority))));
+    };
+  }
+
+  /** A caller who may not read the collection has no {@code values}, and learns nothing here. */
+  private JsonObjectBuilder reported(JsonObject body, boolean majority) {
+    JsonObjectBuilder json = Json.PROVIDER.createObjectBuilder(body);
+    for (ElementType type : List.of(DataTypes.SET, DataTypes.MAP)) {
+      if (body.containsKey(type.singular()) && body.containsKey(ElementJson.VALUES)) {
+        String name =
+            ElementCell.nameOf(
+                body.getString(type.singular()), body.getString(type.format().field()));
+        try {
+          json.add(ElementJson.VALUES, data.elements().read(type.kind(), name).values().size());
+          if (majority && body.containsKey(ElementJson.STAMP)) {
+            String stamp = body.getString(ElementJson.STAMP);
+            json.add("alone", data.elements().isAlone(type.kind(), name, stamp));
+          }
+        } catch (StoreException e) {
+          // The write is committed, so the response must not invite a retry without a key.
+          throw new UnconfirmedException(
+              "The write is stored, but its rivals could not be read", e);
+        }
+      }
+    }
+    return json;
+  }
+}

@@ -1,0 +1,97 @@
+package io.parley.client;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes a key or a member for one caller, without consensus.
+ *
+ * <p>The claim is a write on the condition that the element is absent, and waits for a majority. Of
+ * two concurrent claims, at least one learns of the other. That one withdraws its write, and tries
+ * again after a random pause, because the other may have withdrawn too. A withdrawal also waits for
+ * a majority, so at least one of two callers sees both withdrawals.
+ */
+final class Claim {
+  private static final int FIRST_PAUSE_MILLIS = 20;
+  private static final int MAX_DOUBLINGS = 6;
+
+  private final ElementLines lines;
+  private final String key;
+  private final String line;
+  private final long end;
+
+  /**
+   * @param value the fields of a map's value
+   */
+  Claim(ElementLines collection, String key, String value) {
+    ReplicationLevel level = collection.nodes().level();
+    this.lines =
+        level.nodes().equals(ReplicationLevel.ALL.nodes())
+            ? collection
+            : collection.withLevel(ReplicationLevel.MAJORITY.within(level.timeout()));
+    this.key = key;
+    this.line = lines.writing(key, value + ElementLines.IF_ABSENT);
+    this.end = System.nanoTime() + collection.nodes().timeout().toNanos();
+  }
+
+  /** The winning write; empty if another caller has the element. */
+  CompletableFuture<Optional<Written>> make() {
+    return attempt(0);
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // The last stage waits for the nested future.
+  private CompletableFuture<Optional<Written>> attempt(int number) {
+    return lines
+        .send(line)
+        .handle(
+            (response, failure) ->
+                failure == null ? decide(Written.of(response), number) : failed(failure))
+        .thenCompose(result -> result);
+  }
+
+  private CompletableFuture<Optional<Written>> decide(Written written, int number) {
+    if (written.alone()) {
+      return CompletableFuture.completedFuture(Optional.of(written));
+    }
+    int pause =
+        ThreadLocalRandom.current().nextInt(FIRST_PAUSE_MILLIS << Math.min(number, MAX_DOUBLINGS));
+    return withdraw(lines, written)
+        .thenCompose(withdrawn -> lines.nodes().calls().after(Duration.ofMillis(pause)))
+        .thenCompose(
+            later ->
+                System.nanoTime() - end < 0
+                    ? attempt(number + 1)
+                    : unavailable("other callers kept claiming it at the same time", null));
+  }
+
+  private CompletableFuture<Optional<Written>> failed(Throwable failure) {
+    if (ElementLines.hasFailedCondition(failure)) {
+      return CompletableFuture.completedFuture(Optional.empty());
+    }
+    if (Calls.cause(failure) instanceof NotReplicatedException below) {
+      return withdraw(lines.withLevel(ReplicationLevel.ONE), Written.of(below.response()))
+          .thenCompose(withdrawn -> unavailable("too few nodes could confirm it", below));
+    }
+    return CompletableFuture.failedFuture(failure);
+  }
+
+  /** A withdrawal that is stored reaches the other nodes later, if it misses its level. */
+  private CompletableFuture<Boolean> withdraw(ElementLines at, Written own) {
+    return at.remove(key, ElementLines.replacing(own.version()))
+        .exceptionallyCompose(
+            failure ->
+                Calls.cause(failure) instanceof NotReplicatedException
+                    ? CompletableFuture.completedFuture(true)
+                    : CompletableFuture.failedFuture(
+                        new UnconfirmedException(lines.nodes().choice().get(0).node(), failure)));
+  }
+
+  private CompletableFuture<Optional<Written>> unavailable(String why, @Nullable Throwable cause) {
+    return CompletableFuture.failedFuture(
+        new UnavailableException(
+            "the claim of \"%s\" was withdrawn, because %s".formatted(key, why), cause));
+  }
+}

@@ -1,0 +1,131 @@
+package io.parley.client;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/**
+ * Makes and sends the batch lines of one set or map.
+ *
+ * @param expires a duration or a time; empty for never
+ */
+record ElementLines(Nodes nodes, Type type, String name, String expires) {
+  /** The condition that the element is absent. */
+  static final String IF_ABSENT = ",\"ifNoneMatch\":\"*\"";
+
+  /** How many removals of one {@link #clear} are under way at once. */
+  private static final int REMOVALS_AT_ONCE = 1000;
+
+  private static final int PRECONDITION_FAILED = 412;
+
+  /** The names of the operations, and of their field for the member or key. */
+  enum Type {
+    SET("add", "remove", "member", "member"),
+    MAP("putEntry", "removeEntry", "entry", "key");
+
+    private final String write;
+    private final String remove;
+    private final String field;
+
+    /** What a message calls the member or key. */
+    private final String term;
+
+    Type(String write, String remove, String field, String term) {
+      this.write = write;
+      this.remove = remove;
+      this.field = field;
+      this.term = term;
+    }
+  }
+
+  static String replacing(String version) {
+    return ",\"replaces\":" + Json.quoted(Objects.requireNonNull(version, "version"));
+  }
+
+  static String ifUnchanged(String version) {
+    return ",\"ifMatch\":" + Json.quoted(version);
+  }
+
+  static boolean hasFailedCondition(Throwable failure) {
+    return Calls.cause(failure) instanceof RefusedException refusal
+        && refusal.status() == PRECONDITION_FAILED;
+  }
+
+  ElementLines withLevel(ReplicationLevel level) {
+    return new ElementLines(nodes.withLevel(level), type, name, expires);
+  }
+
+  ElementLines expiring(String text) {
+    return new ElementLines(nodes, type, name, text);
+  }
+
+  /**
+   * @param fields the value and the conditions, each after a comma
+   */
+  String writing(String key, String fields) {
+    return line(
+        type.write,
+        key,
+        expires.isEmpty() ? fields : fields + ",\"expires\":" + Json.quoted(expires));
+  }
+
+  String removing(String key, String fields) {
+    return line(type.remove, key, fields);
+  }
+
+  private String line(String op, String key, String fields) {
+    return ("{\"op\":\"" + op + "\",\"name\":" + Json.quoted(name))
+        + (",\""
+            + type.field
+            + "\":"
+            + Json.quoted(Arguments.element(type.term, key))
+            + fields
+            + "}");
+  }
+
+  CompletableFuture<String> send(String line) {
+    return Feature.COLLECTIONS.explained(nodes.write(Write.update(line, Write.Needs.COLLECTIONS)));
+  }
+
+  CompletableFuture<Written> write(String key, String fields) {
+    return send(writing(key, fields)).thenApply(Written::of);
+  }
+
+  /** The result says whether a value was removed. */
+  CompletableFuture<Boolean> remove(String key, String fields) {
+    return send(removing(key, fields))
+        .thenApply(response -> Json.members(response).findNumber("removed").orElse(0) > 0);
+  }
+
+  /** Reads all pages of the collection, by member or key. */
+  <T> CompletableFuture<Map<String, T>> list(Function<JsonObject, T> item) {
+    boolean set = type == Type.SET;
+    return Feature.COLLECTIONS.explained(
+        new Listing(nodes, (set ? "sets/" : "maps/") + Nodes.segment(name))
+            .readBy(set ? "member" : "key", json -> item.apply(Json.members(json))));
+  }
+
+  /** Removes the values that a listing finds. */
+  CompletableFuture<Void> clear() {
+    return list(item -> item.text("version"))
+        .thenCompose(
+            versions -> {
+              List<Map.Entry<String, String>> all = List.copyOf(versions.entrySet());
+              CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
+              for (int i = 0; i < all.size(); i += REMOVALS_AT_ONCE) {
+                var some = all.subList(i, Math.min(all.size(), i + REMOVALS_AT_ONCE));
+                done = done.thenCompose(unused -> removeAll(some));
+              }
+              return done;
+            });
+  }
+
+  private CompletableFuture<Void> removeAll(List<Map.Entry<String, String>> versions) {
+    return CompletableFuture.allOf(
+        versions.stream()
+            .map(one -> remove(one.getKey(), replacing(one.getValue())))
+            .toArray(CompletableFuture<?>[]::new));
+  }
+}

@@ -1,0 +1,288 @@
+package io.parley.client;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.BinaryOperator;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A map that all nodes can change concurrently. It merges by key. A write or a removal replaces
+ * only the values that it has seen, so concurrent writes of one key all stay until a later write
+ * replaces them.
+ *
+ * @param <V> the values
+ * @since 1.2.0
+ */
+public final class ParleyMap<V> {
+  final ElementLines lines;
+  private final Codec<V> codec;
+  private final @Nullable BinaryOperator<V> merge;
+
+  ParleyMap(Nodes nodes, String name, Codec<V> codec) {
+    this(new ElementLines(nodes, ElementLines.Type.MAP, name, ""), codec, null);
+  }
+
+  private ParleyMap(ElementLines lines, Codec<V> codec, @Nullable BinaryOperator<V> merge) {
+    this.lines = lines;
+    this.codec = codec;
+    this.merge = merge;
+  }
+
+  /** Its name. */
+  public String name() {
+    return lines.name();
+  }
+
+  /** The same map, with another replication level for writes. */
+  public ParleyMap<V> withLevel(ReplicationLevel level) {
+    return new ParleyMap<>(lines.withLevel(level), codec, merge);
+  }
+
+  /**
+   * The same map, but each value that it writes disappears after this time, by the node's clock.
+   */
+  public ParleyMap<V> expiringAfter(Duration time) {
+    return new ParleyMap<>(lines.expiring(Arguments.lifetime(time)), codec, merge);
+  }
+
+  /** As {@link #expiringAfter}, at a fixed time. */
+  public ParleyMap<V> expiringAt(Instant time) {
+    return new ParleyMap<>(lines.expiring(time.toString()), codec, merge);
+  }
+
+  /**
+   * The same map, but its reads combine concurrent values with this function. The function runs in
+   * the caller's process, and gets the earlier value first. It may see the same values many times.
+   */
+  public ParleyMap<V> merging(BinaryOperator<V> function) {
+    return new ParleyMap<>(lines, codec, Objects.requireNonNull(function, "function"));
+  }
+
+  /** A key's values at the node that responds; empty if it has none. */
+  public Optional<Versioned<V>> get(String key) {
+    return lines.nodes().named().read(reader(), name(), Arguments.element("key", key));
+  }
+
+  /** As {@link #get}, without waiting. */
+  public CompletableFuture<Optional<Versioned<V>>> getAsync(String key) {
+    return lines.nodes().named().readAsync(reader(), name(), Arguments.element("key", key));
+  }
+
+  private SharedReads.Reader<Versioned<V>> reader() {
+    return new SharedReads.Reader<>(
+        SharedReads.Type.MAP, response -> versioned(Calls.object(response)), this::versioned);
+  }
+
+  private Versioned<V> versioned(JsonObject item) {
+    List<Stored<V>> values = new ArrayList<>();
+    values.add(Register.shown(item, codec));
+    values.addAll(item.objects("rivals", rival -> Register.shown(rival, codec)));
+    V value = values.get(0).value();
+    if (merge != null) {
+      value = values.get(values.size() - 1).value();
+      for (int i = values.size() - 2; i >= 0; i--) {
+        value = merge.apply(value, values.get(i).value());
+      }
+    }
+    return new Versioned<>(value, item.text("version"), values);
+  }
+
+  /**
+   * All entries, ordered by key. One request brings up to 1,000 of them, or 1 MiB. This is no
+   * snapshot.
+   */
+  public Map<String, Versioned<V>> entries() {
+    return Outcome.of(entriesAsync());
+  }
+
+  /** As {@link #entries()}, without waiting. */
+  public CompletableFuture<Map<String, Versioned<V>>> entriesAsync() {
+    return lines.list(this::versioned);
+  }
+
+  /** Writes a value in place of all that the node has under the key. */
+  public Written put(String key, V value) {
+    return Outcome.of(putAsync(key, value));
+  }
+
+  /** As {@link #put(String, V)}, without waiting. */
+  public CompletableFuture<Written> putAsync(String key, V value) {
+    return lines.write(key, fields(value));
+  }
+
+  /**
+   * Writes a value in place of those that were read with this version. Values that were written
+   * since stay as rivals, also at the same node.
+   */
+  public Written put(String key, V value, String version) {
+    return Outcome.of(putAsync(key, value, version));
+  }
+
+  /** As {@link #put(String, V, String)}, without waiting. */
+  public CompletableFuture<Written> putAsync(String key, V value, String version) {
+    return lines.write(key, fields(value) + ElementLines.replacing(version));
+  }
+
+  /**
+   * Writes a value if the node has none under the key. Otherwise throws a {@link RefusedException}
+   * of status 412. Another node may take a rival meanwhile; {@link #claim} rules that out.
+   */
+  public Written create(String key, V value) {
+    return Outcome.of(createAsync(key, value));
+  }
+
+  /** As {@link #create(String, V)}, without waiting. */
+  public CompletableFuture<Written> createAsync(String key, V value) {
+    return lines.write(key, fields(value) + ElementLines.IF_ABSENT);
+  }
+
+  /**
+   * Takes a key that nobody has. Of concurrent claims at any nodes, at most one succeeds. It needs
+   * a majority of the nodes, or all if that is the map's level.
+   *
+   * <p>Without enough nodes, it withdraws its write and throws an {@link UnavailableException}.
+   * After an {@link UnconfirmedException} or a crash, the value may stay although nobody has won.
+   * So let the value name its owner, or let it expire.
+   *
+   * @return the write; empty if the key is taken
+   */
+  public Optional<Written> claim(String key, V value) {
+    return Outcome.of(claimAsync(key, value));
+  }
+
+  /** As {@link #claim(String, V)}, without waiting. */
+  public CompletableFuture<Optional<Written>> claimAsync(String key, V value) {
+    return new Claim(lines, key, fields(value)).make();
+  }
+
+  /**
+   * Reads a key, and writes what the function makes of its value. If another write reaches the node
+   * in between, the function is called again. An update at another node leaves a rival, which the
+   * {@linkplain #merging merge function} combines at the next read.
+   *
+   * @param change gets an empty value for an absent key, and returns one to remove the key
+   * @return what the function has returned last
+   * @throws IllegalStateException if the key has several values, and the map has no merge function
+   */
+  public Optional<V> update(String key, UnaryOperator<Optional<V>> change) {
+    return Outcome.of(updateAsync(key, change));
+  }
+
+  /** As {@link #update}, without waiting. */
+  public CompletableFuture<Optional<V>> updateAsync(String key, UnaryOperator<Optional<V>> change) {
+    CompletableFuture<Optional<V>> result = new CompletableFuture<>();
+    update(key, change, System.nanoTime() + lines.nodes().timeout().toNanos(), result);
+    return result;
+  }
+
+  /**
+   * Completes one future, because a chain with a link for each attempt could overflow the stack.
+   */
+  private void update(
+      String key,
+      UnaryOperator<Optional<V>> change,
+      long end,
+      CompletableFuture<Optional<V>> result) {
+    var unused =
+        getAsync(key)
+            .thenCompose(read -> writeIfUnchanged(key, read, change))
+            .whenComplete(
+                (value, failure) -> {
+                  if (failure == null) {
+                    result.complete(value);
+                  } else if (ElementLines.hasFailedCondition(failure)
+                      && System.nanoTime() - end < 0) {
+                    update(key, change, end, result);
+                  } else {
+                    result.completeExceptionally(Calls.cause(failure));
+                  }
+                });
+  }
+
+  private CompletableFuture<Optional<V>> writeIfUnchanged(
+      String key, Optional<Versioned<V>> read, UnaryOperator<Optional<V>> change) {
+    if (merge == null && read.filter(Versioned::hasConflict).isPresent()) {
+      throw new IllegalStateException(
+          "Key \"%s\" of map \"%s\" has several values, and an update would drop all but one. Give the map a merge function with merging()"
+              .formatted(key, name()));
+    }
+    Optional<V> next = change.apply(read.map(Versioned::value));
+    String condition =
+        read.map(one -> ElementLines.ifUnchanged(one.version())).orElse(ElementLines.IF_ABSENT);
+    return lines
+        .send(
+            next.isPresent()
+                ? lines.writing(key, fields(next.get()) + condition)
+                : lines.removing(key, condition))
+        .thenApply(response -> next);
+  }
+
+  /**
+   * Removes the values that the node has under a key. Returns whether there were any, or false for
+   * a user who may not read the map.
+   */
+  public boolean remove(String key) {
+    return Outcome.of(removeAsync(key));
+  }
+
+  /** As {@link #remove(String)}, without waiting. */
+  public CompletableFuture<Boolean> removeAsync(String key) {
+    return lines.remove(key, "");
+  }
+
+  /** As {@link #remove(String)}, but values that were written after this version was read stay. */
+  public boolean remove(String key, String version) {
+    return Outcome.of(removeAsync(key, version));
+  }
+
+  /** As {@link #remove(String, String)}, without waiting. */
+  public CompletableFuture<Boolean> removeAsync(String key, String version) {
+    return lines.remove(key, ElementLines.replacing(version));
+  }
+
+  /** Removes the values that the node lists. Concurrent writes stay, and it is not atomic. */
+  public void clear() {
+    Outcome.of(clearAsync());
+  }
+
+  /** As {@link #clear()}, without waiting. */
+  public CompletableFuture<Void> clearAsync() {
+    return lines.clear();
+  }
+
+  /**
+   * The entries in memory, which follow the cluster. It returns at once, so the result is empty and
+   * stale at first.
+   */
+  public LiveMap<Versioned<V>> live() {
+    return new LiveMap<>(lines.nodes(), selector(), this::versioned);
+  }
+
+  /**
+   * As {@link Counter#watch}, for each key that exists or is written. The second argument is empty
+   * once a reported key is gone.
+   */
+  public Watch watch(BiConsumer<String, Optional<Versioned<V>>> listener) {
+    return lines
+        .nodes()
+        .watches()
+        .add(selector(), (key, event) -> listener.accept(key, event.map(this::versioned)));
+  }
+
+  private Selector selector() {
+    return Selector.collection(Selector.Kind.MAP, name());
+  }
+
+  /** The fields of a value in a batch line. */
+  String fields(V value) {
+    return Register.fields(value, codec);
+  }
+}

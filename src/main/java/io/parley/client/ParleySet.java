@@ -1,0 +1,164 @@
+package io.parley.client;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+
+/**
+ * A set of texts that all nodes can change concurrently. A removal takes only the adds that it has
+ * seen, so a concurrent add survives it. Each member is stored and replicated alone, so the cost of
+ * a change does not depend on the size of the set.
+ *
+ * @since 1.2.0
+ */
+public final class ParleySet {
+  private static final SharedReads.Reader<SetMember> READER =
+      new SharedReads.Reader<>(
+          SharedReads.Type.SET, response -> SetMember.of(Calls.object(response)), SetMember::of);
+
+  final ElementLines lines;
+
+  ParleySet(Nodes nodes, String name) {
+    this(new ElementLines(nodes, ElementLines.Type.SET, name, ""));
+  }
+
+  private ParleySet(ElementLines lines) {
+    this.lines = lines;
+  }
+
+  /** Its name. */
+  public String name() {
+    return lines.name();
+  }
+
+  /** The same set, with another replication level for writes. */
+  public ParleySet withLevel(ReplicationLevel level) {
+    return new ParleySet(lines.withLevel(level));
+  }
+
+  /**
+   * The same set, but each member that it adds disappears after this time, by the node's clock.
+   * Adding it again renews it.
+   */
+  public ParleySet expiringAfter(Duration time) {
+    return new ParleySet(lines.expiring(Arguments.lifetime(time)));
+  }
+
+  /** As {@link #expiringAfter}, at a fixed time. */
+  public ParleySet expiringAt(Instant time) {
+    return new ParleySet(lines.expiring(time.toString()));
+  }
+
+  /** Adds a member, also if the set has it already. */
+  public Written add(String member) {
+    return Outcome.of(addAsync(member));
+  }
+
+  /** As {@link #add(String)}, without waiting. */
+  public CompletableFuture<Written> addAsync(String member) {
+    return lines.write(member, "");
+  }
+
+  /**
+   * Adds a member that nobody else has, as {@link ParleyMap#claim} does. The result is empty if the
+   * set has it already.
+   */
+  public Optional<Written> claim(String member) {
+    return Outcome.of(claimAsync(member));
+  }
+
+  /** As {@link #claim(String)}, without waiting. */
+  public CompletableFuture<Optional<Written>> claimAsync(String member) {
+    return new Claim(lines, member, "").make();
+  }
+
+  /**
+   * Removes the adds of a member that the node has. Returns whether there were any, or false for a
+   * user who may not read the set.
+   */
+  public boolean remove(String member) {
+    return Outcome.of(removeAsync(member));
+  }
+
+  /** As {@link #remove(String)}, without waiting. */
+  public CompletableFuture<Boolean> removeAsync(String member) {
+    return lines.remove(member, "");
+  }
+
+  /** As {@link #remove(String)}, but adds that were made after this version was read stay. */
+  public boolean remove(String member, String version) {
+    return Outcome.of(removeAsync(member, version));
+  }
+
+  /** As {@link #remove(String, String)}, without waiting. */
+  public CompletableFuture<Boolean> removeAsync(String member, String version) {
+    return lines.remove(member, ElementLines.replacing(version));
+  }
+
+  /** Removes the members that the node lists. Concurrent adds stay, and it is not atomic. */
+  public void clear() {
+    Outcome.of(clearAsync());
+  }
+
+  /** As {@link #clear()}, without waiting. */
+  public CompletableFuture<Void> clearAsync() {
+    return lines.clear();
+  }
+
+  /** Whether the node that responds has this member. */
+  public boolean contains(String member) {
+    return get(member).isPresent();
+  }
+
+  /** A member with its version; empty if the set does not have it. */
+  public Optional<SetMember> get(String member) {
+    return lines.nodes().named().read(READER, name(), Arguments.element("member", member));
+  }
+
+  /** As {@link #get}, without waiting. */
+  public CompletableFuture<Optional<SetMember>> getAsync(String member) {
+    return lines.nodes().named().readAsync(READER, name(), Arguments.element("member", member));
+  }
+
+  /** The members, in order. Each 1,000 take a request, so this is no snapshot. */
+  public Set<String> members() {
+    return list().keySet();
+  }
+
+  /** As {@link #members}, with their versions. */
+  public Map<String, SetMember> list() {
+    return Outcome.of(listAsync());
+  }
+
+  /** As {@link #list()}, without waiting. */
+  public CompletableFuture<Map<String, SetMember>> listAsync() {
+    return lines.list(SetMember::of);
+  }
+
+  /**
+   * The members in memory, which follow the cluster. It returns at once, so the result is empty and
+   * stale at first.
+   */
+  public LiveMap<SetMember> live() {
+    return new LiveMap<>(lines.nodes(), selector(), SetMember::of);
+  }
+
+  /**
+   * As {@link Counter#watch}, for each member that exists or is added. The second argument is empty
+   * once a reported member is gone.
+   */
+  public Watch watch(BiConsumer<String, Optional<SetMember>> listener) {
+    return lines
+        .nodes()
+        .watches()
+        .add(selector(), (member, event) -> listener.accept(member, event.map(SetMember::of)));
+  }
+
+  private Selector selector() {
+    return Selector.collection(Selector.Kind.SET, name());
+  }
+}

@@ -1,0 +1,49 @@
+package io.parley.gossip;
+
+import io.parley.crdt.VersionVector;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks how far this node has caught up with what one peer has reported. Each report lists all
+ * versions that the peer had at one moment.
+ */
+final class WholeReports {
+  private VersionVector reached = VersionVector.EMPTY;
+
+  /** The report to catch up with. Under load, the latest one might never be reached. */
+  private @Nullable VersionVector awaited;
+
+  private VersionVector latest = VersionVector.EMPTY;
+
+  /** The latest report of which this node has everything. */
+  VersionVector reached() {
+    return reached;
+  }
+
+  /** Takes a report, which may be older than one before it. */
+  void add(VersionVector report) {
+    latest = latest.merge(report);
+    if (awaited == null) {
+      awaited = latest;
+    }
+  }
+
+  /** Takes a report in place of those not yet reached, which a peer may have lost with its disk. */
+  void replace(VersionVector report) {
+    latest = report;
+    if (awaited == null || !report.covers(awaited)) {
+      awaited = report;
+    }
+  }
+
+  /** Returns whether a further report is reached with these versions. */
+  boolean advance(VersionVector here) {
+    if (awaited == null || !here.covers(awaited)) {
+      return false;
+    }
+    boolean all = here.covers(latest);
+    reached = reached.merge(all ? latest : awaited);
+    awaited = all ? null : latest;
+    return true;
+  }
+}

@@ -1,0 +1,177 @@
+package io.parley.node.state;
+
+import io.parley.node.error.MergeConflictException;
+import io.parley.node.error.ReplicationException;
+import io.parley.node.writer.Write;
+import io.parley.node.writer.Writes;
+import io.parley.replica.CellKind;
+import io.parley.replica.ElementCell;
+import io.parley.replica.Elements;
+import io.parley.replica.EntryRef;
+import io.parley.replica.Store;
+import io.parley.replica.WriteBatch;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** The members of sets and the entries of maps. Thread-safe. */
+public final class ElementService {
+  /**
+   * Writes that name an old version leave the newer values, and could pile up without end (I8).
+   * Concurrent writes at other nodes can still exceed this.
+   */
+  static final int MAX_VALUES = 16;
+
+  private static final int WEIGHT = 400;
+
+  /**
+   * Which element a write changes, and on what terms.
+   *
+   * @param name as {@link ElementCell#nameOf} makes it
+   * @param replaces empty: all values that this node has
+   */
+  public record Target(
+      CellKind<ElementCell> kind,
+      String name,
+      Optional<ElementVersion> replaces,
+      Precondition precondition) {
+    /** Names the element in a message. */
+    public String label() {
+      return ElementService.label(kind, name);
+    }
+
+    private boolean replaces(ElementCell value) {
+      return replaces.isEmpty() || replaces.get().names(value);
+    }
+  }
+
+  /**
+   * The outcome of a write.
+   *
+   * @param values how many values the element has at this node afterwards
+   */
+  public record Written(ElementCell cell, int values) {}
+
+  /**
+   * The outcome of a removal.
+   *
+   * @param removed how many values are gone
+   * @param values how many are left at this node
+   */
+  public record Removed(int removed, int values) {}
+
+  private final Writes writer;
+  private final Store store;
+  private final StorageLimits limits;
+  private final LongSupplier time;
+
+  /** Values expire by {@code time}, the node's time in microseconds. */
+  public ElementService(Writes writer, Store store, StorageLimits limits, LongSupplier time) {
+    this.writer = writer;
+    this.store = store;
+    this.limits = limits;
+    this.time = time;
+  }
+
+  /** Names an element in a message. */
+  public static String label(CellKind<?> kind, String name) {
+    return (kind.equals(ElementCell.SET)
+            ? "member \"%s\" of set \"%s\""
+            : "key \"%s\" of map \"%s\"")
+        .formatted(ElementCell.keyOf(name), ElementCell.collectionOf(name));
+  }
+
+  public Element read(CellKind<ElementCell> kind, String name) {
+    return shown(store.named(kind, name));
+  }
+
+  /** What {@link #read} makes of stored cells. */
+  public Element shown(List<ElementCell> cells) {
+    return Element.of(cells, time.getAsLong());
+  }
+
+  /** As {@link Elements#isAlone}, with what this node has now. */
+  public boolean isAlone(CellKind<ElementCell> kind, String name, String stamp) {
+    EntryRef write = ElementVersion.parse(stamp).orElseThrow().writes().iterator().next();
+    return Elements.isAlone(write, store.named(kind, name));
+  }
+
+  /**
+   * Adds a member or writes a value. It fails with {@link PreconditionFailedException}, with {@link
+   * LimitReachedException}, and with {@link ReplicationException} while a peer is too old.
+   *
+   * @param value null for a member of a set
+   */
+  public Write<Written> writing(Target target, @Nullable Value value, Expiry expiry) {
+    int size = value == null ? 0 : value.bytes().length;
+    return new Write<>(
+        batch -> {
+          List<ElementCell> values = present(batch, target).values();
+          int kept = 0;
+          long replacedBytes = 0;
+          for (ElementCell one : values) {
+            kept += target.replaces(one) ? 0 : 1;
+            replacedBytes += target.replaces(one) ? Objects.requireNonNull(one.value()).length : 0;
+          }
+          if (kept >= MAX_VALUES) {
+            throw new MergeConflictException(
+                "The %s has %d values that this write does not replace. Read it again, and write with that version."
+                    .formatted(target.label(), kept));
+          }
+          limits.requireForValue(batch, kept == values.size(), size - replacedBytes);
+          long expires = expiry.time(batch.now());
+          ElementCell cell = CellService.known(same -> write(same, target, value, expires), batch);
+          return new Written(cell, kept + (cell.hasValue(batch.now()) ? 1 : 0));
+        },
+        size + WEIGHT);
+  }
+
+  private static ElementCell write(
+      WriteBatch batch, Target target, @Nullable Value value, long expires) {
+    return value == null
+        ? Elements.add(batch, target.name(), expires, target::replaces)
+        : Elements.put(
+            batch, target.name(), value.mediaType(), value.bytes(), expires, target::replaces);
+  }
+
+  /** Removes values. It works at the limits, and writes nothing if there are none. */
+  public Write<Removed> removing(Target target) {
+    return new Write<>(
+        batch -> {
+          List<ElementCell> values = present(batch, target).values();
+          int removed = (int) values.stream().filter(target::replaces).count();
+          Elements.remove(batch, target.kind(), target.name(), target::replaces);
+          return new Removed(removed, values.size() - removed);
+        },
+        WEIGHT);
+  }
+
+  private Element present(WriteBatch batch, Target target) {
+    target.replaces().ifPresent(version -> requireArrived(batch, target, version));
+    Element present = Element.of(batch.named(target.kind(), target.name()), batch.now());
+    if (!target.precondition().equals(Precondition.NONE)) {
+      target
+          .precondition()
+          .check(
+              target.label(),
+              "version",
+              present.isAbsent() ? Optional.empty() : Optional.of(present.version()));
+    }
+    return present;
+  }
+
+  /** A value that has yet to arrive would survive the write that was meant to replace it. */
+  private void requireArrived(WriteBatch batch, Target target, ElementVersion version) {
+    for (EntryRef write : version.writes()) {
+      long here = batch.version(write.origin());
+      if (here < write.version()
+          && !writer.lostWrites().isLost(write.origin(), here, write.version())) {
+        throw new ReplicationException(
+            "This node has not yet received that version of the %s. Try again, or at the node that gave it."
+                .formatted(target.label()));
+      }
+    }
+  }
+}

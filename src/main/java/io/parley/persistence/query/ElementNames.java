@@ -1,0 +1,129 @@
+package io.parley.persistence.query;
+
+import io.parley.persistence.transaction.Reads;
+import io.parley.persistence.transaction.Statements;
+import io.parley.replica.CellKind;
+import io.parley.replica.ElementCell;
+import jakarta.persistence.EntityManager;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Finds the elements of sets and maps by the names of their cells. It reads no values. Thread-safe.
+ *
+ * <p>The kind is part of each statement's text, because PostgreSQL could not use its partial index
+ * for a parameter.
+ */
+public final class ElementNames {
+  /** The rows that one query reads beyond the wanted names, for rivals and tombstones. */
+  private static final int SPARE_ROWS = 64;
+
+  /** The most tombstones that a page skips. Bounds its time. */
+  private static final int MAX_SKIPPED = 4096;
+
+  private record Row(String name, boolean live) {}
+
+  private final Reads reads;
+  private final NameOrder order;
+
+  ElementNames(Reads reads, NameOrder order) {
+    this.reads = reads;
+    this.order = order;
+  }
+
+  /**
+   * The names with a prefix that have a live cell, which may have expired.
+   *
+   * @param after a name, exclusive; empty: from the beginning
+   * @param max at least 1; there are fewer, or none, where very many were removed
+   */
+  public NamedPage<String> live(CellKind<?> kind, String prefix, String after, int max) {
+    return reads.read("elements", em -> live(em, kind, prefix, after, max));
+  }
+
+  private NamedPage<String> live(
+      EntityManager em, CellKind<?> kind, String prefix, String after, int max) {
+    Set<String> names = new LinkedHashSet<>();
+    String from = after;
+    int asked = max + SPARE_ROWS;
+    for (int read = 0; read < MAX_SKIPPED + max; read += asked) {
+      List<Row> rows = rows(em, kind, prefix, from, asked);
+      boolean full = rows.size() == asked;
+      String last = full ? rows.get(asked - 1).name() : "";
+      // The last name may have further rows. Its reader finds out whether it has a value.
+      rows.stream()
+          .filter(row -> row.live() || row.name().equals(last))
+          .forEach(row -> names.add(row.name()));
+      if (!full || names.size() > max) {
+        return NamedPage.first(max, List.copyOf(names), name -> name);
+      }
+      from = last;
+    }
+    return new NamedPage<>(List.copyOf(names), Optional.of(from));
+  }
+
+  private List<Row> rows(EntityManager em, CellKind<?> kind, String prefix, String after, int max) {
+    return Statements.query(
+        em,
+        "select name, size_bytes%s order by kind, %s fetch first ? rows only"
+            .formatted(range(em, kind, prefix, after), order.inByteOrder(em)),
+        row -> new Row(row.getString(1), row.getObject(2) != null),
+        start(prefix, after),
+        order.end(em, prefix),
+        max);
+  }
+
+  /**
+   * The names of maps' entries that have several live cells. It may read the whole range.
+   *
+   * @param after a name, exclusive; empty: from the beginning
+   */
+  public NamedPage<String> contested(String prefix, String after, int max) {
+    return reads.read(
+        "entries with rivals",
+        em ->
+            NamedPage.first(
+                max,
+                Statements.query(
+                    em,
+                    contested(em, prefix, after)
+                        + " order by kind, %s fetch first ? rows only"
+                            .formatted(order.inByteOrder(em)),
+                    row -> row.getString(1),
+                    start(prefix, after),
+                    order.end(em, prefix),
+                    max + 1),
+                name -> name));
+  }
+
+  /** How many names {@link #contested} has in all maps. */
+  public long countContested() {
+    return reads.read(
+        "the number of entries with rivals",
+        em ->
+            Statements.query(
+                    em,
+                    "select count(*) from (%s) t".formatted(contested(em, "", "")),
+                    row -> row.getLong(1),
+                    "",
+                    order.end(em, ""))
+                .get(0));
+  }
+
+  private String contested(EntityManager em, String prefix, String after) {
+    return "select %1$s%2$s group by kind, %1$s having count(size_bytes) > 1"
+        .formatted(order.inByteOrder(em), range(em, ElementCell.MAP, prefix, after));
+  }
+
+  /** It has one lower bound, because H2 would scan from the wrong one of two. */
+  private String range(EntityManager em, CellKind<?> kind, String prefix, String after) {
+    return " from parley_cell where kind = %d and %2$s %3$s ? and %2$s < ?"
+        .formatted(kind.tag(), order.inByteOrder(em), after.startsWith(prefix) ? ">" : ">=");
+  }
+
+  private static String start(String prefix, String after) {
+    return after.startsWith(prefix) ? after : prefix;
+  }
+}

@@ -1,0 +1,46 @@
+package io.parley.replica;
+
+import io.parley.crdt.Origin;
+import org.jspecify.annotations.Nullable;
+
+/** What the engine does with the cells of sets and maps. */
+final class ElementBehavior extends KindBehavior<ElementCell> {
+  static final ElementBehavior SET = new ElementBehavior(ElementCell.SET, "set");
+  static final ElementBehavior MAP = new ElementBehavior(ElementCell.MAP, "map");
+
+  private ElementBehavior(CellKind<ElementCell> kind, String label) {
+    super(kind, label);
+  }
+
+  @Override
+  public String subject(ElementCell cell) {
+    return ElementCell.collectionOf(cell.name()) + "/" + ElementCell.keyOf(cell.name());
+  }
+
+  @Override
+  public long expires(ElementCell cell) {
+    return cell.live() ? cell.expires() : 0;
+  }
+
+  @Override
+  void expire(ElementCell cell, WriteBatch batch) {
+    Elements.expire(batch, cell);
+  }
+
+  /** Rival values of the given-up side must stay rivals, so each copy gets a lane of its own. */
+  @Override
+  NamedCell copy(ElementCell cell, Stamp stamp) {
+    return replacing(cell, stamp, cell.mediaType(), cell.value(), cell.expires());
+  }
+
+  @Override
+  void deleteAgain(ElementCell cell, Origin forked, WriteBatch batch) {
+    batch.writeImplied(stamp -> replacing(cell, stamp, null, null, 0));
+  }
+
+  private static ElementCell replacing(
+      ElementCell cell, Stamp stamp, @Nullable String type, byte @Nullable [] value, long expires) {
+    return new ElementCell(
+        cell.kind(), stamp, cell.name(), -stamp.timestamp(), cell.clock(), type, value, expires);
+  }
+}
