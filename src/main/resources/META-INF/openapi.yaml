@@ -4278,7 +4278,7 @@ paths:
       tags:
       - checkpoints
       summary: Open a checkpoint
-      description: The other nodes learn of it by gossip. Nobody coordinates it; each node may die at any moment. Callers can have 1,000 checkpoints, collecting or kept. Further ones are refused until some are ended or removed (507, `limit-reached`).
+      description: The other nodes learn of it by gossip. Nobody coordinates it; each node may die at any moment. Equal openings of one id count as one. In a series, a writer may open it whose `writeNames` cover the series, and it gets 503 while a node of protocol 18 or lower is registered. Without a series, it needs `parley-admin`. An id that exists in another series gets 409. A series can have 300 checkpoints, collecting or kept, and callers can have 1,000 without a series. Further ones are refused until some are ended or removed (507, `limit-reached`).
       parameters:
       - $ref: '#/components/parameters/idempotencyKey'
       - $ref: '#/components/parameters/nodes'
@@ -4360,8 +4360,13 @@ paths:
       operationId: listCheckpoints
       tags:
       - checkpoints
-      summary: All checkpoints, the latest opened first
+      summary: The checkpoints of a series, the latest opened first
       parameters:
+      - name: series
+        in: query
+        description: 'A series, or `*` for every checkpoint that the caller may read. Default: the checkpoints without a series'
+        schema:
+          type: string
       - name: status
         in: query
         description: Only checkpoints with this status
@@ -4406,8 +4411,10 @@ paths:
       operationId: latestCheckpoint
       tags:
       - checkpoints
-      summary: The checkpoint that became complete last
+      summary: The latest complete checkpoint
+      description: In a series, the complete one that was opened last. Otherwise the one without a series that became complete last.
       parameters:
+      - $ref: '#/components/parameters/checkpointSeries'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
       responses:
@@ -4449,6 +4456,7 @@ paths:
       - checkpoints
       summary: When checkpoints are opened automatically, and how long they are kept
       parameters:
+      - $ref: '#/components/parameters/checkpointSeries'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
       responses:
@@ -4486,7 +4494,9 @@ paths:
       tags:
       - checkpoints
       summary: Change fields of the policy, on all nodes; changes of different fields do not undo each other
+      description: A series has no interval, and follows the cluster's policy in the fields that it has not set.
       parameters:
+      - $ref: '#/components/parameters/checkpointSeries'
       - $ref: '#/components/parameters/idempotencyKey'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/target'
@@ -4592,6 +4602,7 @@ paths:
       tags:
       - checkpoints
       summary: Abort an open checkpoint, or remove a finished one
+      description: In a series, a writer may do this whose `writeNames` cover the series. Otherwise it needs `parley-admin`.
       parameters:
       - name: id
         in: path
@@ -4649,7 +4660,7 @@ paths:
       tags:
       - checkpoints
       summary: Hash all states of a checkpoint again
-      description: Waits up to ten minutes. It checks the states submitted so far, so `valid` does not mean that the checkpoint is complete.
+      description: Waits up to ten minutes. It checks the states submitted so far, so `valid` does not mean that the checkpoint is complete. One without states is not valid.
       parameters:
       - name: id
         in: path
@@ -4724,7 +4735,7 @@ paths:
       - name: logicalTime
         in: query
         required: true
-        description: How far that node is, by its own measure; not less than in its last complete checkpoint that was not automatic
+        description: How far that node is, by its own measure; not less than in its last complete checkpoint of the same series that was not automatic
         schema:
           type: integer
           format: int64
@@ -8579,7 +8590,7 @@ components:
                 description: Where clients reach that node, if it advertises an address
         features:
           type: array
-          description: 'What older nodes lack. `keys`: Idempotency-Key on every data write; `target`: Parley-Target; `watch-markers`: `synced` and `reset`; `streams`: streams, keys and identities; `groups`: consumer groups; `receipts`: signed heads, tiles and receipts; `retention`: retention, erasure, resets and expiry; `archive`: archive policies; `views`: views, and policies by pattern; `statements`: periods and their statements; `sinks`: delivery to webhooks and tables; `sites`: sites and their links; `reads`: POST /reads; `collections`: sets and maps'
+          description: 'What older nodes lack. `keys`: Idempotency-Key on every data write; `target`: Parley-Target; `watch-markers`: `synced` and `reset`; `streams`: streams, keys and identities; `groups`: consumer groups; `receipts`: signed heads, tiles and receipts; `retention`: retention, erasure, resets and expiry; `archive`: archive policies; `views`: views, and policies by pattern; `statements`: periods and their statements; `sinks`: delivery to webhooks and tables; `sites`: sites and their links; `reads`: POST /reads; `collections`: sets and maps; `series`: series of checkpoints'
           items:
             type: string
         ready:
@@ -10242,6 +10253,10 @@ components:
       type: string
       description: A checkpoint's id; not `latest` or `policy`
       pattern: ^[A-Za-z0-9][A-Za-z0-9._-]{0,127}$
+    CheckpointSeries:
+      type: string
+      description: The name of an application's series of checkpoints, which has its own latest checkpoint, logical times, retention and limits. `readNames` and `writeNames` apply to it. All series share the ids, so begin each id with its series
+      pattern: ^[A-Za-z0-9][A-Za-z0-9._:/-]{0,127}$
     CheckpointStatus:
       type: string
       description: |
@@ -10259,9 +10274,11 @@ components:
           description: 'Default: a fresh one'
           allOf:
           - $ref: '#/components/schemas/CheckpointId'
+        series:
+          $ref: '#/components/schemas/CheckpointSeries'
         expectedNodes:
           type: array
-          description: 'Who must submit. Default: this node, and its peers that are not removed and have sent at least one message'
+          description: 'Who must submit: registered nodes, or in a series any participants. Default: this node, and its peers that are not removed and have sent at least one message'
           minItems: 1
           maxItems: 1024
           uniqueItems: true
@@ -10272,7 +10289,7 @@ components:
           description: 'How long states are accepted: a duration from 100ms to 7d. Default: that of the policy'
         automatic:
           type: boolean
-          description: Whether each node submits a snapshot of its replica by itself
+          description: Whether each node submits a snapshot of its replica by itself. In a series, it defaults to false and cannot be true
           default: true
       additionalProperties: false
     Checkpoint:
@@ -10280,6 +10297,8 @@ components:
       properties:
         id:
           $ref: '#/components/schemas/CheckpointId'
+        series:
+          $ref: '#/components/schemas/CheckpointSeries'
         status:
           $ref: '#/components/schemas/CheckpointStatus'
         automatic:
@@ -10302,7 +10321,7 @@ components:
             $ref: '#/components/schemas/NodeId'
         nodes:
           type: object
-          description: What each node has submitted so far
+          description: What each node has submitted so far; empty for a caller who may open it but not read its series
           additionalProperties:
             type: object
             properties:
@@ -10403,11 +10422,14 @@ components:
           nullable: true
         timeout:
           type: string
-          description: A duration from 100ms to 7d
+          description: A duration from 100ms to 7d. In a series, null stands for the cluster's
+          nullable: true
         retain:
           type: integer
           minimum: 1
           maximum: 100
+          description: In a series, null stands for the cluster's
+          nullable: true
       description: Omitted fields keep their values. Give at least one field
       additionalProperties: false
     CheckpointPolicy:
@@ -10471,6 +10493,8 @@ components:
           properties:
             id:
               $ref: '#/components/schemas/CheckpointId'
+            series:
+              $ref: '#/components/schemas/CheckpointSeries'
             expectedNodes:
               type: array
               description: Ascending
@@ -12565,6 +12589,12 @@ components:
           schema:
             type: integer
   parameters:
+    checkpointSeries:
+      name: series
+      in: query
+      description: 'Default: the checkpoints without a series'
+      schema:
+        $ref: '#/components/schemas/CheckpointSeries'
     corrections:
       name: corrections
       in: query

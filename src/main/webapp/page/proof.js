@@ -1,7 +1,7 @@
 /**
  * Verifies that a chunk of a state is under a checkpoint's combined root, in this browser alone: the
  * server is asked for bytes, and for no verdict. What is hashed is described in Parley's page on
- * proofs; trees are those of RFC 9162, section 2.1.
+ * formats; trees are those of RFC 9162, section 2.1.
  */
 
 export const CHUNK = 65_536n;
@@ -101,22 +101,24 @@ export async function rootOf(leaf, index, size, siblings) {
  *
  * @param proof as the API gives it
  * @param chunk the bytes, a Uint8Array
- * @param expected what is known of it by other means: {id, node, index, combinedRoot}
+ * @param expected what is known of it by other means: {id, series, node, index, combinedRoot}
  */
 export async function verify(proof, chunk, expected) {
   const {checkpoint, header} = proof;
   same('format', proof.format, 'parley-proof-1');
   same('checkpoint', checkpoint.id, expected.id);
+  same('series', checkpoint.series ?? 'none', expected.series ?? 'none');
   same('node', header.node, expected.node);
   same('chunk', proof.chunk.index, expected.index);
 
   const nodes = [...checkpoint.expectedNodes];
   const opening = await hash(
-    byte(0x10),
+    byte(checkpoint.series === undefined ? 0x10 : 0x13),
     field(utf8(checkpoint.id)),
     field(utf8(nodes.map(node => `${node}\n`).join(''))),
     field(long(checkpoint.timeoutMicros)),
     field(long(checkpoint.automatic ? 1 : 0)),
+    ...(checkpoint.series === undefined ? [] : [field(utf8(checkpoint.series))]),
   );
   same('hash of the opening', header.opening, hex(opening));
   same('headers', proof.headers, nodes.length);

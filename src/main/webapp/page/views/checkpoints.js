@@ -10,7 +10,7 @@ import {badge, button, empty, facts, heading, notice, panel, timestamp, toolbar}
 /** @import {View} from '../view.js' */
 
 /**
- * @typedef {{id: string, status: string, opened: string, completed?: string, expectedNodes: string[], missingNodes: string[],
+ * @typedef {{id: string, series?: string, status: string, opened: string, completed?: string, expectedNodes: string[], missingNodes: string[],
  *     nodes: Record<string, {size: number, logicalTime: string}>, combinedRoot?: string, conflicts?: string[]}} Checkpoint
  */
 
@@ -20,11 +20,11 @@ import {badge, button, empty, facts, heading, notice, panel, timestamp, toolbar}
  */
 export function checkpoints(view) {
   /** @type {List<Checkpoint>} */
-  const list = new List(view, 'checkpoints', draw);
+  const list = new List(view, 'checkpoints', draw, {parameters: [['series', '*']]});
   let schedule = '';
 
-  /** Whether the user's rights exclude states. Each further request would go into the audit log. */
-  let forbidden = false;
+  /** @type {Set<string | undefined>} the series whose states the user may not read. Each further request would go into the audit log */
+  const forbidden = new Set();
 
   /** @type {Map<string, Map<string, number>>} for each expanded checkpoint, the new bytes by node */
   const open = new Map();
@@ -32,18 +32,20 @@ export function checkpoints(view) {
   async function loadIncrements() {
     for (const one of list.items.filter(({id, status}) => open.has(id) && status === 'complete')) {
       const known = open.get(one.id) ?? new Map();
-      for (const node of Object.keys(one.nodes).filter(name => !forbidden && !known.has(name))) {
+      for (const node of Object.keys(one.nodes).filter(name => !forbidden.has(one.series) && !known.has(name))) {
         // The next poll asks again for a state that has not arrived yet.
         const where = path('checkpoints', one.id, 'nodes', node, 'increment');
-        await get(where, {signal: view.signal}).then(found => known.set(node, found.newBytes), onFailure);
+        await get(where, {signal: view.signal}).then(found => known.set(node, found.newBytes), failure => onFailure(one, failure));
         draw();
       }
     }
   }
 
-  /** @param {unknown} failure */
-  function onFailure(failure) {
-    forbidden ||= failure instanceof Refusal && failure.status === 403;
+  /** @type {(checkpoint: Checkpoint, failure: unknown) => void} */
+  function onFailure({series}, failure) {
+    if (failure instanceof Refusal && failure.status === 403) {
+      forbidden.add(series);
+    }
   }
 
   /** @param {Checkpoint} checkpoint */
@@ -63,6 +65,7 @@ export function checkpoints(view) {
       details: {open, toggle, content: one => details(view, one, open.get(one.id))},
       columns: [
         ['ID', one => one.id, 'fill'],
+        ['Series', one => one.series ?? '–', 'optional'],
         ['Status', ({status}) => badge(status === 'complete' ? 'good' : status === 'collecting' ? 'info' : 'bad', capitalised(status))],
         ['Acknowledged', progress, 'optional'],
         ['Triggered', one => timestamp(one.opened), 'optional'],
@@ -88,7 +91,7 @@ export function checkpoints(view) {
   view.every(500, loadIncrements);
   view.every(10_000, async () => {
     const {interval, retain} = await get('checkpoints/policy', {signal: view.signal});
-    schedule = `Triggered ${interval ? `every ${span(seconds(interval))}` : 'on request'} · Retains the latest ${number(retain)}`;
+    schedule = `Triggered ${interval ? `every ${span(seconds(interval))}` : 'on request'} · Retains the latest ${number(retain)}, unless a series has its own policy`;
   });
 }
 
@@ -124,6 +127,7 @@ function details(view, one, newBytes) {
     'div',
     {class: 'stack'},
     one.conflicts?.length ? notice('bad', one.conflicts.map(text => el('p', {}, text))) : null,
+    one.series && facts({Series: one.series}),
     one.combinedRoot && facts({'Combined root': el('code', {}, one.combinedRoot)}),
     one.missingNodes.length > 0 && facts({[one.status === 'collecting' ? 'Waiting for' : 'Missing nodes']: one.missingNodes.join(', ')}),
     nodes.length > 0 &&
@@ -132,7 +136,7 @@ function details(view, one, newBytes) {
         key: node => node,
         stacked: true,
         columns: [
-          ['Node', node => el('strong', {}, node)],
+          [one.series ? 'Participant' : 'Node', node => el('strong', {}, node)],
           ['Full size', node => size(one.nodes[node].size), 'number'],
           ['New data', node => (newBytes?.has(node) ? size(newBytes.get(node) ?? 0) : '–'), 'number'],
           ['Logical time', node => one.nodes[node].logicalTime, 'number'],
@@ -143,12 +147,12 @@ function details(view, one, newBytes) {
 }
 
 /** @type {(checkpoint: Checkpoint, node: string) => Promise<string>} */
-async function verifyRandomChunk({id, nodes, combinedRoot}, node) {
+async function verifyRandomChunk({id, series, nodes, combinedRoot}, node) {
   const where = path('checkpoints', id, 'nodes', node);
   const index = Math.floor(Math.random() * Math.ceil(nodes[node].size / Number(CHUNK)));
   const [from, to] = bounds(index, nodes[node].size);
   const proof = await get(`${where}/proofs/${index}`);
   const response = await call('GET', `${where}/state`, {headers: {Range: `bytes=${from}-${to - 1}`}});
-  await verify(proof, new Uint8Array(await response.arrayBuffer()), {id, node, index, combinedRoot});
+  await verify(proof, new Uint8Array(await response.arrayBuffer()), {id, series, node, index, combinedRoot});
   return `Verified in this browser: bytes ${number(from)} to ${number(to - 1)} of ${node}’s state match the combined root.`;
 }

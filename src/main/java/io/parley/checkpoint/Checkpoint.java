@@ -10,11 +10,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +27,11 @@ import org.jspecify.annotations.Nullable;
  * if it belongs to that opening, its node is expected, and its timestamp is not after the deadline.
  * A complete checkpoint stays complete unless there is a conflict: two openings or two counting
  * headers of a node that differ, or an abort that was written before the last header that was
- * needed (one side was told that it is complete, the other that it is aborted). Immutable.
+ * needed (one side was told that it is complete, the other that it is aborted).
+ *
+ * <p>It belongs to the series of its first opening. If another series has opened the same id
+ * meanwhile, that opening is a conflict until one of them is removed, and the other cells of that
+ * series do not count. Immutable.
  */
 public final class Checkpoint {
 
@@ -79,17 +85,18 @@ public final class Checkpoint {
         } else {
           conflicts.add(new Conflict(barrier, other));
         }
-      } else if (cell instanceof AbortCell one && firstAbort == null) {
+      } else if (cell instanceof AbortCell one && firstAbort == null && isOwn(one)) {
         firstAbort = one;
       }
     }
     this.abort = firstAbort;
     this.deadline = last;
-    this.latestOpened = sorted.stream().mapToLong(CheckpointCell::opened).max().orElseThrow();
+    this.latestOpened =
+        sorted.stream().filter(this::isOwn).mapToLong(CheckpointCell::opened).max().orElseThrow();
     sorted.stream()
         .filter(HeaderCell.class::isInstance)
         .map(HeaderCell.class::cast)
-        .filter(header -> header.opening().equals(opening) && counts(header))
+        .filter(header -> isOwn(header) && header.opening().equals(opening) && counts(header))
         .forEach(this::take);
     if (allIn() && abort != null && completedAt() > abort.timestamp()) {
       conflicts.add(new Conflict(abort, lastHeader()));
@@ -101,6 +108,10 @@ public final class Checkpoint {
     List<CheckpointCell> sorted = new ArrayList<>(cells);
     sorted.sort(ORDER);
     return sorted;
+  }
+
+  private boolean isOwn(CheckpointCell cell) {
+    return isIn(cell.series());
   }
 
   private boolean counts(HeaderCell header) {
@@ -125,6 +136,20 @@ public final class Checkpoint {
         : Optional.empty();
   }
 
+  /** What each series that has opened this id would have without the others. */
+  static List<Checkpoint> ofEachSeries(CheckpointCells cells, String id) {
+    Optional<Checkpoint> shown = of(cells, id);
+    if (shown.isEmpty() || shown.get().conflicts.isEmpty()) {
+      return shown.stream().toList();
+    }
+    return cells.of(id).stream()
+        .collect(Collectors.groupingBy(cell -> Optional.ofNullable(cell.series())))
+        .values()
+        .stream()
+        .flatMap(own -> of(own).stream())
+        .toList();
+  }
+
   /** All checkpoints, the latest opened first. */
   public static List<Checkpoint> all(CheckpointCells cells) {
     List<Checkpoint> all = new ArrayList<>();
@@ -137,6 +162,16 @@ public final class Checkpoint {
   /** Its id. */
   public String id() {
     return barrier.id();
+  }
+
+  /** Its series; null if it has none. */
+  public @Nullable String series() {
+    return barrier.series();
+  }
+
+  /** Whether it belongs to this series, or, for null, to none. */
+  public boolean isIn(@Nullable String series) {
+    return Objects.equals(barrier.series(), series);
   }
 
   /** The first opening. */

@@ -2,9 +2,11 @@ package io.parley.checkpoint;
 
 import io.parley.checkpoint.CheckpointRefusedException.Reason;
 import io.parley.crdt.InvalidInputException;
+import io.parley.replica.AbortCell;
 import io.parley.replica.BarrierCell;
 import io.parley.replica.CheckpointCells;
 import io.parley.replica.HeaderCell;
+import io.parley.replica.RemovalCell;
 import io.parley.replica.WriteBatch;
 import java.time.Duration;
 import java.util.Comparator;
@@ -20,11 +22,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * The operations on checkpoints. Each call stages its change on a batch, or throws {@link
  * CheckpointRefusedException} and stages nothing.
+ *
+ * <p>A series is the checkpoints of one application. It has its own logical times, retention and
+ * limits, and so have the checkpoints without a series. Ids are global. Only an opening in a series
+ * waits for older nodes. The later cells do not, because such a node could not catch up anyway.
  */
 public final class Checkpoints {
   /**
-   * The most checkpoints opened by callers that may exist at once, in any status. All are in
-   * memory.
+   * The most checkpoints without a series, opened by callers, that may exist at once, in any
+   * status. All are in memory.
    */
   public static final int MAX = 1000;
 
@@ -82,63 +88,71 @@ public final class Checkpoints {
       SortedSet<String> expected,
       Duration timeout,
       boolean automatic) {
+    return open(batch, null, id, expected, timeout, automatic);
+  }
+
+  /**
+   * As {@link #open(WriteBatch, String, SortedSet, Duration, boolean)}, in a series.
+   *
+   * @param series null: none
+   * @throws io.parley.replica.UnknownKindException if another node would not understand a series
+   */
+  public static BarrierCell open(
+      WriteBatch batch,
+      @Nullable String series,
+      @Nullable String id,
+      SortedSet<String> expected,
+      Duration timeout,
+      boolean automatic) {
     if (id != null) {
-      if (RESERVED.contains(BarrierCell.requireId(id))) {
-        throw new InvalidInputException(
-            "checkpoint id: got \"" + id + "\", want none of " + RESERVED);
-      }
-      if (id.startsWith(POLICY_PREFIX)) {
-        throw new InvalidInputException(
-            "checkpoint id: got \""
-                + id
-                + "\", want none that begins with "
-                + POLICY_PREFIX
-                + ", as those that the policy opens");
-      }
+      requireUnreserved(id);
       Optional<Checkpoint> known = Checkpoint.of(batch.checkpoints(), id);
       if (known.isPresent()) {
+        requireIn(series, known.get());
         return same(known.get(), expected, timeout, automatic);
       }
     }
-    requireRoom(batch, false);
-    return batch.open(id, expected, timeout, automatic);
+    if (series == null) {
+      Room.requireForCallers(batch.checkpoints());
+    } else {
+      Room.requireInSeries(batch.checkpoints(), series);
+    }
+    String name = id != null ? id : batch.freshId();
+    long micros = TimeUnit.MICROSECONDS.convert(timeout);
+    return batch.write(stamp -> new BarrierCell(stamp, name, expected, micros, automatic, series));
+  }
+
+  private static void requireUnreserved(String id) {
+    if (RESERVED.contains(BarrierCell.requireId(id))) {
+      throw new InvalidInputException(
+          "checkpoint id: got \"" + id + "\", want none of " + RESERVED);
+    }
+    if (id.startsWith(POLICY_PREFIX)) {
+      throw new InvalidInputException(
+          "checkpoint id: got \"%s\", want none that begins with %s, as those that the policy opens"
+              .formatted(id, POLICY_PREFIX));
+    }
+  }
+
+  /** The message does not name the other series, which the caller may have no right to read. */
+  private static void requireIn(@Nullable String series, Checkpoint known) {
+    if (!known.isIn(series)) {
+      String where =
+          known.series() == null
+              ? "without a series"
+              : series == null ? "in a series" : "in another series";
+      throw new CheckpointRefusedException(
+          Reason.CONFLICT,
+          "The checkpoint \"%s\" exists already %s. All series share the ids, so begin each id with the name of its series."
+              .formatted(known.id(), where));
+    }
   }
 
   /** Opens an automatic checkpoint because the policy says so. */
   public static BarrierCell openByPolicy(
       WriteBatch batch, SortedSet<String> expected, Duration timeout) {
-    requireRoom(batch, true);
+    Room.requireForPolicy(batch.checkpoints());
     return batch.open(POLICY_PREFIX + batch.freshId(), expected, timeout, true);
-  }
-
-  private static void requireRoom(WriteBatch batch, boolean byPolicy) {
-    List<Checkpoint> present =
-        Checkpoint.all(batch.checkpoints()).stream()
-            .filter(checkpoint -> checkpoint.id().startsWith(POLICY_PREFIX) == byPolicy)
-            .toList();
-    requireFewer(
-        "checkpoints that " + (byPolicy ? "the policy" : "callers") + " opened",
-        present.size(),
-        byPolicy ? MAX_BY_POLICY : MAX);
-    if (!byPolicy) {
-      requireFewer(
-          "nodes that checkpoints expect",
-          present.stream().mapToInt(checkpoint -> checkpoint.expected().size()).sum(),
-          MAX_EXPECTED);
-      requireFewer(
-          "checkpoints that were removed lately",
-          SharedRemovals.singles(batch.checkpoints()).count(),
-          MAX_REMOVED);
-    }
-  }
-
-  private static void requireFewer(String what, long present, int max) {
-    if (present >= max) {
-      throw new CheckpointRefusedException(
-          Reason.TOO_MANY,
-          "Too many %s: there are %d, and the limit is %d. End some, or wait until old ones are removed."
-              .formatted(what, present, max));
-    }
   }
 
   private static BarrierCell same(
@@ -246,12 +260,17 @@ public final class Checkpoints {
                   checkpoint.deadline(),
                   now));
     }
-    long floor = floor(cells, node, checkpoint.barrier().automatic());
+    String series = checkpoint.series();
+    long floor =
+        series == null
+            ? floor(cells, node, checkpoint.barrier().automatic())
+            : floorInSeries(cells, series, node);
     if (logicalTime < floor) {
       throw new CheckpointRefusedException(
           Reason.STALE,
-          "logical time of %s: got %d, want >= %d, that of its last complete checkpoint of this kind"
-              .formatted(node, logicalTime, floor));
+          "logical time of %s: got %d, want >= %d, that of its last complete checkpoint %s"
+              .formatted(
+                  node, logicalTime, floor, series == null ? "of this kind" : "in this series"));
     }
   }
 
@@ -259,14 +278,23 @@ public final class Checkpoints {
    * The logical time of a node in the last complete checkpoint that expected it; 0: none. Automatic
    * checkpoints count separately, because a log position and an application's own measure are not
    * comparable. For the same reason, an automatic checkpoint counts only if the node itself
-   * submitted to it.
+   * submitted to it. Series do not count.
    */
   public static long floor(CheckpointCells cells, String node, boolean automatic) {
     return Checkpoint.all(cells).stream()
-        .filter(c -> c.barrier().automatic() == automatic)
+        .filter(c -> c.isIn(null) && c.barrier().automatic() == automatic)
         .filter(c -> c.complete() && c.expected().contains(node))
         .filter(c -> !automatic || header(c, node).origin().node().equals(node))
         .max(Comparator.comparingLong(Checkpoint::completedAt).thenComparing(Checkpoint::id))
+        .map(c -> header(c, node).logicalTime())
+        .orElse(0L);
+  }
+
+  /** A series is in the order of its openings, because a participant may finish an old one late. */
+  private static long floorInSeries(CheckpointCells cells, String series, String node) {
+    return Checkpoint.all(cells).stream()
+        .filter(c -> c.isIn(series) && c.complete() && c.expected().contains(node))
+        .findFirst()
         .map(c -> header(c, node).logicalTime())
         .orElse(0L);
   }
@@ -280,11 +308,19 @@ public final class Checkpoints {
   public static Ended end(WriteBatch batch, String id) {
     Checkpoint checkpoint = require(batch.checkpoints(), id);
     if (checkpoint.status(batch.nextTimestamp()) == Checkpoint.Status.COLLECTING) {
-      batch.abort(id, checkpoint.latestOpened());
+      batch.writeImplied(
+          stamp -> new AbortCell(stamp, id, checkpoint.latestOpened(), checkpoint.series()));
       return Ended.ABORTED;
     }
-    batch.remove(id, checkpoint.latestOpened());
+    remove(batch, checkpoint);
     return Ended.REMOVED;
+  }
+
+  static void remove(WriteBatch batch, Checkpoint checkpoint) {
+    batch.writeImplied(
+        stamp ->
+            new RemovalCell(
+                stamp, checkpoint.id(), checkpoint.latestOpened(), checkpoint.series()));
   }
 
   /** The open automatic checkpoints to which this node has not submitted yet, oldest first. */

@@ -19,7 +19,8 @@ import java.util.stream.Collectors;
  * </pre>
  *
  * <p>Hashes are 64 lower-case hex digits. Numbers that may pass 2^53 are strings of digits. The
- * expected nodes are ascending. A reader takes exactly these fields, in any order.
+ * expected nodes are ascending. In a series, {@code checkpoint} also has {@code "series":".."}. A
+ * reader takes exactly these fields, in any order.
  */
 public final class ProofJson {
   /** The value of {@link #FORMAT}. */
@@ -27,6 +28,7 @@ public final class ProofJson {
 
   public static final String FORMAT = "format";
   public static final String CHECKPOINT = "checkpoint";
+  public static final String SERIES = "series";
   public static final String ID = "id";
   public static final String EXPECTED_NODES = "expectedNodes";
   public static final String TIMEOUT_MICROS = "timeoutMicros";
@@ -51,17 +53,10 @@ public final class ProofJson {
 
   /** Writes a proof. ASCII only, because no field can hold anything else; so nothing is escaped. */
   public static String write(ChunkProof proof) {
-    Opening opening = proof.opening();
     NodeHeader header = proof.header();
     return object(
         field(FORMAT, text(VERSION)),
-        field(
-            CHECKPOINT,
-            object(
-                field(ID, text(opening.id())),
-                field(EXPECTED_NODES, array(opening.expected())),
-                field(TIMEOUT_MICROS, text(opening.timeoutMicros())),
-                field(AUTOMATIC, opening.automatic()))),
+        field(CHECKPOINT, opening(proof.opening())),
         field(
             HEADER,
             object(
@@ -82,6 +77,18 @@ public final class ProofJson {
         field(HEADERS, proof.inCheckpoint().leaves()),
         field(HEADER_PATH, hashes(proof.inCheckpoint().hashes())),
         field(COMBINED_ROOT, text(proof.combinedRoot())));
+  }
+
+  private static String opening(Opening opening) {
+    String common =
+        String.join(
+            ",",
+            field(ID, text(opening.id())),
+            field(EXPECTED_NODES, array(opening.expected())),
+            field(TIMEOUT_MICROS, text(opening.timeoutMicros())),
+            field(AUTOMATIC, opening.automatic()));
+    String series = opening.series();
+    return series == null ? object(common) : object(common, field(SERIES, text(series)));
   }
 
   private static String object(String... fields) {

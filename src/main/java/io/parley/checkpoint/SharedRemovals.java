@@ -3,21 +3,26 @@ package io.parley.checkpoint;
 import io.parley.replica.CheckpointCells;
 import io.parley.replica.Limits;
 import io.parley.replica.RemovalCell;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Replaces many single removals with one shared removal. A checkpoint's removal must stay as long
- * as its opening may still arrive from a node that was cut off. All removals are in memory.
+ * as its opening may still arrive from a node that was cut off. All removals are in memory. Each
+ * series combines its own removals.
  */
 final class SharedRemovals {
   /** How many single removals may accumulate before a shared removal replaces them. */
@@ -39,28 +44,57 @@ final class SharedRemovals {
   }
 
   /**
-   * The shared removals to write. Maps each id pattern of {@link RemovalCell} to the latest opening
-   * that it covers.
+   * A shared removal to write.
+   *
+   * @param ids an id pattern of {@link RemovalCell}
+   * @param opened the latest opening that it covers
    */
-  static Map<String, Long> of(CheckpointCells cells, long nowMicros) {
-    List<RemovalCell> singles = singles(cells).toList();
-    if (singles.size() <= FEW) {
-      return Map.of();
-    }
-    Map<String, Long> shared = ofPolicy(cells, singles);
+  record Shared(@Nullable String series, @Nullable String ids, long opened) {}
+
+  /** The shared removals to write. */
+  static List<Shared> of(CheckpointCells cells, long nowMicros) {
+    Map<Optional<String>, List<RemovalCell>> bySeries =
+        singles(cells)
+            .collect(
+                Collectors.groupingBy(
+                    one -> Optional.ofNullable(one.series()),
+                    LinkedHashMap::new,
+                    Collectors.toList()));
+    bySeries.values().removeIf(singles -> singles.size() <= FEW);
+    List<Checkpoint> all = bySeries.isEmpty() ? List.of() : kept(cells);
+    List<Shared> shared = new ArrayList<>();
+    bySeries.forEach(
+        (key, singles) -> {
+          String series = key.orElse(null);
+          List<Checkpoint> present = all.stream().filter(one -> one.isIn(series)).toList();
+          inSeries(present, singles, nowMicros)
+              .forEach((ids, opened) -> shared.add(new Shared(series, ids, opened)));
+        });
+    return shared;
+  }
+
+  /** Also those that the first opening of their id hides, because it is of another series. */
+  private static List<Checkpoint> kept(CheckpointCells cells) {
+    return cells.ids().stream().flatMap(id -> Checkpoint.ofEachSeries(cells, id).stream()).toList();
+  }
+
+  /** Maps each id pattern to the latest opening that it covers. */
+  private static Map<String, Long> inSeries(
+      List<Checkpoint> present, List<RemovalCell> singles, long nowMicros) {
+    Map<String, Long> shared = ofPolicy(present, singles);
     // A checkpoint that is open behind a partition must not be removed with the others.
     long open = singles.size() > MANY ? SHORT_MICROS : Limits.MAX_TIMEOUT_MICROS;
     List<RemovalCell> old = singles.stream().filter(r -> r.opened() <= nowMicros - open).toList();
-    return !shared.isEmpty() || old.size() <= FEW ? shared : besideThoseKept(cells, old);
+    return !shared.isEmpty() || old.size() <= FEW ? shared : besideThoseKept(present, old);
   }
 
   /**
    * Combines removals of the policy's checkpoints. If the result covers a checkpoint that is still
    * unknown here, that checkpoint is older than the retained ones and would be surplus anyway.
    */
-  private static Map<String, Long> ofPolicy(CheckpointCells cells, List<RemovalCell> singles) {
+  private static Map<String, Long> ofPolicy(List<Checkpoint> present, List<RemovalCell> singles) {
     long kept =
-        Checkpoint.all(cells).stream()
+        present.stream()
             .filter(checkpoint -> checkpoint.id().startsWith(Checkpoints.POLICY_PREFIX))
             .mapToLong(Checkpoint::openedAt)
             .min()
@@ -80,12 +114,11 @@ final class SharedRemovals {
    * Combines removals by id prefixes that match no older retained checkpoint. Otherwise a
    * long-lived checkpoint would keep all later removals in memory.
    */
-  private static Map<String, Long> besideThoseKept(CheckpointCells cells, List<RemovalCell> old) {
+  private static Map<String, Long> besideThoseKept(
+      List<Checkpoint> retained, List<RemovalCell> old) {
     TreeSet<String> kept = new TreeSet<>();
     List<Checkpoint> present =
-        Checkpoint.all(cells).stream()
-            .sorted(Comparator.comparingLong(Checkpoint::openedAt))
-            .toList();
+        retained.stream().sorted(Comparator.comparingLong(Checkpoint::openedAt)).toList();
     for (int i = 0; i <= present.size(); i++) {
       long before = i < present.size() ? present.get(i).openedAt() : Long.MAX_VALUE;
       Map<String, LongSummaryStatistics> groups = new TreeMap<>();

@@ -9,7 +9,8 @@
  *   <li>A state is cut into {@link io.parley.checkpoint.Chunk}s of 64 KiB, the last one from 1
  *       byte; its root is that of the tree whose leaves are the chunks.
  *   <li>An {@link io.parley.checkpoint.Opening}'s hash is H of the canonical bytes 0x10 id,
- *       expected nodes, timeout, automatic.
+ *       expected nodes, timeout, automatic. In a series, they are 0x13 id, expected nodes, timeout,
+ *       automatic, series.
  *   <li>A {@link io.parley.checkpoint.NodeHeader} is the canonical bytes 0x11 opening's hash, node,
  *       logical time, size, root.
  *   <li>The combined root is that of the tree whose leaves are the headers, ascending by node:

@@ -12,6 +12,7 @@ final class Arguments {
   private static final Pattern NAME = Pattern.compile("([\\w-]+\\.)*[\\w-]+");
   private static final Pattern PATTERN = Pattern.compile("(([\\w-]+|\\*)\\.)*([\\w-]+|\\*\\*?)");
   private static final Pattern GROUP_NAME = Pattern.compile("[A-Za-z0-9][\\w.-]{0,127}");
+  private static final Pattern SERIES = Pattern.compile("[A-Za-z0-9][\\w.:/-]{0,127}");
   private static final Pattern PERIOD = Pattern.compile("\\d{4}-(\\d\\d(-\\d\\d)?|W\\d\\d|Q\\d)");
 
   private Arguments() {}
@@ -101,5 +102,15 @@ final class Arguments {
               .formatted(field, text, min, max));
     }
     return text;
+  }
+
+  /** The name of a series of checkpoints. A list would take {@code *} for all series. */
+  static String series(String name) {
+    if (!SERIES.matcher(name).matches()) {
+      throw new IllegalArgumentException(
+          "series: got \"%s\", want 1 to 128 letters, digits, '.', '_', ':', '/' or '-', beginning with a letter or digit"
+              .formatted(name));
+    }
+    return name;
   }
 }

@@ -12,13 +12,25 @@ import java.util.stream.Collectors;
  * @param logicalTimes for each node that has submitted a state, its logical time
  * @param missingNodes the expected nodes that have not submitted one
  * @param combinedRoot the Merkle root over all states, in hexadecimal; empty unless it is complete
+ * @param series empty if it belongs to none
  */
 public record Checkpoint(
     String id,
     Status status,
     Map<String, Long> logicalTimes,
     List<String> missingNodes,
-    Optional<String> combinedRoot) {
+    Optional<String> combinedRoot,
+    Optional<String> series) {
+  /** A checkpoint without a series. */
+  public Checkpoint(
+      String id,
+      Status status,
+      Map<String, Long> logicalTimes,
+      List<String> missingNodes,
+      Optional<String> combinedRoot) {
+    this(id, status, logicalTimes, missingNodes, combinedRoot, Optional.empty());
+  }
+
   /** How far a checkpoint is. */
   public enum Status {
     /** States are missing, and there is still time. */
@@ -27,7 +39,7 @@ public record Checkpoint(
     COMPLETE,
     /** States are missing, and the time is over. */
     EXPIRED,
-    /** An administrator has ended it. */
+    /** It was ended before it was complete. */
     ABORTED,
     /** Two sides of a partition have accepted writes to it that contradict each other. */
     CONFLICTED
@@ -44,6 +56,7 @@ public record Checkpoint(
                     node -> node,
                     node -> Long.valueOf(Json.members(states.json(node)).text("logicalTime")))),
         Json.items(json.json("missingNodes")).stream().map(Json::text).toList(),
-        json.has("combinedRoot") ? Optional.of(json.text("combinedRoot")) : Optional.empty());
+        json.has("combinedRoot") ? Optional.of(json.text("combinedRoot")) : Optional.empty(),
+        json.has("series") ? Optional.of(json.text("series")) : Optional.empty());
   }
 }

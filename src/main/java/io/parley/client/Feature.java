@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 enum Feature {
   VIEWS("has no views; upgrade it to a release of protocol 16 or newer"),
   COLLECTIONS("has no sets or maps; upgrade it"),
+  SERIES("has no series of checkpoints; upgrade it"),
   TOKENS("issues no tokens or links; upgrade it"),
   THRESHOLDS("has no thresholds; upgrade it"),
   CLOUD_EVENTS("takes no CloudEvents; upgrade it"),
@@ -22,7 +23,8 @@ enum Feature {
   static boolean isMissing(RefusedException refusal) {
     return refusal.type().equals(ConsumerGroup.NO_SUCH_PATH)
         || lacksParameter(refusal)
-        || lacksOperation(refusal);
+        || lacksOperation(refusal)
+        || refusal.detail().matches("field \"?series\"?: unknown.*");
   }
 
   private static boolean lacksOperation(RefusedException refusal) {

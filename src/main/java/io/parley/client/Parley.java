@@ -310,9 +310,21 @@ public final class Parley implements AutoCloseable {
     return false;
   }
 
-  /** Checkpoints of the application's own state. */
+  /**
+   * The checkpoints without a series. All applications that use them share one latest checkpoint
+   * and one retention, so prefer {@link #checkpoints(String)}.
+   */
   public Checkpoints checkpoints() {
-    return new Checkpoints(nodes);
+    return new Checkpoints(nodes, null, null);
+  }
+
+  /**
+   * The checkpoints of one application's own state.
+   *
+   * @param series up to 128 letters, digits and {@code . _ : / -}. The rights to this name apply
+   */
+  public Checkpoints checkpoints(String series) {
+    return new Checkpoints(nodes, Arguments.series(series), null);
   }
 
   /** Proofs that entries are in the log, which anyone can verify offline. */

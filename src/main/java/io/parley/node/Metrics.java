@@ -23,6 +23,7 @@ import io.parley.replica.ReplicaState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -184,6 +185,17 @@ public final class Metrics {
           .tag("status", label(status))
           .register(registry);
     }
+    Gauge.builder(
+            "parley.checkpoint.series",
+            checkpoints,
+            c ->
+                c.get().stream()
+                    .map(view -> view.checkpoint().series())
+                    .filter(Objects::nonNull)
+                    .distinct()
+                    .count())
+        .description("Series that have checkpoints")
+        .register(registry);
     count(
         "parley.checkpoint.failed.verifications",
         "Roots that were stated wrong, and chunks that were found damaged",

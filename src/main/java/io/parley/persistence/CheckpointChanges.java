@@ -78,6 +78,7 @@ public record CheckpointChanges(List<CompletedCheckpoint> completed, List<String
         checkpoint.headers().size(),
         checkpoint.stateBytes(),
         checkpoint.minLogicalTime(),
-        checkpoint.maxLogicalTime());
+        checkpoint.maxLogicalTime(),
+        checkpoint.series());
   }
 }

@@ -3,6 +3,7 @@ package io.parley.persistence;
 import io.parley.merkle.Hash;
 import io.parley.replica.BarrierCell;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A global checkpoint that is complete here, as it was reported.
@@ -14,6 +15,7 @@ import java.util.Objects;
  * @param stateBytes the sizes of all their states together
  * @param minLogicalTime the least of its headers
  * @param maxLogicalTime the greatest of its headers
+ * @param series null if it has none
  */
 public record CompletedCheckpoint(
     String id,
@@ -23,7 +25,8 @@ public record CompletedCheckpoint(
     int nodes,
     long stateBytes,
     long minLogicalTime,
-    long maxLogicalTime) {
+    long maxLogicalTime,
+    @Nullable String series) {
 
   /** Refuses values out of bounds with an {@link IllegalArgumentException}. */
   public CompletedCheckpoint {
@@ -40,5 +43,27 @@ public record CompletedCheckpoint(
       throw new IllegalArgumentException(
           "logical times: got " + minLogicalTime + " to " + maxLogicalTime + ", want min <= max");
     }
+  }
+
+  /** A checkpoint without a series. */
+  public CompletedCheckpoint(
+      String id,
+      Hash combinedRoot,
+      long opened,
+      long completed,
+      int nodes,
+      long stateBytes,
+      long minLogicalTime,
+      long maxLogicalTime) {
+    this(
+        id,
+        combinedRoot,
+        opened,
+        completed,
+        nodes,
+        stateBytes,
+        minLogicalTime,
+        maxLogicalTime,
+        null);
   }
 }

@@ -5,6 +5,7 @@ import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
+import org.jspecify.annotations.Nullable;
 
 /** A global checkpoint that is complete here. */
 @Entity
@@ -35,6 +36,8 @@ class GlobalCheckpointRow {
   @Column(name = "max_logical_time", nullable = false)
   long maxLogicalTime;
 
+  @Column @Nullable String series;
+
   protected GlobalCheckpointRow() {}
 
   GlobalCheckpointRow(CompletedCheckpoint checkpoint) {
@@ -46,6 +49,7 @@ class GlobalCheckpointRow {
     stateBytes = checkpoint.stateBytes();
     minLogicalTime = checkpoint.minLogicalTime();
     maxLogicalTime = checkpoint.maxLogicalTime();
+    series = checkpoint.series();
   }
 
   CompletedCheckpoint checkpoint() {
@@ -57,6 +61,7 @@ class GlobalCheckpointRow {
         nodes,
         stateBytes,
         minLogicalTime,
-        maxLogicalTime);
+        maxLogicalTime,
+        series);
   }
 }

@@ -31,6 +31,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +43,10 @@ final class RedoRecord {
   /**
    * The first byte. A release must read all earlier formats, because a killed node leaves records.
    */
-  private static final int FORM = 6;
+  private static final int FORM = 7;
+
+  /** Its completed checkpoints have no series. */
+  private static final int FORM_WITHOUT_SERIES = 6;
 
   /** Has only whole hashes, like all earlier forms. It alone ends with rows of views. */
   private static final int FORM_WITH_VIEWS = 5;
@@ -175,6 +179,7 @@ final class RedoRecord {
             out.writeLong(checkpoint.stateBytes());
             out.writeLong(checkpoint.minLogicalTime());
             out.writeLong(checkpoint.maxLogicalTime());
+            out.writeUTF(Objects.requireNonNullElse(checkpoint.series(), ""));
           });
       all(commit.checkpoints().removedIds(), out::writeUTF);
       all(changes.attached(LocalRecord.class), this::record);
@@ -243,7 +248,7 @@ final class RedoRecord {
       List<NamedCell> removed = all(this::removed);
       List<IdempotentAnswer> answers = all(this::answer);
       CheckpointChanges checkpoints =
-          new CheckpointChanges(all(this::checkpoint), all(in::readUTF));
+          new CheckpointChanges(all(() -> checkpoint(form)), all(in::readUTF));
 
       return new Commit(
           new Changes(
@@ -344,7 +349,7 @@ final class RedoRecord {
           in.readLong());
     }
 
-    private CompletedCheckpoint checkpoint() throws IOException {
+    private CompletedCheckpoint checkpoint(int form) throws IOException {
       return new CompletedCheckpoint(
           in.readUTF(),
           Hash.of(bytes()),
@@ -353,7 +358,13 @@ final class RedoRecord {
           in.readInt(),
           in.readLong(),
           in.readLong(),
-          in.readLong());
+          in.readLong(),
+          form > FORM_WITHOUT_SERIES ? series() : null);
+    }
+
+    private @Nullable String series() throws IOException {
+      String series = in.readUTF();
+      return series.isEmpty() ? null : series;
     }
 
     private Origin origin() throws IOException {

@@ -1,18 +1,22 @@
 package io.parley.replica;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The abort of an open checkpoint.
  *
  * @param opened the timestamp of the latest barrier that its writer knew
+ * @param series that of the checkpoint; null: none
  */
-public record AbortCell(Stamp stamp, String id, long opened) implements CheckpointCell {
+public record AbortCell(Stamp stamp, String id, long opened, @Nullable String series)
+    implements CheckpointCell {
   public static final CellKind<AbortCell> KIND =
       new CellKind<>(
           6,
           0,
           AbortCell.class,
           false,
-          (stamp, in) -> new AbortCell(stamp, in.name(), in.natural()));
+          (stamp, in) -> new AbortCell(stamp, in.name(), in.natural(), in.text()));
 
   static final KindBehavior<AbortCell> BEHAVIOR =
       new CheckpointBehavior<>(KIND, KindBehavior.InFork.DROP);
@@ -21,11 +25,17 @@ public record AbortCell(Stamp stamp, String id, long opened) implements Checkpoi
   public AbortCell {
     BarrierCell.requireId(id);
     Checks.opened(opened, stamp.timestamp());
+    Checks.series(series);
+  }
+
+  /** The abort of a checkpoint without a series. */
+  public AbortCell(Stamp stamp, String id, long opened) {
+    this(stamp, id, opened, null);
   }
 
   @Override
   public AbortCell at(Stamp stamp, long opened) {
-    return new AbortCell(stamp, id, opened);
+    return new AbortCell(stamp, id, opened, series);
   }
 
   @Override
@@ -35,6 +45,6 @@ public record AbortCell(Stamp stamp, String id, long opened) implements Checkpoi
 
   @Override
   public void write(FieldWriter to) {
-    to.text(id).number(opened);
+    to.text(id).number(opened).text(series);
   }
 }

@@ -6,6 +6,8 @@ import io.parley.merkle.Hash;
 import java.util.Collections;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The opening of a checkpoint. Openings of one id with equal {@link #opening} count as one;
@@ -16,10 +18,19 @@ import java.util.TreeSet;
  * @param timeoutMicros how long after {@code timestamp} a header may be written, 1 to {@link
  *     Limits#MAX_TIMEOUT_MICROS}
  * @param automatic whether each expected node submits a snapshot of its replica by itself
+ * @param series see {@link #requireSeries}; null: none. A checkpoint of a series is never automatic
  */
 public record BarrierCell(
-    Stamp stamp, String id, SortedSet<String> expected, long timeoutMicros, boolean automatic)
+    Stamp stamp,
+    String id,
+    SortedSet<String> expected,
+    long timeoutMicros,
+    boolean automatic,
+    @Nullable String series)
     implements CheckpointCell {
+  /** The first version of the protocol that knows series. */
+  public static final int SERIES_SINCE = 19;
+
   public static final CellKind<BarrierCell> KIND =
       new CellKind<>(4, 0, BarrierCell.class, false, BarrierCell::read);
 
@@ -29,11 +40,18 @@ public record BarrierCell(
   private static final String ID =
       "[A-Za-z0-9][A-Za-z0-9._-]{0," + (Limits.MAX_CHECKPOINT_ID_CHARS - 1) + "}";
 
+  /** Has the separators that the prefixes of rights usually end with. */
+  private static final Pattern SERIES =
+      Pattern.compile(
+          "[A-Za-z0-9][A-Za-z0-9._:/-]{0," + (Limits.MAX_CHECKPOINT_ID_CHARS - 1) + "}");
+
   /** Refuses values out of bounds with an {@link IllegalArgumentException}. */
   public BarrierCell {
     requireId(id);
     expected = requireExpected(expected);
     requireTimeout(timeoutMicros);
+    Checks.series(series);
+    requireManual(series, automatic);
     if (stamp.timestamp() > Long.MAX_VALUE - timeoutMicros) {
       throw new IllegalArgumentException(
           "timestamp: got "
@@ -42,6 +60,38 @@ public record BarrierCell(
               + timeoutMicros
               + " µs");
     }
+  }
+
+  /** The opening of a checkpoint without a series. */
+  public BarrierCell(
+      Stamp stamp, String id, SortedSet<String> expected, long timeoutMicros, boolean automatic) {
+    this(stamp, id, expected, timeoutMicros, automatic, null);
+  }
+
+  /**
+   * Returns {@code series} when it can name a series. That is like a checkpoint id, but may also
+   * have colons and slashes.
+   *
+   * @throws IllegalArgumentException if it cannot
+   */
+  public static String requireSeries(String series) {
+    if (!SERIES.matcher(series).matches()) {
+      throw new InvalidInputException(
+          "series: got \"%s\", want 1 to %d letters, digits, '.', '_', ':', '/' or '-', beginning with a letter or digit"
+              .formatted(shortened(series), Limits.MAX_CHECKPOINT_ID_CHARS));
+    }
+    return series;
+  }
+
+  private static void requireManual(@Nullable String series, boolean automatic) {
+    if (series != null && automatic) {
+      throw new InvalidInputException(
+          "automatic: got true, want false in a series, whose participants submit their own states");
+    }
+  }
+
+  private static String shortened(String text) {
+    return text.length() > 200 ? text.substring(0, 200) + "…" : text;
   }
 
   /**
@@ -55,7 +105,7 @@ public record BarrierCell(
     if (!id.matches(ID)) {
       throw new InvalidInputException(
           "checkpoint id: got \""
-              + (id.length() > 200 ? id.substring(0, 200) + "…" : id)
+              + shortened(id)
               + "\", want 1 to "
               + Limits.MAX_CHECKPOINT_ID_CHARS
               + " letters, digits, '.', '_' or '-', beginning with a letter or"
@@ -105,7 +155,7 @@ public record BarrierCell(
 
   @Override
   public BarrierCell at(Stamp stamp, long opened) {
-    return new BarrierCell(stamp, id, expected, timeoutMicros, automatic);
+    return new BarrierCell(stamp, id, expected, timeoutMicros, automatic, series);
   }
 
   @Override
@@ -115,7 +165,7 @@ public record BarrierCell(
 
   @Override
   public void write(FieldWriter to) {
-    to.text(id).texts(expected).number(timeoutMicros).flag(automatic);
+    to.text(id).texts(expected).number(timeoutMicros).flag(automatic).text(series);
   }
 
   private static BarrierCell read(Stamp stamp, FieldReader in) {
@@ -128,28 +178,38 @@ public record BarrierCell(
       }
       expected.add(node);
     }
-    return new BarrierCell(stamp, id, expected, in.natural(), in.flag());
+    return new BarrierCell(stamp, id, expected, in.natural(), in.flag(), in.text());
   }
 
   /**
    * Identifies the opening, regardless of its writer and time. It is the SHA-256 of the tag 0x10
-   * and the fields id, expected, timeout, automatic, as {@link CanonicalBytes} writes them. A
-   * header is bound to it.
+   * and the fields id, expected, timeout, automatic, as {@link CanonicalBytes} writes them. In a
+   * series, the tag is 0x13, and the series is a fifth field. A header is bound to it.
    */
   public Hash opening() {
-    return opening(id, expected, timeoutMicros, automatic);
+    return opening(id, expected, timeoutMicros, automatic, series);
+  }
+
+  /** The opening hash for these contents, without a series. */
+  public static Hash opening(
+      String id, SortedSet<String> expected, long timeoutMicros, boolean automatic) {
+    return opening(id, expected, timeoutMicros, automatic, null);
   }
 
   /** The opening hash for these contents. */
   public static Hash opening(
-      String id, SortedSet<String> expected, long timeoutMicros, boolean automatic) {
-    return Hash.sha256(
-        new CanonicalBytes(0x10)
+      String id,
+      SortedSet<String> expected,
+      long timeoutMicros,
+      boolean automatic,
+      @Nullable String series) {
+    CanonicalBytes fields =
+        new CanonicalBytes(series == null ? 0x10 : 0x13)
             .text(id)
             .text(lines(expected))
             .number(timeoutMicros)
-            .number(automatic ? 1 : 0)
-            .toByteArray());
+            .number(automatic ? 1 : 0);
+    return Hash.sha256((series == null ? fields : fields.text(series)).toByteArray());
   }
 
   static String lines(SortedSet<String> nodes) {

@@ -13,6 +13,16 @@ public sealed interface CheckpointCell extends NamedCell
   /** The checkpoint's id. See {@link RemovalCell} for a removal of many checkpoints. */
   @Nullable String id();
 
+  /** The checkpoint's series; null if it has none. */
+  default @Nullable String series() {
+    return null;
+  }
+
+  @Override
+  default int since() {
+    return series() == null ? kind().since() : BarrierCell.SERIES_SINCE;
+  }
+
   /** The timestamp of the barrier that it belongs to. A barrier returns its own timestamp. */
   long opened();
 

@@ -88,4 +88,11 @@ final class Checks {
     }
     return bytes;
   }
+
+  /** Checks the series of a checkpoint's cell, if it has one. */
+  static void series(@Nullable String series) {
+    if (series != null) {
+      BarrierCell.requireSeries(series);
+    }
+  }
 }

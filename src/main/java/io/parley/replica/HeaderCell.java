@@ -4,6 +4,7 @@ import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node's checkpoint header: what one expected node submitted, whichever node received it. Two
@@ -15,6 +16,7 @@ import java.util.Objects;
  * @param logicalTime how far that node is, by its own measure, from 0
  * @param size bytes of the state, 1 to {@link Limits#MAX_STATE_BYTES}
  * @param root the RFC 9162 root over the state's chunks
+ * @param series that of the checkpoint; null: none
  */
 public record HeaderCell(
     Stamp stamp,
@@ -24,7 +26,8 @@ public record HeaderCell(
     String node,
     long logicalTime,
     long size,
-    Hash root)
+    Hash root,
+    @Nullable String series)
     implements CheckpointCell {
   public static final CellKind<HeaderCell> KIND =
       new CellKind<>(
@@ -41,7 +44,8 @@ public record HeaderCell(
                   in.name(),
                   in.natural(),
                   in.natural(),
-                  in.hash()));
+                  in.hash(),
+                  in.text()));
 
   static final KindBehavior<HeaderCell> BEHAVIOR =
       new CheckpointBehavior<>(KIND, KindBehavior.InFork.DROP) {
@@ -59,10 +63,24 @@ public record HeaderCell(
     Origin.requireNodeId(node);
     Checks.atLeast("logical time", logicalTime, 0);
     Objects.requireNonNull(root, "root");
+    Checks.series(series);
     if (size < 1 || size > Limits.MAX_STATE_BYTES) {
       throw new IllegalArgumentException(
           "size: got " + size + ", want 1 to " + Limits.MAX_STATE_BYTES);
     }
+  }
+
+  /** A header in a checkpoint without a series. */
+  public HeaderCell(
+      Stamp stamp,
+      String id,
+      long opened,
+      Hash opening,
+      String node,
+      long logicalTime,
+      long size,
+      Hash root) {
+    this(stamp, id, opened, opening, node, logicalTime, size, root, null);
   }
 
   /** Whether both headers say the same about the same node, regardless of writer and time. */
@@ -76,7 +94,7 @@ public record HeaderCell(
 
   @Override
   public HeaderCell at(Stamp stamp, long opened) {
-    return new HeaderCell(stamp, id, opened, opening, node, logicalTime, size, root);
+    return new HeaderCell(stamp, id, opened, opening, node, logicalTime, size, root, series);
   }
 
   @Override
@@ -87,6 +105,7 @@ public record HeaderCell(
   @Override
   public void write(FieldWriter to) {
     to.text(id).number(opened).hash(opening).text(node).number(logicalTime).number(size).hash(root);
+    to.text(series);
   }
 
   /** The size of the state, counted as if it shared no chunk with other states. */

@@ -359,16 +359,18 @@ public final class WriteBatch {
   /** Submits a node's state to a checkpoint that {@code barrier} opened. */
   public HeaderCell submit(
       BarrierCell barrier, String node, long logicalTime, long size, Hash root) {
-    return stage(
-        new HeaderCell(
-            stamp(),
-            barrier.id(),
-            barrier.opened(),
-            barrier.opening(),
-            node,
-            logicalTime,
-            size,
-            root));
+    return writeImplied(
+        stamp ->
+            new HeaderCell(
+                stamp,
+                barrier.id(),
+                barrier.opened(),
+                barrier.opening(),
+                node,
+                logicalTime,
+                size,
+                root,
+                barrier.series()));
   }
 
   /** Aborts a checkpoint whose latest barrier has this timestamp. */

@@ -88,7 +88,8 @@ final class ProofReader {
             ProofJson.ID,
             ProofJson.EXPECTED_NODES,
             ProofJson.TIMEOUT_MICROS,
-            ProofJson.AUTOMATIC);
+            ProofJson.AUTOMATIC,
+            ProofJson.SERIES);
     TreeSet<String> expected = new TreeSet<>();
     List<String> nodes = opening.texts(ProofJson.EXPECTED_NODES);
     for (String node : nodes) {
@@ -103,8 +104,10 @@ final class ProofReader {
     }
     String id = opening.text(ProofJson.ID);
     long timeout = opening.digits(ProofJson.TIMEOUT_MICROS);
+    String series =
+        opening.fields.containsKey(ProofJson.SERIES) ? opening.text(ProofJson.SERIES) : null;
     try {
-      return new Opening(id, expected, timeout, truth);
+      return new Opening(id, expected, timeout, truth, series);
     } catch (IllegalArgumentException e) {
       throw new UnreadableException(ProofJson.CHECKPOINT + ": " + e.getMessage(), e);
     }

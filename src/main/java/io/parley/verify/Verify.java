@@ -127,6 +127,7 @@ public final class Verify {
       faults.forEach(fault -> out.println("does not match: " + fault));
       return DIFFERS;
     }
+    String series = proof.opening().series();
     String what =
         whole
             ? "the state, %d bytes,".formatted(proof.header().state().size())
@@ -137,7 +138,7 @@ public final class Verify {
                 what,
                 proof.header().node(),
                 proof.header().logicalTime(),
-                proof.opening().id(),
+                series == null ? id : id + " of series " + series,
                 root));
     return PROVED;
   }

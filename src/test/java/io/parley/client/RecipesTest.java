@@ -47,4 +47,14 @@ class RecipesTest {
       ReflectionSupport.invokeMethod(test.getClass().getDeclaredMethod("converges"), test);
     }
   }
+
+  @Test
+  void theGuideOnCheckpointsRecoversBothApplications(@TempDir Path folder) throws Exception {
+    Path classes = Manual.compile(Manual.sources("src/docs/guides/checkpoints.md"), folder);
+    URL[] path = {classes.toUri().toURL()};
+    try (URLClassLoader loader = new URLClassLoader(path, getClass().getClassLoader())) {
+      Object test = ReflectionSupport.newInstance(loader.loadClass("RecoveryTest"));
+      ReflectionSupport.invokeMethod(test.getClass().getDeclaredMethod("recovers"), test);
+    }
+  }
 }

@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.checkpoint.Checkpoint;
+import io.parley.checkpoint.Checkpoints;
+import io.parley.checkpoint.StateHead;
 import io.parley.crdt.VersionVector;
 import io.parley.it.Tier;
 import io.parley.local.MemoryStore;
@@ -25,9 +28,11 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -101,6 +106,26 @@ class ExportTest {
       site.merge(file);
       assertEquals(List.of("<first>", "<rival>"), site.collections());
     }
+  }
+
+  @Test
+  void aSeriesArrivesWithItsStatesAndAnOldFileBringsNoCheckpointBack() {
+    StateHead state = a.state(100);
+    a.turn(
+        batch -> {
+          Checkpoints.open(
+              batch, "shop", "shop-1", new TreeSet<>(List.of("till")), Duration.ofHours(1), false);
+          Checkpoints.submit(batch, "shop-1", "till", 1, state);
+        });
+    byte[] file = a.export();
+    assertEquals(1, b.merge(file).states());
+    Checkpoint imported = Checkpoint.of(b.replica().state().checkpoints(), "shop-1").orElseThrow();
+    assertTrue(imported.complete() && imported.isIn("shop"));
+    assertEquals(a.digest(), b.digest());
+
+    b.turn(batch -> Checkpoints.end(batch, "shop-1"));
+    b.merge(file);
+    assertEquals(List.of(), Checkpoint.all(b.replica().state().checkpoints()));
   }
 
   @Test

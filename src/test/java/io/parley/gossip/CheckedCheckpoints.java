@@ -15,7 +15,10 @@ import io.parley.replica.WriteBatch;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -57,21 +60,21 @@ final class CheckedCheckpoints {
 
   /** Returns empty if the request is refused. */
   Optional<BarrierCell> open(
-      String id, SortedSet<String> expected, Duration timeout, boolean automatic) {
+      String series, String id, SortedSet<String> expected, Duration timeout, boolean automatic) {
     Optional<ExpectedCheckpoint> known = id == null ? Optional.empty() : find(id);
     boolean granted =
-        known.isEmpty() || sameContents(known.get().first(), expected, timeout, automatic);
+        known.isEmpty() || sameContents(known.get().first(), series, expected, timeout, automatic);
     Optional<BarrierCell> opened =
         ask(
             granted ? null : Reason.CONFLICT,
             "opening of " + id,
-            () -> Checkpoints.open(batch, id, expected, timeout, automatic));
+            () -> Checkpoints.open(batch, series, id, expected, timeout, automatic));
     opened.ifPresent(
         barrier ->
             Violation.unless(
                 known.isPresent()
                     ? barrier.equals(known.get().first())
-                    : sameContents(barrier, expected, timeout, automatic)
+                    : sameContents(barrier, series, expected, timeout, automatic)
                         && (id == null
                             ? !history.checkpoints().knows(barrier.id())
                             : barrier.id().equals(id)),
@@ -82,8 +85,13 @@ final class CheckedCheckpoints {
   }
 
   private static boolean sameContents(
-      BarrierCell barrier, SortedSet<String> expected, Duration timeout, boolean automatic) {
-    return barrier.expected().equals(expected)
+      BarrierCell barrier,
+      String series,
+      SortedSet<String> expected,
+      Duration timeout,
+      boolean automatic) {
+    return Objects.equals(barrier.series(), series)
+        && barrier.expected().equals(expected)
         && Duration.ofNanos(1_000 * barrier.timeoutMicros()).equals(timeout)
         && barrier.automatic() == automatic;
   }
@@ -126,7 +134,9 @@ final class CheckedCheckpoints {
     }
     boolean stale =
         one.status(batch.nextTimestamp()) != Status.COLLECTING
-            || logicalTime < ExpectedCheckpoint.floor(cells(), node, one.first().automatic());
+            || logicalTime
+                < ExpectedCheckpoint.floor(
+                    cells(), one.first().series(), node, one.first().automatic());
     return stale ? Reason.STALE : null;
   }
 
@@ -144,7 +154,9 @@ final class CheckedCheckpoints {
             one.isEmpty() ? Reason.UNKNOWN : null,
             "end of " + id,
             () -> Checkpoints.end(batch, id));
-    Optional<ExpectedCheckpoint> after = find(id);
+    // The removal may uncover an opening of the same id in another series.
+    Optional<ExpectedCheckpoint> after =
+        find(id).filter(left -> one.isPresent() && key(left).equals(key(one.get())));
     Violation.unless(
         ended.isEmpty()
             || (open
@@ -155,40 +167,49 @@ final class CheckedCheckpoints {
         ended);
   }
 
-  void retain(int retain, int max) {
+  private static String key(ExpectedCheckpoint one) {
+    return one.first().series() + " " + one.first().id();
+  }
+
+  /** Each series keeps one more than the checkpoints without a series do. */
+  void retain(int ofOthers, int max) {
     List<ExpectedCheckpoint> before = new ArrayList<>(ExpectedCheckpoint.all(cells()));
     before.sort(Comparator.comparingLong(one -> -one.first().timestamp()));
     long now = batch.nextTimestamp();
-    Retention.apply(batch, retain, max);
+    Retention.apply(batch, ofOthers, series -> ofOthers + 1, max);
     Set<String> left = new TreeSet<>();
-    ExpectedCheckpoint.all(cells()).forEach(one -> left.add(one.first().id()));
-    int[] complete = {0, 0};
-    int[] others = {0, 0};
+    ExpectedCheckpoint.all(cells()).forEach(one -> left.add(key(one)));
+    Map<String, Integer> complete = new HashMap<>();
+    Map<String, Integer> others = new HashMap<>();
     int surplus = 0;
+    int removed = 0;
     for (ExpectedCheckpoint one : before) {
       Status status = one.status(now);
-      int kind = one.first().automatic() ? 0 : 1;
+      String kind = one.first().series() + " " + one.first().automatic();
+      int retain = one.first().series() == null ? ofOthers : ofOthers + 1;
       boolean mayGo =
           status != Status.COLLECTING
-              && (complete[kind] >= retain
-                  || (others[kind] >= retain && status != Status.COMPLETE));
+              && (complete.getOrDefault(kind, 0) >= retain
+                  || (others.getOrDefault(kind, 0) >= retain && status != Status.COMPLETE));
       Violation.unless(
-          mayGo || left.contains(one.first().id()),
+          mayGo || left.contains(key(one)),
           "retain %d: removed %s of %s",
           retain,
           one.first(),
           cells());
-      complete[kind] += status == Status.COMPLETE ? 1 : 0;
-      others[kind] += status == Status.COMPLETE || status == Status.COLLECTING ? 0 : 1;
+      if (status != Status.COLLECTING) {
+        (status == Status.COMPLETE ? complete : others).merge(kind, 1, Integer::sum);
+      }
       surplus += mayGo ? 1 : 0;
+      removed += left.contains(key(one)) ? 0 : 1;
     }
     Violation.unless(
-        before.size() - left.size() == Math.min(max, surplus),
-        "retain %d, at most %d at once: %d were too many, %d of %d are left",
-        retain,
+        removed == Math.min(max, surplus),
+        "retain %d, at most %d at once: %d were too many, %d of %d are removed",
+        ofOthers,
         max,
         surplus,
-        left.size(),
+        removed,
         before.size());
   }
 }

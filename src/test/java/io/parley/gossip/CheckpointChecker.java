@@ -8,6 +8,7 @@ import io.parley.replica.Changes;
 import io.parley.replica.CheckpointCell;
 import io.parley.replica.CheckpointCells;
 import io.parley.replica.Limits;
+import io.parley.replica.RemovalCell;
 import io.parley.replica.ReplicaState;
 import java.util.Collection;
 import java.util.HashMap;
@@ -15,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -73,10 +75,37 @@ final class CheckpointChecker {
     sameSet("store", node, node.store().load().checkpoints(), Set.copyOf(now.all()));
     CheckpointCells then = before == null ? CheckpointCells.EMPTY : before.checkpoints();
     changes.checkpoints().forEach(cell -> awaitDeadline(cell, node.durable().current()));
+    changes.checkpoints().forEach(cell -> countSeries(cell, now));
     for (String id : ExpectedCheckpoint.ids(touched)) {
       saysWhatItsCellsSay(node, now, id);
       promises.staysComplete(node, id, then);
       count(Checkpoint.of(then, id), Checkpoint.of(now, id), node.clock());
+    }
+  }
+
+  private void countSeries(CheckpointCell cell, CheckpointCells now) {
+    for (Checkpoint one : Checkpoint.all(now)) {
+      if (one.series() != null && one.complete()) {
+        world.count("series complete");
+      }
+      if (!Objects.equals(one.series(), cell.series())) {
+        if (cell instanceof BarrierCell && one.id().equals(cell.id())) {
+          world.count("one id in two series");
+        } else if (cell instanceof RemovalCell removal
+            && removal.ofMany()
+            && one.openedAt() <= removal.opened()) {
+          boolean older =
+              world.nodes().stream()
+                  .anyMatch(
+                      node ->
+                          node.id().equals(cell.origin().node())
+                              && !node.versions().include(BarrierCell.SERIES_SINCE));
+          world.count(
+              older
+                  ? "series outlived an older node's removal"
+                  : "series outlived a shared removal");
+        }
+      }
     }
   }
 

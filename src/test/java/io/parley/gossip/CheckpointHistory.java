@@ -74,6 +74,7 @@ final class CheckpointHistory {
 
   private static boolean covers(RemovalCell removal, CheckpointCell cell) {
     if ((removal.id() != null && !removal.id().equals(cell.id()))
+        || !Objects.equals(removal.series(), cell.series())
         || cell.opened() > removal.opened()) {
       return false;
     }

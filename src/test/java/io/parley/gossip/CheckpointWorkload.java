@@ -8,6 +8,8 @@ import io.parley.crdt.VersionVector;
 import io.parley.merkle.Hash;
 import io.parley.replica.CheckpointCell;
 import io.parley.replica.HeaderCell;
+import io.parley.replica.RemovalCell;
+import io.parley.replica.UnknownKindException;
 import io.parley.replica.WriteBatch;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,6 +28,9 @@ import java.util.TreeSet;
 final class CheckpointWorkload implements Request {
   private static final List<String> IDS = List.of("x", "y");
 
+  /** One is named like a node, so that a logical time that leaks from a series would show. */
+  private static final List<String> PARTICIPANTS = List.of("n0", "till");
+
   /** The first two are for frozen clocks, where only writes advance time. */
   private static final Duration[] TIMEOUTS = {
     Duration.ofNanos(20_000),
@@ -41,10 +46,15 @@ final class CheckpointWorkload implements Request {
   private final SimulatedWorld world;
   private final boolean contribution;
   private final long seed;
+
+  /** The series of its openings and shared removals; null: none. */
+  private final String series;
+
   private final List<HeaderCell> accepted = new ArrayList<>();
 
   private CheckpointWorkload(
-      SimulatedNode node, SimulatedWorld world, boolean contribution, long seed) {
+      SimulatedNode node, SimulatedWorld world, boolean contribution, long seed, String series) {
+    this.series = series;
     this.node = node;
     this.world = world;
     this.contribution = contribution;
@@ -52,12 +62,16 @@ final class CheckpointWorkload implements Request {
   }
 
   static CheckpointWorkload of(SimulatedNode node, SimulatedWorld world) {
-    return new CheckpointWorkload(node, world, false, world.random().nextLong());
+    return in(null, node, world);
+  }
+
+  static CheckpointWorkload in(String series, SimulatedNode node, SimulatedWorld world) {
+    return new CheckpointWorkload(node, world, false, world.random().nextLong(), series);
   }
 
   /** Returns the node's automatic submission. */
   static CheckpointWorkload contribution(SimulatedNode node, SimulatedWorld world) {
-    return new CheckpointWorkload(node, world, true, 0);
+    return new CheckpointWorkload(node, world, true, 0, null);
   }
 
   @Override
@@ -113,8 +127,13 @@ final class CheckpointWorkload implements Request {
     SortedSet<String> expected = someNodes(random, fresh);
     Duration timeout = TIMEOUTS[fresh ? random.nextInt(TIMEOUTS.length) : someTimeout(random)];
     boolean automatic = random.nextInt(3) > 0;
-    if (checkpoints.open(id, expected, timeout, automatic).isEmpty()) {
-      world.count("checkpoint opening refused");
+    try {
+      if (checkpoints.open(series, id, expected, timeout, automatic && series == null).isEmpty()) {
+        world.count("checkpoint opening refused");
+      }
+    } catch (UnknownKindException e) {
+      Violation.unless(series != null, "an opening without a series waits for %s", e);
+      world.count("series gated");
     }
   }
 
@@ -124,6 +143,9 @@ final class CheckpointWorkload implements Request {
   }
 
   private SortedSet<String> someNodes(Random random, boolean fresh) {
+    if (series != null) {
+      return new TreeSet<>(PARTICIPANTS.subList(0, random.nextInt(6) == 0 ? 1 : 2));
+    }
     SortedSet<String> some = new TreeSet<>();
     world.nodes().forEach(one -> some.add(one.id()));
     int leaveOut = random.nextInt(fresh ? 3 : 6) == 0 ? random.nextInt(some.size()) : 0;
@@ -163,7 +185,11 @@ final class CheckpointWorkload implements Request {
   private void submit(WriteBatch batch, CheckedCheckpoints checkpoints, Random random) {
     String id = collectingId(batch, random);
     String of = "n" + random.nextInt(world.nodes().size() + (random.nextInt(10) == 0 ? 1 : 0));
-    long floor = ExpectedCheckpoint.floor(batch.checkpoints().all(), of, random.nextBoolean());
+    String in = Checkpoint.of(batch.checkpoints(), id).map(Checkpoint::series).orElse(null);
+    if (in != null) {
+      of = PARTICIPANTS.get(random.nextInt(PARTICIPANTS.size()));
+    }
+    long floor = ExpectedCheckpoint.floor(batch.checkpoints().all(), in, of, random.nextBoolean());
     long logicalTime =
         switch (random.nextInt(6)) {
           case 0, 1 -> Math.max(0, floor - 1);
@@ -197,11 +223,16 @@ final class CheckpointWorkload implements Request {
 
   // ---- ending ----
 
-  /** Removes all checkpoints older than a chosen one, open or not. */
-  private static void removeAll(WriteBatch batch, Random random) {
+  /** Removes all checkpoints of its series that are older than a chosen one, open or not. */
+  private void removeAll(WriteBatch batch, Random random) {
     List<Checkpoint> all = Checkpoint.all(batch.checkpoints());
     if (all.size() > 2) {
-      batch.remove(null, all.get(2 + random.nextInt(all.size() - 2)).openedAt());
+      Checkpoint last = all.get(2 + random.nextInt(all.size() - 2));
+      if (series == null) {
+        batch.remove(null, last.openedAt());
+      } else if (last.isIn(series)) {
+        batch.writeImplied(stamp -> new RemovalCell(stamp, null, last.openedAt(), series));
+      }
     }
   }
 

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -31,8 +32,8 @@ final class ExpectedCheckpoint {
 
   private ExpectedCheckpoint(List<CheckpointCell> cells) {
     barriers = only(BarrierCell.class, cells);
-    aborts = only(AbortCell.class, cells);
     first = barriers.stream().min(CheckpointHistory.STAMP).orElseThrow();
+    aborts = only(AbortCell.class, cells).stream().filter(this::isOwn).toList();
     deadline =
         barriers.stream()
             .filter(this::isEqual)
@@ -52,8 +53,13 @@ final class ExpectedCheckpoint {
     return cells.stream().filter(kind::isInstance).map(kind::cast).toList();
   }
 
+  private boolean isOwn(CheckpointCell cell) {
+    return Objects.equals(cell.series(), first.series());
+  }
+
   private boolean isEqual(BarrierCell other) {
-    return other.expected().equals(first.expected())
+    return isOwn(other)
+        && other.expected().equals(first.expected())
         && other.timeoutMicros() == first.timeoutMicros()
         && other.automatic() == first.automatic();
   }
@@ -89,13 +95,16 @@ final class ExpectedCheckpoint {
 
   Hash opening() {
     String nodes = first.expected().stream().map(node -> node + "\n").collect(Collectors.joining());
-    return Hash.sha256(
-        new CanonicalBytes(0x10)
+    CanonicalBytes fields =
+        new CanonicalBytes(first.series() == null ? 0x10 : 0x13)
             .text(first.id())
             .text(nodes)
             .number(first.timeoutMicros())
-            .number(first.automatic() ? 1 : 0)
-            .toByteArray());
+            .number(first.automatic() ? 1 : 0);
+    if (first.series() != null) {
+      fields.text(first.series());
+    }
+    return Hash.sha256(fields.toByteArray());
   }
 
   Status status(long now) {
@@ -170,16 +179,21 @@ final class ExpectedCheckpoint {
   /**
    * Returns the node's logical time in the last complete checkpoint of this kind that expected it.
    * For automatic checkpoints, uses the last one that the node itself submitted to. Returns 0 if
-   * there is none.
+   * there is none. In a series, the last one is the one that was opened last.
    */
-  static long floor(Collection<? extends CheckpointCell> cells, String node, boolean automatic) {
+  static long floor(
+      Collection<? extends CheckpointCell> cells, String series, String node, boolean automatic) {
     ExpectedCheckpoint last = null;
     for (ExpectedCheckpoint one : all(cells)) {
-      if (one.first.automatic() == automatic
+      if (Objects.equals(one.first.series(), series)
+          && one.first.automatic() == automatic
           && one.status(0) == Status.COMPLETE
           && one.first.expected().contains(node)
           && (!automatic || one.header(node).orElseThrow().origin().node().equals(node))
-          && (last == null || one.completedAt() >= last.completedAt())) {
+          && (last == null
+              || (series == null
+                  ? one.completedAt() >= last.completedAt()
+                  : one.first.timestamp() > last.first.timestamp()))) {
         last = one;
       }
     }

@@ -89,6 +89,11 @@ class GossipSimulationTest {
     simulate(seed -> new ElementWorld(seed).run(), ElementWorld.ELEMENTS_REACHED);
   }
 
+  @Test
+  void eachSeriesOfCheckpointsKeepsItsOwnWhateverOthersAndOlderNodesRemove() {
+    simulate(seed -> new SeriesWorld(seed).run(), SeriesWorld.SERIES_REACHED, (SEEDS + 1) / 2);
+  }
+
   /** In both runs a removed peer returns with a value that was deleted while a row was damaged. */
   @Test
   void i20ARepairBringsNoDeletedValueBack() {

@@ -173,7 +173,7 @@ class RedoLogTest {
   @Test
   void answersAndCheckpointsComeBackToo() {
     var one = StoreContract.checkpoint("one", 1, 2, 3);
-    var two = StoreContract.checkpoint("two", 2, 2, 3);
+    var two = new CompletedCheckpoint("two", one.combinedRoot(), 1, 2, 2, 3, 0, 1, "shop");
     var nothing =
         new Changes(replica.state().current(), List.of(), List.of(), List.of(), List.of());
     store.write(

@@ -43,7 +43,8 @@ public final class DiscoveryJson {
       features.add("views").add("statements");
     }
     if (node.acceptsCollections()) {
-      features.add("collections");
+      // Both came with the same version of the protocol.
+      features.add("collections").add("series");
     }
     if (sinks) {
       features.add("sinks").add("sites");

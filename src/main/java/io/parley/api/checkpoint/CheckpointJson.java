@@ -10,6 +10,7 @@ import io.parley.node.checkpoint.CheckpointView;
 import io.parley.node.checkpoint.StoredStates;
 import io.parley.replica.HeaderCell;
 import jakarta.json.JsonObjectBuilder;
+import java.util.Optional;
 
 /** Checkpoints and answers about them, as clients see them. */
 public final class CheckpointJson {
@@ -17,19 +18,7 @@ public final class CheckpointJson {
 
   public static JsonObjectBuilder of(CheckpointView view) {
     Checkpoint checkpoint = view.checkpoint();
-    JsonObjectBuilder json =
-        Json.object()
-            .add("id", checkpoint.id())
-            .add("status", Json.label(view.status()))
-            .add("automatic", checkpoint.barrier().automatic())
-            .add("opened", Times.rfc3339(checkpoint.openedAt()))
-            .add("deadline", Times.rfc3339(checkpoint.deadline()));
-    if (checkpoint.complete()) {
-      json.add("completed", Times.rfc3339(checkpoint.completedAt()));
-    }
-    json.add("expectedNodes", Json.strings(checkpoint.expected()))
-        .add("missingNodes", Json.strings(checkpoint.missing()))
-        .add("nodes", nodes(checkpoint));
+    JsonObjectBuilder json = withoutStates(view).add("nodes", nodes(checkpoint));
     view.combinedRoot()
         .ifPresent(
             root ->
@@ -42,6 +31,23 @@ public final class CheckpointJson {
           Json.strings(checkpoint.conflicts().stream().map(ConflictText::of).toList()));
     }
     return json;
+  }
+
+  /** What a caller learns who may open it, but not read it. */
+  static JsonObjectBuilder withoutStates(CheckpointView view) {
+    Checkpoint checkpoint = view.checkpoint();
+    JsonObjectBuilder json = Json.object().add("id", checkpoint.id());
+    Optional.ofNullable(checkpoint.series()).ifPresent(series -> json.add("series", series));
+    json.add("status", Json.label(view.status()))
+        .add("automatic", checkpoint.barrier().automatic())
+        .add("opened", Times.rfc3339(checkpoint.openedAt()))
+        .add("deadline", Times.rfc3339(checkpoint.deadline()));
+    if (checkpoint.complete()) {
+      json.add("completed", Times.rfc3339(checkpoint.completedAt()));
+    }
+    return json.add("expectedNodes", Json.strings(checkpoint.expected()))
+        .add("missingNodes", Json.strings(checkpoint.missing()))
+        .add("nodes", Json.object());
   }
 
   private static JsonObjectBuilder nodes(Checkpoint checkpoint) {
@@ -75,7 +81,7 @@ public final class CheckpointJson {
         .add("missingNodes", Json.strings(view.checkpoint().missing()));
   }
 
-  static JsonObjectBuilder ended(String id, Checkpoints.Ended ended) {
+  public static JsonObjectBuilder ended(String id, Checkpoints.Ended ended) {
     return Json.object().add("id", id).add("ended", Json.label(ended));
   }
 

@@ -7,6 +7,7 @@ import io.parley.api.text.Json;
 import io.parley.api.text.Quoted;
 import io.parley.checkpoint.Checkpoint;
 import io.parley.node.checkpoint.CheckpointView;
+import io.parley.replica.BarrierCell;
 import jakarta.json.JsonObjectBuilder;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -15,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Pages of checkpoints, the latest opened first. */
 public final class CheckpointPage {
+  /** Asks a list for the checkpoints of all series, and for those without one. */
+  static final String EVERY_SERIES = "*";
+
   private static final char LIST = 'k';
   private static final Pattern PLACE = Pattern.compile("([0-9]{1,18}) ([A-Za-z0-9._-]{1,128})");
 
@@ -49,6 +53,20 @@ public final class CheckpointPage {
   private static String cursor(CheckpointView view) {
     return Cursor.encode(
         LIST, "%s %s".formatted(view.checkpoint().openedAt(), view.checkpoint().id()));
+  }
+
+  /** Parses the parameter {@code series}; null means none. */
+  public static @Nullable String series(@Nullable String text) {
+    return text == null ? null : BarrierCell.requireSeries(text);
+  }
+
+  /** The checkpoints that the parameter {@code series} of a list asks for. */
+  public static List<CheckpointView> inSeries(List<CheckpointView> all, @Nullable String text) {
+    if (EVERY_SERIES.equals(text)) {
+      return all;
+    }
+    String series = series(text);
+    return all.stream().filter(view -> view.checkpoint().isIn(series)).toList();
   }
 
   /** Parses a status filter; null means any status. */

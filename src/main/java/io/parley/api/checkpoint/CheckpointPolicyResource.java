@@ -11,10 +11,12 @@ import io.parley.node.Service;
 import io.parley.node.checkpoint.NodeCheckpoints;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.PATCH;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
@@ -38,22 +40,29 @@ public class CheckpointPolicyResource {
 
   @Inject private DataWrites writes;
 
-  /** Returns the current policy. */
+  /** Returns the cluster's policy, or the one that holds in a series. */
   @GET
-  public Response policy() {
-    return Responses.json(CheckpointJson.policy(checkpoints.get().service().policy()));
+  public Response policy(@QueryParam("series") String text, @Context HttpServletRequest request) {
+    String series = CheckpointPage.series(text);
+    CheckpointRights.of(request).requireSee(series);
+    return Responses.json(CheckpointJson.policy(checkpoints.get().service().policy(series)));
   }
 
   /** Changes the given fields. */
   @PATCH
-  public void change(InputStream body, @Context HttpHeaders headers, @Context UriInfo uri) {
+  public void change(
+      @QueryParam("series") String text,
+      InputStream body,
+      @Context HttpHeaders headers,
+      @Context UriInfo uri) {
+    String series = CheckpointPage.series(text);
     JsonFields fields = RequestBody.patch(body, headers, FIELDS);
-    Map<Field, String> change = change(fields);
+    Map<Field, String> change = change(fields, series != null);
     writes.respond(
         new DataWrite<>(
-            checkpoints.get().service().changing(change),
+            checkpoints.get().service().changing(series, change),
             CheckpointJson::policy,
-            List.of("policy", change)),
+            series == null ? List.of("policy", change) : List.of("policy", change, series)),
         uri);
   }
 
@@ -61,6 +70,11 @@ public class CheckpointPolicyResource {
    * The changed fields as register values. An interval of {@code null} or zero means no interval.
    */
   public static Map<Field, String> change(JsonFields fields) {
+    return change(fields, false);
+  }
+
+  /** In a series, {@code null} gives an empty value, which stands for the cluster's. */
+  private static Map<Field, String> change(JsonFields fields, boolean inSeries) {
     Map<Field, String> change = new EnumMap<>(Field.class);
     if (fields.isNull("interval")) {
       change.put(Field.INTERVAL, "");
@@ -69,12 +83,20 @@ public class CheckpointPolicyResource {
           .duration("interval", CheckpointPolicy.MAX_INTERVAL)
           .ifPresent(i -> change.put(Field.INTERVAL, i.isZero() ? "" : i.toString()));
     }
-    fields
-        .duration("timeout", CheckpointPolicy.MAX_TIMEOUT)
-        .ifPresent(t -> change.put(Field.TIMEOUT, t.toString()));
-    fields
-        .whole("retain", 1, CheckpointPolicy.MAX_RETAIN)
-        .ifPresent(r -> change.put(Field.RETAIN, r.toString()));
+    if (inSeries && fields.isNull("timeout")) {
+      change.put(Field.TIMEOUT, "");
+    } else {
+      fields
+          .duration("timeout", CheckpointPolicy.MAX_TIMEOUT)
+          .ifPresent(t -> change.put(Field.TIMEOUT, t.toString()));
+    }
+    if (inSeries && fields.isNull("retain")) {
+      change.put(Field.RETAIN, "");
+    } else {
+      fields
+          .whole("retain", 1, CheckpointPolicy.MAX_RETAIN)
+          .ifPresent(r -> change.put(Field.RETAIN, r.toString()));
+    }
     return change;
   }
 }

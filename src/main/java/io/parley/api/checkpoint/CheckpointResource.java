@@ -41,17 +41,20 @@ import jakarta.ws.rs.core.UriInfo;
 import java.io.InputStream;
 import java.net.URI;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Opens, reads, verifies and ends global checkpoints. */
 @Path("checkpoints")
 @Produces(MediaType.APPLICATION_JSON)
 @ApplicationScoped
 public class CheckpointResource {
-  public static final List<String> FIELDS = List.of("id", "expectedNodes", "timeout", "automatic");
+  public static final List<String> FIELDS =
+      List.of("id", "expectedNodes", "timeout", "automatic", "series");
 
   /** Room for the ids of the maximum number of expected nodes. */
   private static final int MAX_OPENING_BYTES = 128 * 1024;
@@ -69,9 +72,16 @@ public class CheckpointResource {
 
   /** Opens a checkpoint. Repeating the request returns the existing checkpoint. */
   @POST
-  public void open(InputStream body, @Context HttpHeaders headers, @Context UriInfo uri) {
+  public void open(
+      InputStream body,
+      @Context HttpHeaders headers,
+      @Context HttpServletRequest request,
+      @Context UriInfo uri) {
     CheckpointService.OpeningRequest opening =
         opening(RequestBody.fields(body, headers, FIELDS, MAX_OPENING_BYTES));
+    CheckpointRights rights = CheckpointRights.of(request);
+    rights.requireOpenOrEnd(opening.series());
+    boolean visible = rights.maySee(opening.series());
     boolean known =
         opening.id() != null && Checkpoint.of(node.state().checkpoints(), opening.id()).isPresent();
     // Read this outside the callback: injected objects work only on the request thread.
@@ -79,15 +89,32 @@ public class CheckpointResource {
     writes.respond(
         new DataWrite<>(
             checkpoints.get().service().opening(opening),
-            view -> Json.object().add("known", known).add("checkpoint", CheckpointJson.of(view)),
+            view ->
+                Json.object()
+                    .add("known", known)
+                    .add(
+                        "checkpoint",
+                        visible ? CheckpointJson.of(view) : CheckpointJson.withoutStates(view)),
+            fingerprint(opening, visible)),
+        uri,
+        json -> opened(json.build(), base));
+  }
+
+  /** Without a series, it stays as released nodes have stored it. */
+  private static List<String> fingerprint(
+      CheckpointService.OpeningRequest opening, boolean visible) {
+    List<String> parts =
+        new ArrayList<>(
             List.of(
                 "open",
                 Objects.toString(opening.id(), ""),
                 String.valueOf(opening.expected()),
                 String.valueOf(opening.timeout()),
-                String.valueOf(opening.automatic()))),
-        uri,
-        json -> opened(json.build(), base));
+                String.valueOf(opening.automatic())));
+    if (opening.series() != null) {
+      parts.addAll(List.of(opening.series(), String.valueOf(visible)));
+    }
+    return parts;
   }
 
   private static Response opened(JsonObject result, URI base) {
@@ -104,7 +131,11 @@ public class CheckpointResource {
         fields.text("id", "a checkpoint id in a string").map(BarrierCell::requireId).orElse(null),
         fields.texts("expectedNodes", "node ids").map(CheckpointResource::expected).orElse(null),
         fields.duration("timeout", CheckpointPolicy.MAX_TIMEOUT).orElse(null),
-        fields.flag("automatic").orElse(null));
+        fields.flag("automatic").orElse(null),
+        fields
+            .text("series", "the name of a series in a string")
+            .map(BarrierCell::requireSeries)
+            .orElse(null));
   }
 
   private static List<String> expected(List<String> nodes) {
@@ -121,42 +152,52 @@ public class CheckpointResource {
   /** A page, the latest opened first. */
   @GET
   public Response list(
+      @QueryParam("series") String series,
       @QueryParam("status") String status,
       @QueryParam("limit") String limit,
       @QueryParam("after") String after,
       @Context HttpServletRequest request) {
+    CheckpointRights rights = CheckpointRights.of(request);
+    if (!CheckpointPage.EVERY_SERIES.equals(series)) {
+      // An empty list would tell an application that it has nothing to recover.
+      rights.requireSee(CheckpointPage.series(series));
+    }
     return budget.page(
         request,
         () ->
             Json.bytes(
                 CheckpointPage.of(
-                    checkpoints.get().service().all(),
+                    CheckpointPage.inSeries(checkpoints.get().service().all(), series).stream()
+                        .filter(view -> rights.maySee(view.checkpoint().series()))
+                        .toList(),
                     CheckpointPage.status(status),
                     Paging.limit(limit),
                     CheckpointPage.place(after))));
   }
 
-  /** The most recently completed checkpoint. */
+  /** The latest complete checkpoint of a series, or of those without one. */
   @GET
   @Path("latest")
-  public Response latest() {
+  public Response latest(@QueryParam("series") String text, @Context HttpServletRequest request) {
+    String series = CheckpointPage.series(text);
+    CheckpointRights.of(request).requireSee(series);
     return Responses.json(
         CheckpointJson.of(
-            checkpoints
-                .get()
-                .service()
-                .latest()
-                .orElseThrow(
-                    () ->
-                        new UnknownNameException(
-                            "checkpoint: got \"latest\", and none is complete at this node"))));
+            checkpoints.get().service().latest(series).orElseThrow(() -> noneIsComplete(series))));
+  }
+
+  private static UnknownNameException noneIsComplete(@Nullable String series) {
+    return new UnknownNameException(
+        "checkpoint: got \"latest\", and none %sis complete at this node"
+            .formatted(series == null ? "" : "of the series \"" + series + "\" "));
   }
 
   /** One checkpoint. */
   @GET
   @Path("{id}")
-  public Response checkpoint(@PathParam("id") String id) {
+  public Response checkpoint(@PathParam("id") String id, @Context HttpServletRequest request) {
     CheckpointView view = checkpoints.get().service().find(BarrierCell.requireId(id));
+    CheckpointRights.of(request).requireSee(view.checkpoint().series());
     return Responses.json(CheckpointJson.of(view));
   }
 
@@ -180,11 +221,17 @@ public class CheckpointResource {
   /** Aborts an open checkpoint, or removes a finished one. */
   @DELETE
   @Path("{id}")
-  public void end(@PathParam("id") String id, @Context UriInfo uri) {
+  public void end(
+      @PathParam("id") String id, @Context HttpServletRequest request, @Context UriInfo uri) {
+    CheckpointRights rights = CheckpointRights.of(request);
+    rights.requireEndAny();
     BarrierCell.requireId(id);
     writes.respond(
         new DataWrite<>(
-            checkpoints.get().service().ending(id),
+            checkpoints
+                .get()
+                .service()
+                .ending(id, checkpoint -> rights.requireOpenOrEnd(checkpoint.series())),
             ended -> CheckpointJson.ended(id, ended),
             List.of("end", id)),
         uri);

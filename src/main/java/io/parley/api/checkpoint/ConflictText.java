@@ -8,6 +8,7 @@ import io.parley.replica.CheckpointCell;
 import io.parley.replica.HeaderCell;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedSet;
 
 /** The two sides of a conflict in words. */
@@ -17,6 +18,11 @@ final class ConflictText {
   private ConflictText() {}
 
   static String of(Checkpoint.Conflict conflict) {
+    if (!Objects.equals(conflict.one().series(), conflict.other().series())) {
+      // The reader may have no right to the other series.
+      return side(conflict.one())
+          + "; against an opening of the same id that is not of the same series";
+    }
     return side(conflict.one()) + "; against " + side(conflict.other());
   }
 

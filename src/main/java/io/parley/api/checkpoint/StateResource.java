@@ -6,14 +6,15 @@ import io.parley.api.problem.RequestException;
 import io.parley.api.response.AsyncResponses;
 import io.parley.api.response.PageBudget;
 import io.parley.api.response.Responses;
-import io.parley.api.route.RequestContext;
 import io.parley.api.text.Json;
 import io.parley.api.text.Quoted;
 import io.parley.checkpoint.Checkpoints;
+import io.parley.checkpoint.ChunkProof;
 import io.parley.checkpoint.ProofJson;
 import io.parley.checkpoint.StateHead;
 import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
+import io.parley.node.NodeStatus;
 import io.parley.node.Service;
 import io.parley.node.checkpoint.NodeCheckpoints;
 import io.parley.node.config.LimitSettings;
@@ -49,6 +50,7 @@ public class StateResource {
   private static final Pattern WHOLE = Pattern.compile("0|[1-9][0-9]{0,18}");
   private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
 
+  @Inject private NodeStatus node;
   @Inject private Service<Settings> settings;
   @Inject private Service<NodeCheckpoints> checkpoints;
 
@@ -70,7 +72,8 @@ public class StateResource {
       @Context HttpServletRequest request,
       @Context UriInfo uri)
       throws IOException {
-    RequestContext.of(request).caller().rights().requireUnrestricted("Submitting a state");
+    CheckpointRights rights = CheckpointRights.of(request);
+    rights.requireSubmit(node.state().checkpoints(), id);
     check(id, owner);
     long logicalTime = whole("logicalTime", logicalTimeText, Long.MAX_VALUE);
     Optional<Hash> stated = statedRoot(headers.getRequestHeader(ROOT));
@@ -85,7 +88,11 @@ public class StateResource {
             .get()
             .uploads()
             .submit(
-                RequestContext.of(request).caller().name(),
+                rights.caller().name(),
+                (checkpoint, head) -> {
+                  rights.requireSubmit(checkpoint);
+                  rights.requireNoHiddenConflict(checkpoint, owner, logicalTime, head.root());
+                },
                 id,
                 owner,
                 logicalTime,
@@ -104,10 +111,11 @@ public class StateResource {
         .build();
   }
 
-  /** A state may hold any data, and a filtered one would not match its root. */
-  private static void checkRead(String id, String owner, HttpServletRequest request) {
-    RequestContext.of(request).caller().rights().requireReadEverything("Reading a state");
+  private CheckpointRights checkRead(String id, String owner, HttpServletRequest request) {
+    CheckpointRights rights = CheckpointRights.of(request);
+    rights.requireReadState(node.state().checkpoints(), id);
     check(id, owner);
+    return rights;
   }
 
   private static void check(String id, String owner) {
@@ -157,9 +165,7 @@ public class StateResource {
       @Context HttpHeaders headers,
       @Context HttpServletRequest request,
       @Context UriInfo uri) {
-    checkRead(id, owner, request);
-    return states.get(
-        RequestContext.of(request).caller().name(), id, owner, headers, Paths.of(uri));
+    return states.get(checkRead(id, owner, request), id, owner, headers, Paths.of(uri));
   }
 
   /** Returns the headers of a full GET without reading the state. */
@@ -171,8 +177,7 @@ public class StateResource {
       @PathParam("node") String owner,
       @Context HttpHeaders headers,
       @Context HttpServletRequest request) {
-    checkRead(id, owner, request);
-    return states.head(id, owner, headers);
+    return states.head(checkRead(id, owner, request), id, owner, headers);
   }
 
   /** The proof that a chunk is under the combined root. */
@@ -184,9 +189,11 @@ public class StateResource {
       @PathParam("node") String owner,
       @PathParam("chunk") String chunk,
       @Context HttpServletRequest request) {
-    checkRead(id, owner, request);
+    CheckpointRights rights = checkRead(id, owner, request);
     int index = (int) whole("chunk", chunk, StateHead.MAX_CHUNKS - 1);
-    return Response.ok(ProofJson.write(checkpoints.get().states().prove(id, owner, index))).build();
+    ChunkProof proof = checkpoints.get().states().prove(id, owner, index);
+    rights.requireReadState(proof.opening().series());
+    return Response.ok(ProofJson.write(proof)).build();
   }
 
   /** How many of its bytes are new. Two lists of chunks weigh as much as a page. */

@@ -38,12 +38,13 @@ public class StateResponses {
    * Returns the state or the requested range. Reads and verifies all of it first, because a sent
    * status cannot be taken back.
    */
-  Response get(String user, String id, String owner, HttpHeaders headers, String instance) {
-    Optional<Response> known = unchanged(id, owner, headers);
+  Response get(
+      CheckpointRights rights, String id, String owner, HttpHeaders headers, String instance) {
+    Optional<Response> known = unchanged(rights, id, owner, headers);
     if (known.isPresent()) {
       return known.get();
     }
-    StateStream stream = open(user, id, owner);
+    StateStream stream = open(rights, id, owner);
     boolean handedOver = false;
     try {
       Response response = answer(stream, headers, instance);
@@ -57,20 +58,33 @@ public class StateResponses {
   }
 
   /** Returns 304 without reading the state if the client already has it. */
-  private Optional<Response> unchanged(String id, String owner, HttpHeaders headers) {
-    try (StoredState state = checkpoints.get().states().open(id, owner)) {
+  private Optional<Response> unchanged(
+      CheckpointRights rights, String id, String owner, HttpHeaders headers) {
+    try (StoredState state = state(rights, id, owner)) {
       return unchanged(headers, state.header())
           ? Optional.of(described(Response.notModified(), state.header()).build())
           : Optional.empty();
     }
   }
 
-  private StateStream open(String user, String id, String owner) {
-    Bulkhead.Permit place = places.take(user);
+  private StateStream open(CheckpointRights rights, String id, String owner) {
+    Bulkhead.Permit place = places.take(rights.caller().name());
     try {
-      return new StateStream(checkpoints.get().states().open(id, owner), place::close);
+      return new StateStream(state(rights, id, owner), place::close);
     } catch (RuntimeException e) {
       place.close();
+      throw e;
+    }
+  }
+
+  /** Checks the state itself, because its id may have passed to another series meanwhile. */
+  private StoredState state(CheckpointRights rights, String id, String owner) {
+    StoredState state = checkpoints.get().states().open(id, owner);
+    try {
+      rights.requireReadState(state.header().series());
+      return state;
+    } catch (RuntimeException e) {
+      state.close();
       throw e;
     }
   }
@@ -103,8 +117,8 @@ public class StateResponses {
   }
 
   /** Returns only the headers, without reading the bytes. */
-  Response head(String id, String owner, HttpHeaders headers) {
-    try (StoredState state = checkpoints.get().states().open(id, owner)) {
+  Response head(CheckpointRights rights, String id, String owner, HttpHeaders headers) {
+    try (StoredState state = state(rights, id, owner)) {
       HeaderCell header = state.header();
       Response.ResponseBuilder response =
           unchanged(headers, header)

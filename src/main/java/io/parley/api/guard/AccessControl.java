@@ -199,6 +199,7 @@ public class AccessControl {
       return Optional.of(auditor(context, proxies().origin(request)));
     } else if (!context.caller().rights().isRestricted()
         && context.caller().scope() == null
+        && !context.route().is(Route.Trait.PARTLY_ADMIN)
         && context.route().role() != Role.AUDITOR) {
       return Optional.empty();
     }
@@ -213,9 +214,12 @@ public class AccessControl {
   }
 
   private static boolean isAudited(RequestContext context) {
-    return (context.route().role() == Role.ADMIN || context.route().is(Route.Trait.AUDITED))
-        && context.hasCaller()
-        && !context.caller().equals(ANYBODY);
+    Route route = context.route();
+    return context.hasCaller()
+        && !context.caller().equals(ANYBODY)
+        && (route.role() == Role.ADMIN
+            || route.is(Route.Trait.AUDITED)
+            || (route.is(Route.Trait.PARTLY_ADMIN) && context.caller().may(Role.ADMIN)));
   }
 
   private IntConsumer auditor(RequestContext context, String from) {

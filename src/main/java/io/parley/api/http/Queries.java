@@ -33,9 +33,13 @@ public final class Queries {
     return kept.isEmpty() ? null : kept;
   }
 
-  /** Views refuse an empty key or field, with which a script would get all customers' figures. */
+  /**
+   * Views refuse an empty key or field, with which a script would get all customers' figures. With
+   * an empty series, it would get another application's checkpoints.
+   */
   private static boolean isKept(String path, String empty) {
     return MEANINGFUL.contains(empty)
+        || (empty.equals("series=") && path.contains(Paths.BASE + "/checkpoints"))
         || (path.contains(Paths.BASE + "/views/")
             && (empty.equals("key=") || empty.equals("having=") || empty.startsWith("field.")));
   }

@@ -16,6 +16,8 @@ public record Route(Role role, Set<ParleyHeader> headers, Set<Trait> traits) {
     READ,
     /** Is in the audit log, like every change that needs an administrator. */
     AUDITED,
+    /** Needs an administrator if its body says so. Only their calls and refusals are audited. */
+    PARTLY_ADMIN,
     /** Reads named cells, which the store may show before the node's state does. */
     CELL_READ,
     /** Only administrators may read the path, so nothing may cache a response. */

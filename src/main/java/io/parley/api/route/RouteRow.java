@@ -25,6 +25,7 @@ final class RouteRow {
   private final Map<String, List<ParleyHeader>> methodHeaders = new HashMap<>();
   private final Map<Trait, List<String>> spellings = new HashMap<>();
   private final Set<String> audited = new HashSet<>();
+  private final Set<String> partlyAdmin = new HashSet<>();
   private final Set<String> publicMethods = new HashSet<>();
   private boolean cells;
   private boolean readOnly;
@@ -60,6 +61,12 @@ final class RouteRow {
   RouteRow audited(String... methods) {
     audited.addAll(List.of(methods));
     return this;
+  }
+
+  /** This method has {@link Trait#PARTLY_ADMIN}, and needs at least this role. */
+  RouteRow partlyAdmin(Role least, String method) {
+    partlyAdmin.add(method);
+    return allow(least, method);
   }
 
   /** These methods have {@link Trait#PUBLIC}. */
@@ -169,6 +176,9 @@ final class RouteRow {
     }
     if (roles.getOrDefault("GET", Role.ADMIN) == Role.ADMIN) {
       traits.add(Trait.CONFIDENTIAL);
+    }
+    if (partlyAdmin.contains(method)) {
+      traits.add(Trait.PARTLY_ADMIN);
     }
     if (audited.contains(method)) {
       traits.add(Trait.AUDITED);

@@ -107,9 +107,10 @@ public final class Routes {
           path("reads", READER).allow(READER, "POST").readOnly().cells().indexed(),
           path("watch/**", READER).with(Trait.EVENT_STREAM, "v1/watch").indexed(),
           path("batch/**", ADMIN).allow(WRITER, "POST").accepts(NODES).gzip().indexed(),
-          path("checkpoints", READER).accepts(NODES).indexed(),
+          // An application opens checkpoints so often that they would drown the audit log.
+          path("checkpoints", READER).partlyAdmin(WRITER, "POST").accepts(NODES).indexed(),
           path("checkpoints/policy", READER).accepts(NODES).cells(),
-          path("checkpoints/*", READER).accepts(NODES),
+          path("checkpoints/*", READER).allow(WRITER, "DELETE").audited("DELETE").accepts(NODES),
           path("checkpoints/*/nodes/*", READER)
               .allow(WRITER, "PUT")
               .accepts(NODES, ROOT)

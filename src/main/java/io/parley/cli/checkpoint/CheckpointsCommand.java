@@ -1,10 +1,12 @@
 package io.parley.cli.checkpoint;
 
+import com.google.gson.JsonNull;
 import io.parley.cli.remote.Api;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.remote.NodeCommand;
 import io.parley.cli.remote.ReplicationOptions;
 import io.parley.cli.support.Backoff;
+import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
 import io.parley.cli.support.Table;
 import io.parley.cli.support.Units;
@@ -36,15 +38,37 @@ public final class CheckpointsCommand extends NodeCommand {
     return runAs(new CheckpointList());
   }
 
+  /** The query parameter after this separator; nothing without a series. */
+  static String inSeries(String separator, @Nullable String series) {
+    return series == null ? "" : separator + "series=" + Api.encode(series);
+  }
+
   @Command(name = "list", description = "Lists checkpoints, the newest first (the default).")
   static final class CheckpointList extends NodeCommand {
+    @Option(names = "--series", paramLabel = "NAME", description = "List those of this series.")
+    @Nullable String series;
+
+    @Option(names = "--all", description = "List those of every series too.")
+    boolean all;
+
     @Override
     protected Exit run() {
-      Fields checkpoints = api().list("/checkpoints", "");
-      Table table = new Table("ID", "STATUS", "OPENED", "MISSING");
+      if (all && series != null) {
+        throw CommandException.usage("give either --series or --all");
+      }
+      Fields checkpoints = api().list("/checkpoints", inSeries("&", all ? "*" : series));
+      Table table =
+          all
+              ? new Table("ID", "SERIES", "STATUS", "OPENED", "MISSING")
+              : new Table("ID", "STATUS", "OPENED", "MISSING");
       for (Fields one : checkpoints.objects("items")) {
         String missing = String.join(",", one.texts("missingNodes"));
-        table.row(one.text("id"), one.text("status"), Units.time(one.text("opened")), missing);
+        String opened = Units.time(one.text("opened"));
+        if (all) {
+          table.row(one.text("id"), one.text("series"), one.text("status"), opened, missing);
+        } else {
+          table.row(one.text("id"), one.text("status"), opened, missing);
+        }
       }
       print(checkpoints, () -> table.print(terminal()));
       return Exit.OK;
@@ -59,6 +83,13 @@ public final class CheckpointsCommand extends NodeCommand {
     @Option(names = "--expect", split = ",", paramLabel = "NODE", description = "Only these nodes.")
     @Nullable List<String> expected;
 
+    @Option(
+        names = "--series",
+        paramLabel = "NAME",
+        description =
+            "Open it in this series, for the states of the participants that --expect names.")
+    @Nullable String series;
+
     @Option(names = "--within", paramLabel = "TIME", description = "How long it accepts states.")
     @Nullable String within;
 
@@ -71,7 +102,9 @@ public final class CheckpointsCommand extends NodeCommand {
     protected Exit run() {
       Fields opening =
           Fields.of().with("id", id).with("expectedNodes", expected).with("timeout", within);
-      Api.Reply reply = replication.send(api(), "POST", "/checkpoints", opening);
+      Api.Reply reply =
+          replication.send(api(), "POST", "/checkpoints", opening.with("series", series));
+      boolean existed = reply.status() == 200;
       Fields now = reply.body();
       Backoff backoff = new Backoff(Backoff.forever());
       while (waits && now.text("status").equals("collecting") && backoff.pause(Duration.ZERO)) {
@@ -79,7 +112,11 @@ public final class CheckpointsCommand extends NodeCommand {
       }
       String missing = String.join(", ", now.texts("missingNodes"));
       String status = now.text("status") + (missing.isEmpty() ? "" : ", and lacks " + missing);
-      print(now, "The checkpoint " + now.text("id") + " is " + status);
+      String verb =
+          existed
+              ? " existed already, since %s. It is ".formatted(Units.time(now.text("opened")))
+              : " is ";
+      print(now.with("existed", existed), "The checkpoint " + now.text("id") + verb + status);
       boolean usable = List.of("collecting", "complete").contains(now.text("status"));
       return usable ? replication.requireConfirmed(reply) : Exit.REFUSED;
     }
@@ -99,11 +136,23 @@ public final class CheckpointsCommand extends NodeCommand {
     @Option(names = "--retain", paramLabel = "N", description = "Keep this many complete ones.")
     @Nullable Integer retain;
 
+    @Option(names = "--series", paramLabel = "NAME", description = "The policy of this series.")
+    @Nullable String series;
+
+    @Option(names = "--reset", description = "Let the series follow the cluster's policy again.")
+    boolean reset;
+
     @Override
     protected Exit run() {
-      String path = "/checkpoints/policy";
+      String path = "/checkpoints/policy" + inSeries("?", series);
       Fields set =
           Fields.of().with("interval", interval).with("timeout", within).with("retain", retain);
+      if (reset) {
+        if (series == null || !set.json().isEmpty()) {
+          throw CommandException.usage("--reset needs --series, and takes no new values");
+        }
+        List.of("timeout", "retain").forEach(field -> set.json().add(field, JsonNull.INSTANCE));
+      }
       Fields policy = set.json().isEmpty() ? api().get(path) : api().change("PATCH", path, set);
       Table facts = new Table();
       facts.row("interval", policy.has("interval") ? Units.duration(policy.text("interval")) : "");

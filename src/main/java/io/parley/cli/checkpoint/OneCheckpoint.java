@@ -9,8 +9,10 @@ import io.parley.cli.support.Exit;
 import io.parley.cli.support.Table;
 import io.parley.cli.support.Units;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** A command about one checkpoint. */
@@ -21,13 +23,22 @@ abstract class OneCheckpoint extends NodeCommand {
       description = "Its id, or latest for the last complete one.")
   String id = "";
 
+  @Option(
+      names = "--series",
+      paramLabel = "NAME",
+      description = "With latest: that of this series.")
+  @Nullable String series;
+
   /** The API knows {@code latest} on only one route, so it is looked up here. */
   final String path() {
     if (id.equals("policy")) {
       throw CommandException.usage("no checkpoint has this id; see parley checkpoints policy");
     }
     if (id.equals("latest")) {
-      id = api().get("/checkpoints/latest").text("id");
+      id = api().get("/checkpoints/latest" + CheckpointsCommand.inSeries("?", series)).text("id");
+      series = null;
+    } else if (series != null) {
+      throw CommandException.usage("--series goes only with latest, because an id needs none");
     }
     return "/checkpoints/" + Api.segment("ID", id);
   }
@@ -39,6 +50,9 @@ abstract class OneCheckpoint extends NodeCommand {
       Fields checkpoint = api().get(path());
       Table facts = new Table();
       facts.row("checkpoint", id + ", " + checkpoint.text("status"));
+      if (checkpoint.has("series")) {
+        facts.row("series", checkpoint.text("series"));
+      }
       facts.row("opened", Units.time(checkpoint.text("opened")));
       facts.row("deadline", Units.time(checkpoint.text("deadline")));
       facts.row("root", checkpoint.text("combinedRoot"));
@@ -61,6 +75,11 @@ abstract class OneCheckpoint extends NodeCommand {
       String path = path() + "/verification";
       Duration work = Duration.ofMinutes(10);
       Fields report = api().retrying(() -> api().send(api().post(path), work)).body();
+      // An older node calls a checkpoint without states valid.
+      if (report.number("chunks") == 0 && api().get(path()).object("nodes").json().isEmpty()) {
+        print(report.with("valid", false), "The checkpoint " + id + " has no states to verify");
+        return Exit.FAILED;
+      }
       String verdict = report.flag("valid") ? "match" : "do not match";
       print(report, "The submitted states of %s %s their roots".formatted(id, verdict));
       report.texts("mismatches").forEach(terminal()::error);

@@ -42,7 +42,7 @@ final class CheckpointRoutes {
   Reply list(MemoryNode node, Call call) {
     return Reply.json(
         CheckpointPage.of(
-            node.checkpointService().all(),
+            CheckpointPage.inSeries(node.checkpointService().all(), call.parameter("series")),
             CheckpointPage.status(call.parameter("status")),
             Paging.limit(call.parameter("limit")),
             CheckpointPage.place(call.parameter("after"))));
@@ -50,6 +50,14 @@ final class CheckpointRoutes {
 
   Reply find(MemoryNode node, Call call) {
     return Reply.json(CheckpointJson.of(view(node, call)));
+  }
+
+  Reply end(MemoryNode node, Call call) {
+    String id = BarrierCell.requireId(call.segment(1));
+    Write<Checkpoints.Ended> ending = node.checkpointService().ending(id);
+    return Reply.json(
+        CheckpointJson.ended(
+            id, node.data().batches().commit(ending).toCompletableFuture().join()));
   }
 
   Reply submit(MemoryNode node, Call call) {
@@ -79,7 +87,7 @@ final class CheckpointRoutes {
     int retain = node.checkpointService().policy().retain();
     Operation<Boolean> removal =
         batch -> {
-          Retention.apply(batch, retain, Checkpoints.MAX);
+          Retention.apply(batch, retain, node.checkpointService()::retain, Checkpoints.MAX);
           return true;
         };
     node.data().batches().commit(new Write<>(removal, 0)).toCompletableFuture().join();

@@ -69,6 +69,7 @@ final class Routes {
     routes.put("POST checkpoints", checkpoints::open);
     routes.put("GET checkpoints", checkpoints::list);
     routes.put("GET checkpoints/*", checkpoints::find);
+    routes.put("DELETE checkpoints/*", checkpoints::end);
     routes.put("PUT checkpoints/*/nodes/*", checkpoints::submit);
     routes.put("GET checkpoints/*/nodes/*/state", checkpoints::state);
     routes.put("POST groups/*/members/*/poll", PollRoutes::poll);

@@ -111,12 +111,13 @@ final class CheckpointScheduler {
   }
 
   private void remove(int retain, int before) {
-    boolean due = Retention.due(writer.state().checkpoints(), retain, clock.time());
+    boolean due =
+        Retention.due(writer.state().checkpoints(), retain, checkpoints::retain, clock.time());
     if (removing.mine(due, before, clock.elapsed())) {
       var unused =
           writer.submit(
               batch -> {
-                Retention.apply(batch, retain, REMOVALS);
+                Retention.apply(batch, retain, checkpoints::retain, REMOVALS);
                 return true;
               },
               CheckpointService.CELL_BYTES * REMOVALS);

@@ -12,6 +12,7 @@ import io.parley.node.error.LimitReachedException;
 import io.parley.node.error.MergeConflictException;
 import io.parley.node.error.NodeNotRegisteredException;
 import io.parley.node.error.ParleyException;
+import io.parley.node.error.ReplicationException;
 import io.parley.node.error.StaleStateException;
 import io.parley.node.error.UnknownNameException;
 import io.parley.node.writer.NodeClock;
@@ -21,9 +22,10 @@ import io.parley.node.writer.Writes;
 import io.parley.replica.BarrierCell;
 import io.parley.replica.RegisterCell;
 import io.parley.replica.Store;
+import io.parley.replica.UnknownKindException;
 import io.parley.replica.WriteBatch;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -32,12 +34,13 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Global checkpoints: opening, submitting, ending, reading, and the policy. Thread-safe.
+ * Global checkpoints: opening, submitting, ending, reading, and the policies. Thread-safe.
  *
  * <p>A refused request fails with {@link UnknownNameException}, {@link NodeNotRegisteredException},
  * {@link StaleStateException}, {@link MergeConflictException} or {@link LimitReachedException}, and
@@ -63,13 +66,24 @@ public final class CheckpointService {
    * @param id defaults to a fresh id
    * @param expected defaults to this node and its peers that are not removed
    * @param timeout defaults to the policy's timeout
-   * @param automatic defaults to true
+   * @param automatic defaults to true, and in a series to false
+   * @param series defaults to none
    */
   public record OpeningRequest(
       @Nullable String id,
       @Nullable Collection<String> expected,
       @Nullable Duration timeout,
-      @Nullable Boolean automatic) {}
+      @Nullable Boolean automatic,
+      @Nullable String series) {
+    /** A request without a series. */
+    public OpeningRequest(
+        @Nullable String id,
+        @Nullable Collection<String> expected,
+        @Nullable Duration timeout,
+        @Nullable Boolean automatic) {
+      this(id, expected, timeout, automatic, null);
+    }
+  }
 
   /** Opens a checkpoint. Repeating a request gives the same answer. */
   public CompletionStage<CheckpointView> open(OpeningRequest opening) {
@@ -78,26 +92,42 @@ public final class CheckpointService {
 
   /** As {@link #open}, for the caller to commit. */
   public Write<CheckpointView> opening(OpeningRequest opening) {
-    Duration timeout = opening.timeout() == null ? policy().timeout() : opening.timeout();
+    String series = opening.series();
+    Duration asked = opening.timeout();
     // The policy's bounds hold for every opening.
-    CheckpointPolicy checked = new CheckpointPolicy(Optional.empty(), timeout, 1);
+    Duration timeout =
+        new CheckpointPolicy(Optional.empty(), asked == null ? policy(series).timeout() : asked, 1)
+            .timeout();
     return new Write<>(
         granted(
             batch -> {
               BarrierCell barrier =
                   Checkpoints.open(
                       batch,
+                      series,
                       opening.id(),
-                      expected(opening.expected()),
-                      checked.timeout(),
-                      opening.automatic() == null || opening.automatic());
+                      expected(opening),
+                      asked == null ? joinedTimeout(batch, opening).orElse(timeout) : timeout,
+                      opening.automatic() == null ? series == null : opening.automatic());
               return view(Checkpoints.require(batch.checkpoints(), barrier.id()));
             }),
         CELL_BYTES);
   }
 
+  /** A participant that comes after a change of the policy must still meet the others. */
+  private static Optional<Duration> joinedTimeout(WriteBatch batch, OpeningRequest opening) {
+    return Optional.ofNullable(opening.id())
+        .filter(id -> opening.series() != null)
+        .flatMap(id -> Checkpoint.of(batch.checkpoints(), id))
+        .map(known -> Duration.of(known.barrier().timeoutMicros(), ChronoUnit.MICROS));
+  }
+
   /** Runs on the writer, so the expected nodes are checked when the opening is written. */
-  private SortedSet<String> expected(@Nullable Collection<String> asked) {
+  private SortedSet<String> expected(OpeningRequest opening) {
+    Collection<String> asked = opening.expected();
+    if (asked != null && opening.series() != null) {
+      return new TreeSet<>(asked);
+    }
     SortedSet<String> registered = registered();
     if (asked == null) {
       return registered;
@@ -124,13 +154,23 @@ public final class CheckpointService {
   /**
    * Like {@link #submit}, for an API caller. A state that is new to the checkpoint must fit within
    * the storage limit.
+   *
+   * @param guard throws if the caller may not submit. It runs on the writer, because the id may
+   *     have passed to another series during the upload
    */
   CompletionStage<Checkpoints.Submitted> submitWithin(
-      Limit bytes, String id, String node, long logicalTime, StateHead head) {
+      Limit bytes,
+      Consumer<Checkpoint> guard,
+      String id,
+      String node,
+      long logicalTime,
+      StateHead head) {
     return writer.submit(
         granted(
             batch -> {
-              if (!Checkpoints.require(batch.checkpoints(), id).headers().containsKey(node)) {
+              Checkpoint checkpoint = Checkpoints.require(batch.checkpoints(), id);
+              guard.accept(checkpoint);
+              if (!checkpoint.headers().containsKey(node)) {
                 bytes.require(batch.usage().bytes(), head.size());
               }
               return Checkpoints.submit(batch, id, node, logicalTime, head);
@@ -157,7 +197,18 @@ public final class CheckpointService {
 
   /** Aborts an open checkpoint, or removes a finished one. */
   public Write<Checkpoints.Ended> ending(String id) {
-    return new Write<>(granted(batch -> Checkpoints.end(batch, id)), CELL_BYTES);
+    return ending(id, checkpoint -> {});
+  }
+
+  /** As {@link #ending(String)}, unless the guard throws. */
+  public Write<Checkpoints.Ended> ending(String id, Consumer<Checkpoint> guard) {
+    return new Write<>(
+        granted(
+            batch -> {
+              guard.accept(Checkpoints.require(batch.checkpoints(), id));
+              return Checkpoints.end(batch, id);
+            }),
+        CELL_BYTES);
   }
 
   /** The checkpoint with this id. */
@@ -170,16 +221,25 @@ public final class CheckpointService {
                     "checkpoint: got \"" + id + "\", want one that is known at this node"));
   }
 
-  /** All checkpoints, most recently opened first. */
+  /** The checkpoints of all series and of none, most recently opened first. */
   public List<CheckpointView> all() {
     return Checkpoint.all(writer.state().checkpoints()).stream().map(this::view).toList();
   }
 
-  /** The most recently completed checkpoint, if any. */
+  /** The most recently completed checkpoint without a series, if any. */
   public Optional<CheckpointView> latest() {
-    return all().stream()
-        .filter(view -> view.status() == Checkpoint.Status.COMPLETE)
-        .max(Comparator.comparingLong(view -> view.checkpoint().completedAt()));
+    return latest(null);
+  }
+
+  /** In a series, the complete checkpoint that was opened last; for null, as {@link #latest()}. */
+  public Optional<CheckpointView> latest(@Nullable String series) {
+    Stream<Checkpoint> complete =
+        Checkpoint.all(writer.state().checkpoints()).stream()
+            .filter(one -> one.isIn(series) && one.complete());
+    return (series == null
+            ? complete.max(Comparator.comparingLong(Checkpoint::completedAt))
+            : complete.findFirst())
+        .map(this::view);
   }
 
   private CheckpointView view(Checkpoint checkpoint) {
@@ -191,40 +251,19 @@ public final class CheckpointService {
 
   // ---- policy ----
 
-  /** The current policy. */
+  /** The cluster's policy. */
   public CheckpointPolicy policy() {
-    return policy(name -> store.only(RegisterCell.KIND, name));
+    return policy(null);
   }
 
-  private static CheckpointPolicy policy(Function<String, Optional<RegisterCell>> registers) {
-    CheckpointPolicy policy =
-        with(
-            CheckpointPolicy.DEFAULT,
-            registers.apply(CheckpointPolicy.REGISTER),
-            CheckpointPolicy::withLines);
-    for (Field field : Field.values()) {
-      policy =
-          with(
-              policy,
-              registers.apply(field.register()),
-              (before, text) -> before.with(field, text));
-    }
-    return policy;
+  /** The policy that holds in a series; for null, the cluster's. */
+  public CheckpointPolicy policy(@Nullable String series) {
+    return PolicyRegisters.read(name -> store.only(RegisterCell.KIND, name), series);
   }
 
-  private static CheckpointPolicy with(
-      CheckpointPolicy before,
-      Optional<RegisterCell> register,
-      BiFunction<CheckpointPolicy, String, CheckpointPolicy> change) {
-    if (register.isEmpty() || register.get().deleted()) {
-      return before;
-    }
-    try {
-      return change.apply(before, new String(register.get().value(), StandardCharsets.UTF_8));
-    } catch (IllegalArgumentException e) {
-      // A later release may allow values that this one does not. Keep the previous value.
-      return before;
-    }
+  /** How many checkpoints a series keeps. */
+  public int retain(String series) {
+    return policy(series).retain();
   }
 
   /**
@@ -234,19 +273,13 @@ public final class CheckpointService {
    * @param fields as {@link CheckpointPolicy#text} writes them
    */
   public Write<CheckpointPolicy> changing(Map<Field, String> fields) {
+    return changing(null, fields);
+  }
+
+  /** As {@link #changing(Map)}, for a series. An empty value makes it follow the cluster again. */
+  public Write<CheckpointPolicy> changing(@Nullable String series, Map<Field, String> fields) {
     return new Write<>(
-        batch -> {
-          CheckpointPolicy after = policy(batch::register);
-          for (Map.Entry<Field, String> field : fields.entrySet()) {
-            after = after.with(field.getKey(), field.getValue());
-          }
-          for (Field field : fields.keySet()) {
-            batch.put(
-                field.register(), "text/plain", after.text(field).getBytes(StandardCharsets.UTF_8));
-          }
-          return after;
-        },
-        Field.values().length * CELL_BYTES);
+        batch -> PolicyRegisters.change(batch, series, fields), Field.values().length * CELL_BYTES);
   }
 
   /** Translates the core's refusals into this layer's exceptions. */
@@ -256,6 +289,8 @@ public final class CheckpointService {
         return operation.apply(batch);
       } catch (CheckpointRefusedException e) {
         throw translated(e);
+      } catch (UnknownKindException e) {
+        throw new ReplicationException(e.getMessage(), e);
       }
     };
   }

@@ -45,6 +45,9 @@ final class CheckpointVerification {
         pin.close();
       }
     }
+    if (checkpoint.headers().isEmpty()) {
+      mismatch("The checkpoint has no states, so there is nothing to verify.");
+    }
     if (checkpoint.complete()) {
       Hash root = checkpoint.combined().root();
       if (told.isEmpty() || !told.get().combinedRoot().equals(root)) {

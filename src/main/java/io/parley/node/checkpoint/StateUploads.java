@@ -1,5 +1,6 @@
 package io.parley.node.checkpoint;
 
+import io.parley.checkpoint.Checkpoint;
 import io.parley.checkpoint.Checkpoints;
 import io.parley.checkpoint.ChunkStore;
 import io.parley.checkpoint.StateHead;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 
 /** Takes in the states that applications submit. Thread-safe. */
 public final class StateUploads {
@@ -43,6 +45,7 @@ public final class StateUploads {
    * Reads the body to its end, storing it as it comes, and submits it. Blocks while it reads.
    *
    * @param user who submits it
+   * @param guard throws if the user may not submit this state to the checkpoint
    * @param stated the root that the body must have
    * @param body the state; its exceptions propagate, and the partial upload is discarded
    * @return fails as {@link CheckpointService} says
@@ -51,6 +54,7 @@ public final class StateUploads {
    */
   public CompletionStage<Checkpoints.Submitted> submit(
       String user,
+      BiConsumer<Checkpoint, StateHead> guard,
       String id,
       String node,
       long logicalTime,
@@ -73,7 +77,8 @@ public final class StateUploads {
       }
       StateWriter.Stored stored = writer.finish();
       return checkpoints
-          .submitWithin(bytes, id, node, logicalTime, head)
+          .submitWithin(
+              bytes, checkpoint -> guard.accept(checkpoint, head), id, node, logicalTime, head)
           .whenComplete((submitted, failure) -> stored.pin().close());
     } finally {
       place.close();

@@ -79,8 +79,8 @@ public final class StoredStates {
   public record Increment(long size, long newBytes, Optional<String> since) {}
 
   /**
-   * Compares a state with the node's previous one. Automatic and submitted states are separate
-   * series. Fails like {@link #open}.
+   * Compares a state with the node's previous one. It must be of the same series, and automatic if
+   * this one is. Fails like {@link #open}.
    */
   public Increment increment(String id, String node) {
     Checkpoint checkpoint = checkpoints.find(id).checkpoint();
@@ -89,6 +89,7 @@ public final class StoredStates {
         checkpoints.all().stream()
             .map(CheckpointView::checkpoint)
             .filter(other -> other.complete() && other.headers().containsKey(node))
+            .filter(other -> other.isIn(checkpoint.series()))
             .filter(other -> other.barrier().automatic() == checkpoint.barrier().automatic())
             .filter(other -> other.openedAt() < checkpoint.openedAt())
             .max(Comparator.comparingLong(Checkpoint::openedAt))

@@ -133,7 +133,7 @@ public final class RegisterService {
   private static void refuseReserved(String name) {
     if (name.equals(CheckpointPolicy.REGISTER)
         || Arrays.stream(CheckpointPolicy.Field.values())
-            .anyMatch(f -> name.equals(f.register()))) {
+            .anyMatch(f -> name.equals(f.register()) || name.startsWith(f.register() + "/"))) {
       throw new MergeConflictException(
           "register: got \"%s\", which holds the policy of checkpoints, want another name; PATCH /checkpoints/policy changes it"
               .formatted(name));

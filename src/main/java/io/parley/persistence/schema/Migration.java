@@ -51,7 +51,8 @@ public final class Migration {
           "V23__segments.sql",
           "V24__entry_blocks.sql",
           "V25__lookup.sql",
-          "V26__views_in_segments.sql");
+          "V26__views_in_segments.sql",
+          "V28__checkpoint_series.sql");
 
   private static final String FOLDER = "db/migration/";
 

@@ -324,6 +324,43 @@ public interface ClientContract {
   }
 
   @Test
+  default void eachSeriesHasItsOwnCheckpoints() {
+    String series = name("shop");
+    Checkpoints shop = client("n1").checkpoints(series + "/eu").withLevel(ReplicationLevel.ALL);
+    Checkpoints mailer = client("n2").checkpoints(name("mailer")).withLevel(ReplicationLevel.ALL);
+    Set<String> till = Set.of("till");
+    assertEquals(Optional.empty(), shop.latest());
+    shop.open(series + "-1", till);
+    shop.submit(series + "-1", "till", 1, new byte[] {1});
+    refused("merge-conflict", () -> mailer.open(series + "-1", till));
+    mailer.open(series + "-m", till);
+    mailer.submit(series + "-m", "till", 1000, new byte[] {9});
+    shop.withTimeout(Duration.ofDays(1)).open(series + "-2", till);
+    refused("merge-conflict", () -> shop.withTimeout(Duration.ofDays(2)).open(series + "-2", till));
+    shop.end(series + "-2");
+    shop.open(series + "-3", till);
+    shop.submit(series + "-3", "till", 3, new byte[] {3});
+
+    Checkpoints other = client("n3").checkpoints(series + "/eu");
+    assertEquals(
+        List.of(Checkpoint.Status.COMPLETE, Checkpoint.Status.ABORTED, Checkpoint.Status.COMPLETE),
+        other.list().stream().map(Checkpoint::status).toList());
+    Checkpoint latest = other.latest().orElseThrow();
+    assertEquals(series + "-3", latest.id());
+    assertEquals(Optional.of(series + "/eu"), latest.series());
+    String before = other.before(latest.id()).orElseThrow().id();
+    assertArrayEquals(new byte[] {1}, other.state(before, "till"));
+    assertEquals(Optional.empty(), other.before(before));
+    refused("unknown-name", () -> other.before(series + "-m"));
+    assertTrue(client("n3").checkpoints().list().stream().allMatch(one -> one.series().isEmpty()));
+
+    shop.list().forEach(one -> shop.end(one.id()));
+    assertEquals(List.of(), other.list());
+    assertEquals(series + "-m", mailer.latest().orElseThrow().id());
+    mailer.end(series + "-m");
+  }
+
+  @Test
   default void badCallsAreRefused() {
     Parley parley = client("n1");
     refused("invalid-request", () -> parley.log().read("no cursor", 1));

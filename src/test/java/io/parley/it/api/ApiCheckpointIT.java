@@ -17,6 +17,7 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -303,5 +304,112 @@ class ApiCheckpointIT extends ApiTest {
     assertNull(fault(api.call("PUT", register, bytes("x")), 409, "merge-conflict"));
     assertNull(fault(api.call("DELETE", register, null), 409, "merge-conflict"));
     assertEquals(value, api.get(register).is(200).text());
+  }
+
+  private Answer openIn(String series, String id, String more) {
+    return checkpoints.open(
+        "{\"series\":\"%s\",\"id\":\"%s\",\"expectedNodes\":[\"till\"]%s}"
+            .formatted(series, id, more));
+  }
+
+  private List<String> listed(String query) {
+    return api
+        .get("/checkpoints?limit=1000" + query)
+        .is(200)
+        .json()
+        .getJsonArray("items")
+        .getValuesAs(JsonObject.class)
+        .stream()
+        .map(one -> one.getString("id"))
+        .toList();
+  }
+
+  private Answer policyOf(String series, String change) {
+    return api.call(
+        "PATCH", "/checkpoints/policy?series=" + series, bytes(change), "Content-Type", JSON);
+  }
+
+  @Test
+  void aSeriesHasItsOwnLatestLogicalTimesAndRetention() {
+    String shop = checkpoints.name("shop");
+    String mailer = checkpoints.name("mailer");
+    assertNull(fault(api.get("/checkpoints/latest?series=" + shop), 404, "unknown-name"));
+    JsonObject opened = openIn(shop, shop + "-1", "").is(201).json();
+    assertEquals(shop, opened.getString("series"));
+    assertFalse(opened.getBoolean("automatic"));
+    assertFalse(
+        api.call("POST", path(shop + "-1") + "/verification", null)
+            .is(200)
+            .json()
+            .getBoolean("valid"));
+    checkpoints.submit(shop + "-1", "till", 1, random(1)).is(201);
+    assertEquals(2, policyOf(mailer, "{\"retain\":2}").is(200).json().getInt("retain"));
+    for (int i = 0; i < 7; i++) {
+      openIn(mailer, mailer + "-" + i, "").is(201);
+      checkpoints.submit(mailer + "-" + i, "till", 1000 + i, random(2)).is(201);
+    }
+    eventually(
+        "the mailer keeps two",
+        () -> listed("&series=" + mailer),
+        List.of(mailer + "-6", mailer + "-5")::equals);
+
+    assertEquals(
+        shop + "-1", api.get("/checkpoints/latest?series=" + shop).is(200).json().getString("id"));
+    openIn(shop, shop + "-2", "").is(201);
+    checkpoints.submit(shop + "-2", "till", 2, random(3)).is(201);
+    assertEquals(
+        shop + "-1",
+        api.get(path(shop + "-2", "till") + "/increment").is(200).json().getString("since"));
+    assertTrue(
+        api.call("POST", path(shop + "-1") + "/verification", null)
+            .is(200)
+            .json()
+            .getBoolean("valid"));
+    assertFalse(listed("").contains(shop + "-1"));
+    assertFalse(api.get("/checkpoints/latest").text().contains(shop));
+    assertTrue(listed("&series=*").containsAll(List.of(shop + "-1", mailer + "-6")));
+    assertTrue(api.get("/metrics").text().matches("(?s).*\nparley_checkpoint_series\\S* [1-9].*"));
+    Answer taken = openIn(mailer, shop + "-1", "");
+    assertNull(fault(taken, 409, "merge-conflict"));
+    assertTrue(taken.text().contains("another series"), taken::text);
+  }
+
+  @Test
+  void aSeriesFollowsTheClustersPolicyUnlessItHasItsOwn() {
+    String shop = checkpoints.name("shop");
+    JsonObject own = policyOf(shop, "{\"timeout\":\"1h\"}").is(200).json();
+    assertEquals("PT1H", own.getString("timeout"));
+    assertEquals(100, own.getInt("retain"));
+    assertEquals(own, api.get("/checkpoints/policy?series=" + shop).is(200).json());
+    assertEquals("PT1M", api.get("/checkpoints/policy").is(200).json().getString("timeout"));
+    JsonObject opened = openIn(shop, shop, "").is(201).json();
+    assertEquals(
+        Duration.ofHours(1),
+        Duration.between(
+            Instant.parse(opened.getString("opened")),
+            Instant.parse(opened.getString("deadline"))));
+
+    assertEquals("PT1M", policyOf(shop, "{\"timeout\":null}").is(200).json().getString("timeout"));
+    assertEquals(opened, openIn(shop, shop, "").is(200).json());
+    api.call("DELETE", path(shop), null).is(200);
+    for (Answer bad :
+        List.of(
+            policyOf(shop, "{\"interval\":\"1h\"}"),
+            policyOf(shop, "{\"retain\":0}"),
+            policyOf("", "{\"retain\":1}"),
+            api.get("/checkpoints/latest?series="),
+            api.get("/checkpoints/latest?series=*"),
+            api.get("/checkpoints?series=a%20b"),
+            openIn("", shop + "-2", ""),
+            openIn(shop, shop + "-2", ",\"automatic\":true"))) {
+      assertNull(fault(bad, 400, "invalid-request"));
+    }
+    api.call(
+            "PUT",
+            "/registers/parley.checkpoint.policy.retain%2F" + shop,
+            bytes("1"),
+            "Content-Type",
+            "text/plain")
+        .is(409);
   }
 }

@@ -104,6 +104,31 @@ class CommandLineIT extends ApiTest {
     line("checkpoints state latest n1 -o", state).expect(0);
     Path proof = Files.writeString(folder.resolve("proof"), line("checkpoints proof @ n1").out());
     line("verify --id @", proof, "--root", root, "--state", state).expect(0, "proved");
+    line("checkpoints open @ --expect n1 --wait").expect(0, "existed already", "It is complete");
+    line("checkpoints delete @").expect(0, "removed");
+  }
+
+  @Test
+  void aSeriesIsListedProvedAndGivenAPolicy() throws IOException {
+    line("checkpoints policy --series @/eu --retain 77 --within 1h").expect(0, "77");
+    assertFalse(
+        json(line("checkpoints open @ --series @/eu --expect till --json")).flag("existed"));
+    line("checkpoints verify @").expect(1, "has no states");
+    api.call("PUT", "/checkpoints/" + name + "/nodes/till?logicalTime=1", bytes("a state")).is(201);
+    assertFalse(line("checkpoints list").expect(0).out().contains(name));
+    line("checkpoints list --series @/eu").expect(0, name);
+    line("checkpoints list --all").expect(0, "SERIES", name + "/eu");
+    line("checkpoints verify latest --series @/eu").expect(0, name + " match");
+    line("checkpoints show @ --series @/eu").expect(2, "only with latest");
+    String root = json(line("checkpoints show latest --series @/eu --json")).text("combinedRoot");
+    Path state = folder.resolve("state");
+    line("checkpoints state @ till -o", state).expect(0);
+    String text = line("checkpoints proof @ till").out();
+    Path proof = Files.writeString(folder.resolve("proof"), text);
+    line("verify", proof, "--root", root, "--state", state).expect(0, "of series " + name + "/eu");
+    Files.writeString(proof, text.replace("/eu", "/us"));
+    line("verify", proof, "--root", root, "--state", state).expect(1, "opening in the header");
+    assertFalse(line("checkpoints policy --series @/eu --reset").expect(0).out().contains("77"));
     line("checkpoints delete @").expect(0, "removed");
   }
 

@@ -389,6 +389,23 @@ class PageIT extends ClusterTest {
   }
 
   @Test
+  void aSeriesIsListedAndProvedInTheBrowser() {
+    String id = "page-" + System.nanoTime();
+    NodeClient node = cluster.client(0);
+    String opening = "{\"series\":\"web/shop\",\"id\":\"%s\",\"expectedNodes\":[\"till\"]}";
+    node.call("POST", "/checkpoints", NodeClient.JSON, opening.formatted(id)).expect(201);
+    node.call("PUT", "/checkpoints/" + id + "/nodes/till?logicalTime=1", "text/plain", "a state")
+        .expect(201);
+    page.logIn(cluster.server(0));
+    page.open("checkpoints", "Trigger checkpoint");
+    page.see(keyed(id), "web/shop");
+    page.click(keyed(id));
+    page.press(keyed("till"), "Verify");
+    page.see("Verified in this browser");
+    node.call("DELETE", "/checkpoints/" + id, null, null).expect(200);
+  }
+
+  @Test
   @Tag(Tier.FULL)
   void everyViewCanBeUsedWithoutEyesOrAMouseAndFitsAPhone() throws IOException {
     NodeClient node = cluster.client(0);

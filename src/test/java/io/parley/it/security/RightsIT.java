@@ -495,6 +495,13 @@ class RightsIT extends ApiTest {
   void aStateNeedsTheRightToReadEverything() {
     String node = "/checkpoints/" + id + "/nodes/n1";
     String readsAll = Tokens.restricted("readStreams=** readNames=*");
+    call(readsAll, "GET", node + "/state", null).is(404);
+    call(
+            null,
+            "POST",
+            "/checkpoints",
+            "{'id':'%s','automatic':false,'expectedNodes':['n1']}".formatted(id))
+        .is(201);
     for (String part : List.of("/state", "/proofs/0", "/increment")) {
       for (String method : List.of("GET", "HEAD")) {
         call(Tokens.restricted("readStreams=**"), method, node + part, null).is(403);
@@ -503,6 +510,48 @@ class RightsIT extends ApiTest {
       }
     }
     call(readsAll, "PUT", node + "?logicalTime=1", "1").is(403);
+    call(Tokens.restricted("readNames=* writeNames=*"), "PUT", node + "?logicalTime=1", "1")
+        .is(403);
+    String writer = Tokens.good(Role.WRITER);
+    call(writer, "POST", "/checkpoints", "{}").is(403);
+    call(writer, "DELETE", "/checkpoints/" + id, null).is(403);
+    call(null, "DELETE", "/checkpoints/" + id, null).is(200);
+  }
+
+  @Test
+  void aSeriesCountsAsAName() {
+    String app = Tokens.restricted("readNames=%s writeNames=%s".formatted(own, own));
+    String other = Tokens.restricted("readNames=%s writeNames=%s".formatted(hidden, hidden));
+    String opening = "{'series':'%s','id':'%s','expectedNodes':['till']}".formatted(own, id);
+    String checkpoint = "/checkpoints/" + id;
+    String till = checkpoint + "/nodes/till";
+    call(app, "GET", till + "/state", null).is(404);
+    call(other, "POST", "/checkpoints", opening).is(403);
+    call(app, "POST", "/checkpoints", opening).is(201);
+    call(other, "PUT", till + "?logicalTime=1", "1").is(403);
+    String root = call(app, "PUT", till + "?logicalTime=1", "1").is(201).json().getString("root");
+    for (String path :
+        List.of(
+            checkpoint,
+            till + "/state",
+            till + "/proofs/0",
+            till + "/increment",
+            "/checkpoints?series=" + own,
+            "/checkpoints/latest?series=" + own,
+            "/checkpoints/policy?series=" + own)) {
+      call(app, "GET", path, null).is(200);
+      call(other, "GET", path, null).is(403);
+    }
+    assertTrue(column(read(app, "/checkpoints?series=*"), "id").contains(id));
+    assertFalse(column(read(other, "/checkpoints?series=*"), "id").contains(id));
+
+    String blind = Tokens.restricted("writeNames=" + own);
+    assertFalse(call(blind, "POST", "/checkpoints", opening).is(200).text().contains(root));
+    assertFalse(call(blind, "PUT", till + "?logicalTime=1", "2").is(409).text().contains(root));
+    call(app, "PATCH", "/checkpoints/policy?series=" + own, "{'retain':1}").is(403);
+    call(other, "DELETE", checkpoint, null).is(403);
+    assertEquals(
+        "removed", call(app, "DELETE", checkpoint, null).is(200).json().getString("ended"));
   }
 
   @Test

@@ -12,6 +12,7 @@ import io.parley.released.Released;
 import io.parley.released.SavedFiles;
 import io.parley.replica.Absence;
 import io.parley.replica.ArchiveCell;
+import io.parley.replica.BarrierCell;
 import io.parley.replica.ElementCell;
 import io.parley.replica.MaxCell;
 import io.parley.replica.UserCell;
@@ -109,6 +110,9 @@ final class SampleData {
     if (release.speaks(ElementCell.SINCE)) {
       setsAndMaps();
     }
+    if (release.speaks(BarrierCell.SERIES_SINCE)) {
+      series();
+    }
     streams.ifPresent(SampleStreams::writeWhatStaysLocal);
     checkpoints();
     streams.ifPresent(SampleStreams::writeGroups);
@@ -201,6 +205,17 @@ final class SampleData {
     n1.call("DELETE", "/sites/closed", null, null).expect(204);
   }
 
+  private void series() {
+    for (String id : List.of("shop-1", "shop-2")) {
+      String opening = "{\"series\":\"shop\",\"id\":\"%s\",\"expectedNodes\":[\"till\"]}";
+      n1.call("POST", "/checkpoints", JSON, opening.formatted(id)).expect(201);
+      n1.call("PUT", "/checkpoints/" + id + "/nodes/till?logicalTime=1", "text/plain", id)
+          .expect(201);
+    }
+    n1.call("DELETE", "/checkpoints/shop-1", null, null).expect(200);
+    n1.call("PATCH", "/checkpoints/policy?series=shop", JSON, "{\"retain\":3}").expect(200);
+  }
+
   private void checkpoints() {
     for (String id : List.of("automatic", "submitted", "aborted", "removed")) {
       String opening = "{\"id\":\"%s\",\"automatic\":%s,\"expectedNodes\":[\"n1\",\"n2\"]}";
@@ -279,6 +294,10 @@ final class SampleData {
       responses.record("/checkpoints/submitted/nodes/" + node + "/state");
       responses.record("/checkpoints/submitted/nodes/" + node + "/proofs/0");
       responses.record("/checkpoints/automatic/nodes/" + node + "/proofs/0");
+    }
+    if (release.speaks(BarrierCell.SERIES_SINCE)) {
+      responses.record("/checkpoints?series=shop");
+      responses.record("/checkpoints/shop-2/nodes/till/proofs/0");
     }
     responses.record("/gossip", "fanout");
     responses.record("/peers/n2", "node");

@@ -382,7 +382,7 @@ public final class CheckpointNodes implements AutoCloseable {
       try {
         return checkpoints
             .uploads()
-            .submit("ann", id, node, time, stated, state)
+            .submit("ann", (checkpoint, head) -> {}, id, node, time, stated, state)
             .toCompletableFuture()
             .join();
       } catch (IOException e) {

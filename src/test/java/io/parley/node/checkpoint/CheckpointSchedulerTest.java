@@ -16,6 +16,7 @@ import io.parley.persistence.CompletedCheckpoint;
 import io.parley.replica.HeaderCell;
 import io.parley.replica.Limits;
 import io.parley.replica.StoreException;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -428,5 +429,35 @@ class CheckpointSchedulerTest {
     nodes.restart("n1");
     assertEquals(List.of("last"), completed(nodes.node("n1")));
     assertEquals(totals, nodes.node("n1").checkpoints.totals());
+  }
+
+  @Test
+  void aSeriesKeepsWhatItsOwnPolicySays() {
+    CheckpointNodes.Member n1 = start("n1", "n2");
+    CheckpointService service = n1.checkpoints.service();
+    policy(n1, null, 1);
+    n1.commit(service.changing("shop", Map.of(Field.RETAIN, "2")));
+    for (int i = 1; i <= 3; i++) {
+      for (String series : List.of("shop", "mailer")) {
+        String id = series + i;
+        n1.commit(
+            service.opening(
+                new CheckpointService.OpeningRequest(id, List.of("till"), null, null, series)));
+        n1.submit(id, "till", i, Optional.empty(), new ByteArrayInputStream(new byte[] {(byte) i}));
+      }
+    }
+    nodes.settle();
+    assertEquals(
+        List.of("mailer3", "shop3", "shop2"),
+        all(nodes.node("n2")).stream().map(Checkpoint::id).toList());
+    assertEquals(Optional.empty(), service.latest());
+    assertEquals("shop3", service.latest("shop").orElseThrow().checkpoint().id());
+    assertEquals(Optional.of("shop2"), n1.checkpoints.states().increment("shop3", "till").since());
+    assertTrue(n1.checkpoints.verify("shop2").toCompletableFuture().join().valid());
+
+    n1.commit(service.changing("shop", Map.of(Field.RETAIN, "")));
+    assertEquals(1, service.retain("shop"));
+    nodes.settle();
+    assertEquals(List.of("mailer3", "shop3"), all(n1).stream().map(Checkpoint::id).toList());
   }
 }
