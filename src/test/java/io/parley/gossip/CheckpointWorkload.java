@@ -229,10 +229,24 @@ final class CheckpointWorkload implements Request {
     if (all.size() > 2) {
       Checkpoint last = all.get(2 + random.nextInt(all.size() - 2));
       if (series == null) {
-        batch.remove(null, last.openedAt());
+        removeUpTo(batch, last.openedAt());
       } else if (last.isIn(series)) {
         batch.writeImplied(stamp -> new RemovalCell(stamp, null, last.openedAt(), series));
       }
+    }
+  }
+
+  /** The widest removal that a node without series can write. */
+  static Request removalOfAll() {
+    return (batch, history, staged) ->
+        staging(batch, staged, () -> removeUpTo(batch, batch.nextTimestamp() - 1));
+  }
+
+  /** An earlier removal may reach further, and would cover this one at once. */
+  private static void removeUpTo(WriteBatch batch, long opened) {
+    if (batch.checkpoints().all().stream()
+        .noneMatch(cell -> cell.id() == null && cell.series() == null && cell.opened() > opened)) {
+      batch.remove(null, opened);
     }
   }
 

@@ -38,8 +38,10 @@ final class SeriesWorld extends StreamWorld {
       return;
     }
     SimulatedNode node = any(world.nodes());
-    if (node.up()) {
-      boolean inSeries = node.versions().include(BarrierCell.SERIES_SINCE) && random.nextInt(4) > 0;
+    if (node.up() && !node.versions().include(BarrierCell.SERIES_SINCE)) {
+      node.ask(CheckpointWorkload.removalOfAll());
+    } else if (node.up()) {
+      boolean inSeries = random.nextInt(4) > 0;
       node.ask(
           CheckpointWorkload.in(inSeries ? any(List.of("shop", "mailer")) : null, node, world));
     }
