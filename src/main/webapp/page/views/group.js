@@ -1,9 +1,10 @@
-import {Refusal, get, path, send} from '../client.js';
+import {Refusal, call, get, path, send} from '../client.js';
 import {el} from '../dom.js';
 import {List} from '../list.js';
+import {download} from '../payload.js';
 import {table} from '../table.js';
 import {count, number, seconds, size, span} from '../text.js';
-import {button, empty, facts, heading, hint, input, keyed, loading, notice, panel, stat, timestamp} from '../ui.js';
+import {button, empty, facts, field, heading, hint, input, keyed, loading, notice, panel, stat, timestamp} from '../ui.js';
 import {parkedPanel} from './parked.js';
 import {lagStat, movePanel, partitionPanel} from './partitions.js';
 import {sinkLink, sinksOf} from './sinks/links.js';
@@ -27,6 +28,8 @@ import {startFields, startOf} from './start.js';
 
 /** Few enough to keep the partitions in sight. */
 const PARKED_PAGE_SIZE = 10;
+
+const UPLOAD_TIMEOUT = 3_600_000;
 
 /**
  * One consumer group.
@@ -138,9 +141,26 @@ function tools(view, api, group) {
   });
   return [
     view.user.may('parley-writer') && button('Request checkpoint', request, {disabled: group.members.length === 0}),
+    view.user.may('parley-writer') && download(view, 'Download savepoint', path('groups', group.name, 'savepoint'), `${group.name}.savepoint`),
+    view.user.may('parley-admin') && button('Load savepoint', () => load(view, group), {class: 'danger'}),
     view.user.may('parley-admin') && button('Rewind', () => rewind(view, api, group), {class: 'danger'}),
     view.user.may('parley-writer') && button('Delete', () => remove(view, group), {class: 'danger'}),
   ];
+}
+
+/** @type {(view: View, group: Group) => void} */
+function load(view, {name}) {
+  const content = [
+    el('p', {}, 'The file replaces the group’s cursors, states and parked entries, and the members handle all later entries again.'),
+    field('Savepoint', input('file', {type: 'file'}), 'Its states may have data that was erased after it was saved.'),
+    el('fieldset', {}, el('label', {}, input('discardExpired', {type: 'checkbox', required: false}), 'Give up its parked entries that have expired')),
+  ];
+  view.dialog({title: `Load a savepoint into ${name}`, verb: 'Load', danger: true, content}, async form => {
+    const where = `${path('groups', name, 'savepoint')}?discardExpired=${form.has('discardExpired')}`;
+    const body = /** @type {File} */ (form.get('file'));
+    await call('POST', where, {body, headers: {'Content-Type': 'application/octet-stream'}, timeout: UPLOAD_TIMEOUT});
+    return `Loaded ${body.name} into ${name}.`;
+  });
 }
 
 /** @type {(view: View, group: Group) => void} */

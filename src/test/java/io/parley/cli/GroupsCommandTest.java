@@ -2,11 +2,13 @@ package io.parley.cli;
 
 import static io.parley.client.testing.LoopbackCluster.json;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import com.sun.net.httpserver.HttpHandler;
 import io.parley.cli.remote.EntryName;
 import io.parley.cli.remote.Fields;
+import io.parley.client.testing.LoopbackCluster;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -14,6 +16,9 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.NullMarked;
@@ -121,5 +126,41 @@ class GroupsCommandTest extends CommandFixture {
     parley("groups discard mailer", parked().get(0).text("ref")).expect(0, "Discarded 1 entry");
     assertNotNull(keys.get(0));
     assertEquals(List.of(keys.get(0), keys.get(0)), keys);
+  }
+
+  @Test
+  void aSavepointBringsBackTheParkedEntriesOnceDespiteALostResponse() {
+    Path file = folder.resolve("mailer.savepoint");
+    parley("groups save mailer", file).expect(0, "Saved mailer", "3 entries parked");
+    parley("groups save mailer", file).expect(2, "--force");
+    parley("groups discard mailer --all --yes").expect(0);
+
+    List<String> keys = new CopyOnWriteArrayList<>();
+    HttpHandler lost =
+        exchange -> {
+          keys.add(exchange.getRequestHeaders().getFirst("Idempotency-Key"));
+          cluster.swallow(exchange);
+        };
+    cluster.next("/groups/mailer/savepoint", lost, lost);
+    parley("groups load mailer", file).expect(0, "Loaded mailer as of", "3 entries parked");
+    assertNotNull(keys.get(0));
+    assertEquals(List.of(keys.get(0), keys.get(0)), keys);
+    assertEquals(3, parked().size());
+  }
+
+  @Test
+  void aDamagedSavepointIsNeitherKeptNorSent() throws IOException {
+    Path file = folder.resolve("mailer.savepoint");
+    parley("groups save mailer", file).expect(0);
+    byte[] truncated = Arrays.copyOf(Files.readAllBytes(file), 100);
+    Path other = folder.resolve("other");
+    cluster.next(
+        "/groups/mailer/savepoint", exchange -> LoopbackCluster.send(exchange, 200, truncated));
+    parley("groups save mailer", other).expect(3, "nothing was saved");
+    assertFalse(Files.exists(other));
+
+    parley("groups load mailer", other).expect(2, "other");
+    parley("groups load mailer", Files.write(other, truncated)).expect(2, "ends too early");
+    parley("groups load mailer", file("text")).expect(2, "not a savepoint");
   }
 }

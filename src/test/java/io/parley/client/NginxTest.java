@@ -111,7 +111,12 @@ class NginxTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"replica/import", "checkpoints/1/nodes/n1", "groups/g/partitions/0/states"})
+      strings = {
+        "replica/import",
+        "checkpoints/1/nodes/n1",
+        "groups/g/partitions/0/states",
+        "groups/g/savepoint"
+      })
   void aLargeUploadIsPassedOn(String path) throws Exception {
     AtomicLong received = new AtomicLong();
     HttpServer node =

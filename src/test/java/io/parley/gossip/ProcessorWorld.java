@@ -7,6 +7,8 @@ import io.parley.group.Group;
 import io.parley.group.GroupRefusedException;
 import io.parley.group.Groups;
 import io.parley.group.Partition;
+import io.parley.group.savepoint.internal.Load;
+import io.parley.group.savepoint.internal.Savepoint;
 import io.parley.local.MemoryStore;
 import io.parley.merkle.Hash;
 import io.parley.replica.Entry;
@@ -30,7 +32,7 @@ import java.util.stream.IntStream;
 
 /**
  * A {@link StreamWorld} with processors that crash, leave, change nodes and fall back to older
- * checkpoints, and an administrator who assigns, replays, rewinds and deletes (I16).
+ * checkpoints, and an administrator who assigns, replays, rewinds, deletes, saves and loads (I16).
  */
 final class ProcessorWorld extends StreamWorld {
   static final String GROUP = "totals";
@@ -44,6 +46,7 @@ final class ProcessorWorld extends StreamWorld {
           "parked",
           "replayed",
           "revoked",
+          "loaded states",
           "two owners wrote",
           "refused NOT_OWNER",
           "refused STALE_EPOCH",
@@ -54,6 +57,7 @@ final class ProcessorWorld extends StreamWorld {
 
   private final List<SimulatedProcessor> processors = new ArrayList<>();
   private final Set<NamedCell> checked = new HashSet<>();
+  private final List<Savepoint> savepoints = new ArrayList<>();
   private boolean finishing;
   private boolean stopped;
 
@@ -86,6 +90,14 @@ final class ProcessorWorld extends StreamWorld {
 
   private void administer(SimulatedNode node) {
     int action = finishing ? -1 : random.nextInt(60);
+    if (action >= 52) {
+      save(node);
+      return;
+    }
+    if (action >= 49 && !savepoints.isEmpty()) {
+      load(node, any(savepoints));
+      return;
+    }
     ask(
         node,
         batch -> {
@@ -103,6 +115,23 @@ final class ProcessorWorld extends StreamWorld {
             default -> Groups.requestReplay(batch, GROUP, null, false);
           }
           return () -> {};
+        },
+        () -> {});
+  }
+
+  private void save(SimulatedNode node) {
+    if (isReadable(node)) {
+      group(node).ifPresent(group -> savepoints.add(Savepoint.take(node.store(), () -> group)));
+    }
+  }
+
+  private void load(SimulatedNode node, Savepoint saved) {
+    ask(
+        node,
+        batch -> {
+          Load.requireSameLogs(node.store(), saved);
+          Load.stage(batch, GROUP, saved);
+          return () -> world.count(saved.states().isEmpty() ? "loaded" : "loaded states");
         },
         () -> {});
   }

@@ -7,13 +7,15 @@ import picocli.CommandLine.Command;
 /** Lists consumer groups, and shows one. */
 @Command(
     name = "groups",
-    description = "Lists consumer groups with their lag, and handles their parked entries.",
+    description = "Lists, saves and loads consumer groups, and handles their parked entries.",
     subcommands = {
       GroupsCommand.ListAll.class,
       GroupsCommand.Show.class,
       ParkedCommand.ListAll.class,
       ParkedChange.Replay.class,
-      ParkedChange.Discard.class
+      ParkedChange.Discard.class,
+      SavepointCommand.Save.class,
+      SavepointCommand.Load.class
     })
 public final class GroupsCommand extends GroupList implements ParkedCommand.Owner {
   @Override

@@ -3,6 +3,7 @@ package io.parley.client.testing;
 import io.parley.access.Rights;
 import io.parley.api.group.GroupFields;
 import io.parley.api.group.GroupJson;
+import io.parley.api.group.SavepointRequest;
 import io.parley.api.group.state.StateRequest;
 import io.parley.api.http.MediaTypes;
 import io.parley.node.config.LimitSettings;
@@ -15,7 +16,7 @@ import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.IntFunction;
 
-/** The states and checkpoints of partitions. */
+/** The states and checkpoints of partitions, and the savepoints of groups. */
 record StateRoutes(MemoryStates states) {
 
   void addTo(Map<String, BiFunction<MemoryNode, Call, Reply>> routes) {
@@ -28,6 +29,33 @@ record StateRoutes(MemoryStates states) {
     routes.put(
         "GET groups/*/partitions/*/restore",
         (node, call) -> Reply.json(request(node, call).restore()));
+    routes.put("GET groups/*/savepoint", this::save);
+    routes.put("POST groups/*/savepoint", this::load);
+  }
+
+  private Reply save(MemoryNode node, Call call) {
+    try (var file = savepoint(node, call).save()) {
+      ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+      file.copy(bytes);
+      return Reply.of(MediaTypes.BYTES, bytes.toByteArray());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private Reply load(MemoryNode node, Call call) {
+    InputStream body = new ByteArrayInputStream(call.body());
+    try {
+      var loaded =
+          savepoint(node, call).load(body, call.parameter("discardExpired"), call.idempotencyKey());
+      return Reply.json(loaded.toCompletableFuture().join().json().get());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private SavepointRequest savepoint(MemoryNode node, Call call) {
+    return new SavepointRequest(node.data(), states.of(node), "", Rights.ALL, call.segment(1));
   }
 
   private Reply upload(MemoryNode node, Call call) {

@@ -40,6 +40,9 @@ public final class GroupService {
   /** Begins the name of a sink's group. */
   public static final String OF_SINK = "sink.";
 
+  /** The group that keeps a site's entries until headquarters has them. */
+  public static final String OF_LINK = "link.hq";
+
   private static final Limit GROUPS = Limit.fixed("groups", 1000);
 
   /** Is told of a rewind in its batch, with the group and its cursor from before. */
@@ -127,6 +130,23 @@ public final class GroupService {
           "Group \"%s\" belongs to a sink, which alone may consume or change it. Use /sinks/%s"
               .formatted(name, sinkOf(name)));
     }
+  }
+
+  /**
+   * Refuses the groups that Parley keeps for itself. Their cursors belong to a table or to
+   * headquarters, which a savepoint does not include.
+   */
+  static void requireOfUsers(Group.Cells cells, String name) {
+    requireNoSink(cells, name);
+    if (name.equals(OF_LINK)) {
+      throw new MergeConflictException(
+          "Group \"%s\" belongs to the link to headquarters, which keeps its own position, so it has no savepoints"
+              .formatted(name));
+    }
+  }
+
+  Store store() {
+    return store;
   }
 
   /** The log that the groups read. */
@@ -228,6 +248,26 @@ public final class GroupService {
                 throw new GroupRefusedException(
                     GroupRefusedException.Reason.STALE_EPOCH,
                     "Group \"%s\" was created again during the request".formatted(name));
+              }
+              return change.stage(batch);
+            });
+    return new Write<>(write.operation(), write.bytes() + bytes);
+  }
+
+  /**
+   * Replaces a group, or creates it if there is none.
+   *
+   * @param bytes what the operation holds in memory while it waits
+   */
+  <T> Write<T> replacing(String name, int bytes, Operation<T> change) {
+    Write<T> write =
+        cells.writing(
+            GroupCell.KIND,
+            name,
+            batch -> {
+              requireOfUsers(batch::named, name);
+              if (Group.find(batch::named, name, batch.now()).isEmpty()) {
+                GROUPS.require(live(batch).size(), 1);
               }
               return change.stage(batch);
             });

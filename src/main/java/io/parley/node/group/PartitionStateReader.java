@@ -74,7 +74,7 @@ public final class PartitionStateReader {
     long deadline = System.nanoTime() + FETCH.toNanos();
     for (PartitionCheckpoint checkpoint : group.partition(partition).checkpoints()) {
       try (OpenStates open = new OpenStates(user, KeptStates.heads(checkpoint.states()))) {
-        Optional<StateVerifier.Fault> fault = verify(group, partition, open, deadline);
+        Optional<StateVerifier.Fault> fault = verify(group, partition, open.states, deadline);
         if (fault.isEmpty()) {
           return new Restoration(Optional.of(checkpoint), skipped);
         }
@@ -101,13 +101,29 @@ public final class PartitionStateReader {
     List<StateRef> state = List.of(find(group.partition(partition), name, root));
     OpenStates open = new OpenStates(user, KeptStates.heads(state));
     try {
-      Optional<StateVerifier.Fault> fault =
-          verify(group, partition, open, System.nanoTime() + FETCH.toNanos());
-      if (fault.isPresent()) {
-        String detail = describe(state, fault.get());
-        throw fault.get().damaged()
-            ? new CheckpointVerificationFailedException(detail)
-            : new ReplicationException(detail);
+      requireIntact(group, partition, state);
+      return open;
+    } catch (RuntimeException e) {
+      open.close();
+      throw e;
+    }
+  }
+
+  /**
+   * Opens the states of one checkpoint of each partition. It verifies only those that are not whole
+   * here, because all of them could take minutes. Copying still checks each chunk.
+   */
+  OpenStates openAll(String user, Group group, List<PartitionCheckpoint> checkpoints) {
+    OpenStates open =
+        new OpenStates(
+            user,
+            checkpoints.stream().flatMap(one -> KeptStates.heads(one.states()).stream()).toList());
+    try {
+      for (int partition = 0; partition < checkpoints.size(); partition++) {
+        List<StateRef> states = checkpoints.get(partition).states();
+        if (!KeptStates.heads(states).stream().allMatch(storage::holds)) {
+          requireIntact(group, partition, states);
+        }
       }
       return open;
     } catch (RuntimeException e) {
@@ -116,9 +132,20 @@ public final class PartitionStateReader {
     }
   }
 
+  private void requireIntact(Group group, int partition, List<StateRef> pinned) {
+    Optional<StateVerifier.Fault> fault =
+        verify(group, partition, KeptStates.heads(pinned), System.nanoTime() + FETCH.toNanos());
+    if (fault.isPresent()) {
+      String detail = describe(pinned, fault.get());
+      throw fault.get().damaged()
+          ? new CheckpointVerificationFailedException(detail)
+          : new ReplicationException(detail);
+    }
+  }
+
   private Optional<StateVerifier.Fault> verify(
-      Group group, int partition, OpenStates open, long deadline) {
-    Optional<StateVerifier.Fault> fault = storage.verifier().verify(open.states, deadline);
+      Group group, int partition, List<StateHead> pinned, long deadline) {
+    Optional<StateVerifier.Fault> fault = storage.verifier().verify(pinned, deadline);
     // A state that was swept since the partition was read is not damaged.
     if (fault.isPresent()
         && !PartitionStates.kept(groups.get(group.name()).partition(partition))

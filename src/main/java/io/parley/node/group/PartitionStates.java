@@ -53,6 +53,7 @@ public final class PartitionStates {
   private final Limit storedBytes;
   private final Bulkhead requests;
   private final PendingUploads pending;
+  private final Savepoints savepoints;
 
   /** {@code elapsed} is a monotonic clock in microseconds. */
   public PartitionStates(
@@ -72,6 +73,11 @@ public final class PartitionStates {
             "state transfers (" + LimitSettings.MAX_GROUP_TRANSFERS.name() + ")",
             settings.get(LimitSettings.MAX_GROUP_TRANSFERS));
     this.pending = new PendingUploads(settings.get(LimitSettings.MAX_GROUP_STATE), elapsed);
+    this.savepoints = new Savepoints(settings, groups, replica, storage, requests);
+  }
+
+  public Savepoints savepoints() {
+    return savepoints;
   }
 
   public PartitionStateReader reader() {

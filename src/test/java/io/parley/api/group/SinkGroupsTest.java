@@ -19,8 +19,10 @@ import io.parley.local.MemoryStore;
 import io.parley.node.DataServices;
 import io.parley.node.config.Settings;
 import io.parley.node.error.MergeConflictException;
+import io.parley.node.group.PartitionStates;
 import io.parley.node.state.DefinitionService;
 import io.parley.replica.Replicas;
+import java.io.InputStream;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -110,5 +112,18 @@ class SinkGroupsTest {
   void anotherNameCostsNoQuery() {
     store.failReads(true);
     assertFalse(data.groups().isOfSink("mailer"));
+  }
+
+  @Test
+  void itHasNoSavepoints() {
+    assertEquals(201, status(GroupWrites.put(request(GROUP, "{}"))));
+    defineSink("{}");
+    PartitionStates states =
+        new PartitionStates(
+            data.settings(), data.groups(), data.batches(), node::state, null, network::time);
+    SavepointRequest request = new SavepointRequest(data, states, "", Rights.ALL, GROUP);
+
+    assertRefused(request::save);
+    assertRefused(() -> request.load(InputStream.nullInputStream(), null, null));
   }
 }

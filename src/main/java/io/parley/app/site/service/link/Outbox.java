@@ -11,6 +11,7 @@ import io.parley.crdt.VersionVector;
 import io.parley.group.Group;
 import io.parley.group.Groups;
 import io.parley.node.config.LinkSettings;
+import io.parley.node.group.GroupService;
 import io.parley.node.writer.Write;
 import io.parley.replica.EntryFilter;
 import java.time.Duration;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * the lease of the node that sends.
  */
 record Outbox(Host host) {
-  static final String GROUP = "link.hq";
+  static final String GROUP = GroupService.OF_LINK;
 
   private static final String DELIVERED = "link/delivered";
   private static final Duration LEASE = Duration.ofSeconds(15);

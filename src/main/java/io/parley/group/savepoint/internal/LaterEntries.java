@@ -1,0 +1,185 @@
+package io.parley.group.savepoint.internal;
+
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.group.GroupRefusedException;
+import io.parley.group.GroupRefusedException.Reason;
+import io.parley.replica.ArchiveCell;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.EntryRef;
+import io.parley.replica.ExpiryCell;
+import io.parley.replica.FailedEntry;
+import io.parley.replica.LogIndex;
+import io.parley.replica.PartitionCheckpoint;
+import io.parley.replica.Partitions;
+import io.parley.replica.ReplicaState;
+import io.parley.replica.Store;
+import io.parley.replica.StreamPattern;
+import io.parley.replica.WriteBatch;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Checks that the entries which a savepoint has yet to handle are still there. It goes by the
+ * expiries, which also cover archived and cut entries, and reads the store once.
+ */
+public final class LaterEntries {
+  private static final int PAGE = 1024;
+
+  private final Store store;
+  private final Savepoint saved;
+  private final EntryFilter filter;
+  private final VersionVector least;
+  private final List<ExpiryCell> expiries;
+
+  /** Takes a savepoint that {@link Load#check} has returned. */
+  public LaterEntries(Store store, Savepoint saved) {
+    this.store = store;
+    this.saved = saved;
+    this.filter = saved.definition().filter();
+    this.least = saved.least();
+    this.expiries = store.all(ExpiryCell.KIND);
+  }
+
+  /**
+   * Refuses the savepoint if an entry after its partition's cursor has expired since.
+   *
+   * @param index may read the archive
+   */
+  public void requireKept(LogIndex index, Supplier<ReplicaState> replica) {
+    ReplicaState state = store.visible(replica.get());
+    VersionVector first = index.cuts(state, filter);
+    requireRecords(first);
+    Map<String, VersionVector> before = byStream(saved.expired());
+    for (ExpiryCell expiry : expiries) {
+      Origin origin = expiry.upTo().origin();
+      long after = Math.max(least.get(origin), reach(before, expiry));
+      if (mayTakeEntries(expiry, after)
+          && (after < first.get(origin)
+              || !expiry.upTo().isCoveredBy(state.version())
+              || takesEntries(index, expiry, after)
+              // Ask again, because a cut during the search would have hidden them.
+              || after < index.cuts(store.visible(replica.get()), filter).get(origin))) {
+        throw new GroupRefusedException(
+            Reason.CONFLICT,
+            "Entries of stream \"%s\" that follow the savepoint have expired, so the group would miss them; load a later savepoint"
+                .formatted(expiry.name()));
+      }
+    }
+  }
+
+  /** A node that has followed a peer's cut may not know yet what has expired below it. */
+  private void requireRecords(VersionVector first) {
+    first
+        .above(least)
+        .forEach(
+            (origin, cut) -> {
+              if (Stream.concat(
+                      expiries.stream().map(ExpiryCell::upTo),
+                      store.all(ArchiveCell.KIND).stream().map(ArchiveCell::upTo))
+                  .noneMatch(last -> last.origin().equals(origin) && last.version() >= cut)) {
+                throw new GroupRefusedException(
+                    Reason.BEHIND,
+                    "This node does not know yet which entries of %s have expired; retry"
+                        .formatted(origin));
+              }
+            });
+  }
+
+  private boolean mayTakeEntries(ExpiryCell expiry, long after) {
+    return filter.matchesStream(expiry.name())
+        && expiry.upTo().version() > after
+        && (expiry.latest() == 0 || expiry.latest() >= filter.from());
+  }
+
+  /** The cursors differ, so an expiry may pass one of them among other partitions' entries. */
+  private boolean takesEntries(LogIndex index, ExpiryCell expiry, long after) {
+    EntryFilter stream = filter.inStreams(List.of(new StreamPattern(expiry.name())));
+    EntryRef upTo = expiry.upTo();
+    List<Entry> page = index.headers(stream, upTo.origin(), after, upTo.version(), PAGE);
+    while (page.stream().noneMatch(entry -> expiry.covers(entry.stamp()) && isLater(entry))) {
+      if (page.size() < PAGE) {
+        return false;
+      }
+      page =
+          index.headers(stream, upTo.origin(), page.get(PAGE - 1).version(), upTo.version(), PAGE);
+    }
+    return true;
+  }
+
+  private boolean isLater(Entry entry) {
+    List<PartitionCheckpoint> all = saved.checkpoints();
+    return !EntryRef.of(entry).isCoveredBy(all.get(Partitions.of(entry, all.size())).cursor());
+  }
+
+  /**
+   * Whether a parked entry has expired, so that no replay can handle it.
+   *
+   * @param index may read the archive
+   */
+  public boolean hasExpired(LogIndex index, EntryRef parked) {
+    List<ExpiryCell> past =
+        expiries.stream()
+            .filter(one -> one.upTo().origin().equals(parked.origin()))
+            .filter(one -> one.upTo().version() >= parked.version())
+            .filter(one -> filter.matchesStream(one.name()))
+            .toList();
+    return !past.isEmpty()
+        && index
+            .headers(EntryFilter.ALL, parked.origin(), parked.version() - 1, parked.version(), 1)
+            .stream()
+            .allMatch(
+                entry ->
+                    past.stream()
+                        .anyMatch(
+                            one -> one.name().equals(entry.stream()) && one.covers(entry.stamp())));
+  }
+
+  /**
+   * Refuses the load if an expiry that could concern it has been written since these checks. The
+   * writer must not read the archive, so it cannot repeat them.
+   */
+  public void requireNoNewExpiry(WriteBatch batch) {
+    Map<String, VersionVector> checked = byStream(expiries);
+    Stream<ExpiryCell> staged =
+        batch.changes().put().stream()
+            .filter(cell -> cell.kind().equals(ExpiryCell.KIND))
+            .map(ExpiryCell.KIND.type()::cast);
+    if (Stream.concat(store.all(ExpiryCell.KIND).stream(), staged)
+        .anyMatch(one -> isNew(one, reach(checked, one)))) {
+      throw new GroupRefusedException(
+          Reason.BEHIND, "Entries of the group have expired during the load; retry");
+    }
+  }
+
+  private boolean isNew(ExpiryCell expiry, long checked) {
+    EntryRef upTo = expiry.upTo();
+    if (upTo.version() <= checked || !filter.matchesStream(expiry.name())) {
+      return false;
+    }
+    return mayTakeEntries(expiry, least.get(upTo.origin()))
+        || saved.checkpoints().stream()
+            .flatMap(one -> one.failed().stream())
+            .map(FailedEntry::ref)
+            .filter(ref -> ref.origin().equals(upTo.origin()))
+            .anyMatch(ref -> checked < ref.version() && ref.version() <= upTo.version());
+  }
+
+  private static Map<String, VersionVector> byStream(List<ExpiryCell> expiries) {
+    return expiries.stream()
+        .collect(
+            Collectors.toMap(
+                ExpiryCell::name,
+                one -> VersionVector.EMPTY.with(one.upTo().origin(), one.upTo().version()),
+                VersionVector::merge));
+  }
+
+  /** How far these expiries reach in the stream and origin of another. */
+  private static long reach(Map<String, VersionVector> expiries, ExpiryCell other) {
+    return expiries.getOrDefault(other.name(), VersionVector.EMPTY).get(other.upTo().origin());
+  }
+}
