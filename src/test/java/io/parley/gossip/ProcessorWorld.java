@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A {@link StreamWorld} with processors that crash, leave, change nodes and fall back to older
@@ -58,6 +59,7 @@ final class ProcessorWorld extends StreamWorld {
   private final List<SimulatedProcessor> processors = new ArrayList<>();
   private final Set<NamedCell> checked = new HashSet<>();
   private final List<Savepoint> savepoints = new ArrayList<>();
+  private boolean loaded;
   private boolean finishing;
   private boolean stopped;
 
@@ -103,9 +105,7 @@ final class ProcessorWorld extends StreamWorld {
         batch -> {
           switch (action) {
             case 0 -> Groups.delete(batch, GROUP);
-            case 1 ->
-                Groups.rewind(
-                    batch, GROUP, random.nextBoolean() ? 0 : batch.now() - 1_000_000, true);
+            case 1 -> rewind(node, batch, random.nextBoolean() ? 0 : batch.now() - 1_000_000);
             case 2, 3, 4, 5 ->
                 Group.get(batch, GROUP).members().stream()
                     .findFirst()
@@ -117,6 +117,30 @@ final class ProcessorWorld extends StreamWorld {
           return () -> {};
         },
         () -> {});
+  }
+
+  /**
+   * A load records no timestamps of parked entries, so they then come from the log, as at a node.
+   */
+  private void rewind(SimulatedNode node, WriteBatch batch, long from) {
+    if (!loaded) {
+      Groups.rewind(batch, GROUP, from, true);
+      return;
+    }
+    Groups.rewind(
+        batch,
+        GROUP,
+        from,
+        true,
+        ref ->
+            Stream.concat(
+                    node
+                        .store()
+                        .entries(ref.origin(), ref.version() - 1, ref.version(), 1, 1)
+                        .stream(),
+                    batch.changes().entries().stream().filter(one -> EntryRef.of(one).equals(ref)))
+                .findFirst()
+                .map(Entry::timestamp));
   }
 
   private void save(SimulatedNode node) {
@@ -131,6 +155,7 @@ final class ProcessorWorld extends StreamWorld {
         batch -> {
           Load.requireSameLogs(node.store(), saved);
           Load.stage(batch, GROUP, saved);
+          loaded = true;
           return () -> world.count(saved.states().isEmpty() ? "loaded" : "loaded states");
         },
         () -> {});

@@ -5,28 +5,15 @@ import static io.parley.client.testing.ProcessorsContract.TOTALS;
 import static io.parley.client.testing.ProcessorsContract.WAIT;
 import static io.parley.it.support.Eventually.eventually;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.parley.client.AppendOptions;
-import io.parley.client.AtomicBatch;
-import io.parley.client.Codec;
-import io.parley.client.ConsumerGroup;
-import io.parley.client.Entry;
 import io.parley.client.ParkedEntry;
-import io.parley.client.Parley;
-import io.parley.client.Partition;
 import io.parley.client.Processor;
-import io.parley.client.ProcessorBuilder;
 import io.parley.client.RetentionLimits;
-import jakarta.json.Json;
 import jakarta.json.JsonObject;
-import java.io.StringReader;
-import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -35,129 +22,11 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Saves and loads the group "g" of a processor that sums the stream "usage" by key. */
 @Timeout(120)
-class SavepointsTest {
-  private static final Duration DAY = Duration.ofDays(1);
-
-  private final MemoryNodes nodes = new MemoryNodes(List.of("n1", "n2"));
-  private final Parley parley = connect(nodes, "n1");
-  private final Parley second = connect(nodes, "n2");
-  private final ConsumerGroup group = parley.group("g");
-
-  @AfterEach
-  void close() {
-    parley.close();
-    second.close();
-    nodes.close();
-  }
-
-  private static Parley connect(MemoryNodes cluster, String node) {
-    return Parley.at(MemoryNodes.address(node))
-        .login("test", "test")
-        .httpClient(new MemoryHttpClient(cluster))
-        .connect();
-  }
-
-  private static Reply call(
-      MemoryNodes cluster, String node, String route, byte[] body, String... headers) {
-    String[] parts = route.split(" ", 2);
-    HttpRequest.Builder request =
-        HttpRequest.newBuilder(MemoryNodes.address(node).resolve("/parley/api/v1/" + parts[1]))
-            .method(parts[0], HttpRequest.BodyPublishers.noBody());
-    if (headers.length > 0) {
-      request.headers(headers);
-    }
-    return assertDoesNotThrow(() -> cluster.serve(new Call(request.build(), body)));
-  }
-
-  private Reply call(String route, String json) {
-    return call(nodes, "n1", route, json.replace('\'', '"').getBytes(UTF_8));
-  }
-
-  private static JsonObject json(int status, Reply reply) {
-    String text = new String(reply.body(), UTF_8);
-    assertEquals(status, reply.statusCode(), text);
-    return Json.createReader(new StringReader(text)).readObject();
-  }
-
-  private static void assertRefused(int status, String detail, Reply reply) {
-    String got = json(status, reply).getString("detail");
-    assertTrue(got.contains(detail), got);
-  }
-
-  private byte[] save() {
-    Reply reply = call("GET groups/g/savepoint", "");
-    assertEquals(200, reply.statusCode(), () -> new String(reply.body(), UTF_8));
-    return reply.body();
-  }
-
-  private Reply load(byte[] file, String... headers) {
-    return loadInto("g", file, headers);
-  }
-
-  private Reply loadInto(String name, byte[] file, String... headers) {
-    return call(nodes, "n1", "POST groups/" + name + "/savepoint", file, headers);
-  }
-
-  private String epoch() {
-    return json(200, call("GET groups/g", "")).getString("epoch");
-  }
-
-  private void append(int count, long amount, String... keys) {
-    AtomicBatch batch = parley.batch();
-    for (int i = 0; i < count; i++) {
-      batch.append(
-          parley.stream("usage"),
-          "{\"n\":" + amount + "}",
-          Codec.json(),
-          AppendOptions.DEFAULT.withKey(keys[i % keys.length]));
-    }
-    batch.commit();
-  }
-
-  private static void sum(Entry entry, Partition partition) {
-    long amount = Long.parseLong(entry.as(Codec.json()).replaceAll("\\D", ""));
-    partition.state(TOTALS).merge(entry.key().orElseThrow(), amount, Long::sum);
-  }
-
-  private static void sumTwice(Entry entry, Partition partition) {
-    sum(entry, partition);
-    sum(entry, partition);
-  }
-
-  private static void sumExceptBob(Entry entry, Partition partition) {
-    if (entry.key().orElseThrow().equals("bob")) {
-      throw new IllegalStateException("no price for bob");
-    }
-    sum(entry, partition);
-  }
-
-  private static ProcessorBuilder builder(Parley client, String name) {
-    return client
-        .processor(name)
-        .streams("usage")
-        .partitions(4)
-        .maxTries(1)
-        .keep(1)
-        .checkpointInterval(DAY)
-        .states(TOTALS, BLOBS);
-  }
-
-  private static void run(Parley client, String name, Processor.Handler handler) {
-    try (Processor processor = builder(client, name).start(handler)) {
-      processor.awaitCaughtUp(WAIT);
-    }
-  }
-
-  private void run(Processor.Handler handler) {
-    run(parley, "g", handler);
-  }
-
+class SavepointsTest extends SavepointFixture {
   private Map<String, Long> viewsSums() {
     return parley
         .view("v")
@@ -177,11 +46,11 @@ class SavepointsTest {
     parley.view("v").define("{\"streams\":[\"usage\"],\"values\":{\"n\":{\"sum\":\"/n\"}}}");
     parley.retention("usage").keep(RetentionLimits.ofAge(DAY.multipliedBy(3)));
     append(600, 3, "ann", "bob", "cy", "di", "ed");
-    run(SavepointsTest::sum);
+    run(SavepointFixture::sum);
     byte[] file = save();
     nodes.advance(DAY.multipliedBy(2));
     append(9, 7, "ann", "bob", "flo");
-    run(SavepointsTest::sumTwice);
+    run(SavepointFixture::sumTwice);
     Map<String, Long> sums = viewsSums();
     assertEquals(381, sums.get("ann"));
     assertNotEquals(sums, group.read(TOTALS));
@@ -191,7 +60,7 @@ class SavepointsTest {
     assertEquals(9, keptEntries());
 
     json(200, load(file));
-    run(second, "g", SavepointsTest::sum);
+    run(second, "g", SavepointFixture::sum);
     assertEquals(sums, group.read(TOTALS));
     assertEquals(sums, second.group("g").read(TOTALS));
   }
@@ -230,10 +99,10 @@ class SavepointsTest {
   void aSavepointHoldsUpNoRetentionAndIsRefusedOnceLaterEntriesHaveExpired() {
     for (int later : new int[] {1, 600}) {
       append(1, 1, "ann");
-      run(SavepointsTest::sum);
+      run(SavepointFixture::sum);
       byte[] file = save();
       append(later, 1, "ann");
-      run(SavepointsTest::sum);
+      run(SavepointFixture::sum);
       parley.retention("usage").keep(RetentionLimits.ofAge(DAY));
       nodes.advance(DAY.multipliedBy(2));
       assertEquals(0, keptEntries());
@@ -248,7 +117,7 @@ class SavepointsTest {
 
   @Test
   void aGroupThatAHardLimitHasOverrunIsNotSaved() {
-    run(SavepointsTest::sum);
+    run(SavepointFixture::sum);
     parley.retention("usage").hardLimit(RetentionLimits.ofAge(DAY));
     append(3, 1, "ann");
     nodes.advance(DAY.multipliedBy(2));
@@ -258,17 +127,17 @@ class SavepointsTest {
   @Test
   void parkedEntriesComeBackButNotTheErrorsOfErasedOnes() {
     append(2, 5, "ann", "bob");
-    run(SavepointsTest::sumExceptBob);
+    run(SavepointFixture::sumExceptBob);
     byte[] file = save();
     group.replayAll();
-    run(SavepointsTest::sum);
+    run(SavepointFixture::sum);
     assertEquals(List.of(), group.parked());
 
     json(200, load(file));
     assertTrue(group.parked().get(0).error().contains("no price for bob"));
     assertEquals(Map.of("ann", 5L), group.read(TOTALS));
     group.replayAll();
-    run(SavepointsTest::sum);
+    run(SavepointFixture::sum);
     assertEquals(Map.of("ann", 5L, "bob", 5L), group.read(TOTALS));
 
     parley.erasures().eraseKey("bob", "asked");
@@ -280,7 +149,7 @@ class SavepointsTest {
   @Test
   void aDiscardedEntryIsNotSaved() {
     append(1, 5, "bob");
-    run(SavepointsTest::sumExceptBob);
+    run(SavepointFixture::sumExceptBob);
     group.discardAll();
     json(200, load(save()));
     assertEquals(List.of(), group.parked());
@@ -289,10 +158,10 @@ class SavepointsTest {
   @Test
   void aParkedEntryThatHasExpiredIsGivenUpOnlyOnRequest() {
     append(2, 5, "ann", "bob");
-    run(SavepointsTest::sumExceptBob);
+    run(SavepointFixture::sumExceptBob);
     byte[] file = save();
     group.replayAll();
-    run(SavepointsTest::sum);
+    run(SavepointFixture::sum);
     parley.retention("usage").keep(RetentionLimits.ofAge(DAY));
     nodes.advance(DAY.multipliedBy(2));
 
@@ -305,11 +174,11 @@ class SavepointsTest {
   @Test
   void aRetryWithItsKeyChangesNothingEvenIfTheLoadIsNoLongerPossible() {
     append(1, 1, "ann");
-    run(SavepointsTest::sum);
+    run(SavepointFixture::sum);
     byte[] file = save();
     JsonObject first = json(200, load(file, "Idempotency-Key", "k"));
     append(1, 1, "ann");
-    run(SavepointsTest::sum);
+    run(SavepointFixture::sum);
     assertEquals(first, json(200, load(file, "Idempotency-Key", "k")));
     parley.retention("usage").keep(RetentionLimits.ofAge(Duration.ofHours(1)));
     nodes.advance(Duration.ofHours(2));
@@ -336,7 +205,7 @@ class SavepointsTest {
     assertEquals(1, json(200, load(file)).getInt("maxTries"));
     json(200, loadInto("copy", file));
     for (String name : List.of("g", "copy")) {
-      run(second, name, SavepointsTest::sum);
+      run(second, name, SavepointFixture::sum);
       assertEquals(Map.of("ann", 8L), second.group(name).read(TOTALS));
       assertArrayEquals(blob, second.group(name).read(BLOBS).get("large"));
     }
@@ -346,7 +215,7 @@ class SavepointsTest {
   @Test
   void aFileThatDoesNotFitChangesNothing() {
     append(1, 1, "ann");
-    run(SavepointsTest::sum);
+    run(SavepointFixture::sum);
     byte[] file = save();
     String epoch = epoch();
 
@@ -376,10 +245,10 @@ class SavepointsTest {
 
   @Test
   void aNodeThatLacksTheEntriesRefusesUntilItHasCaughtUp() {
-    run(SavepointsTest::sum);
+    run(SavepointFixture::sum);
     nodes.split(List.of(Set.of("n1")));
     append(1, 1, "ann");
-    run(SavepointsTest::sum);
+    run(SavepointFixture::sum);
     byte[] file = save();
 
     assertRefused(503, "caught up", call(nodes, "n2", "POST groups/g/savepoint", file));
@@ -391,12 +260,12 @@ class SavepointsTest {
   @Test
   void aLoadWinsAgainstTheProgressAndRewindOfANodeThatIsCutOff() {
     append(1, 1, "ann");
-    run(SavepointsTest::sum);
+    run(SavepointFixture::sum);
     byte[] file = save();
     nodes.split(List.of(Set.of("n1")));
     second.group("g").rewind();
     json(200, load(file));
-    run(second, "g", SavepointsTest::sumTwice);
+    run(second, "g", SavepointFixture::sumTwice);
     nodes.split(List.of());
     assertEquals(Map.of("ann", 1L), second.group("g").read(TOTALS));
   }
@@ -404,7 +273,7 @@ class SavepointsTest {
   @Test
   void aDamagedStateIsNotSaved() {
     append(1, 1, "ann");
-    run(SavepointsTest::sum);
+    run(SavepointFixture::sum);
     int partition =
         group.status().partitions().stream()
             .filter(one -> one.stateBytes() > 0)
