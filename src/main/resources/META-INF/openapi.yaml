@@ -2445,6 +2445,82 @@ paths:
         '500': {$ref: '#/components/responses/Internal'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '507': {$ref: '#/components/responses/LimitReached'}
+  /api/v1/groups/{group}/savepoint:
+    get:
+      operationId: saveGroup
+      tags: [groups]
+      summary: Download the cursors, states and parked entries of all partitions
+      description: The file holds up no retention, and no erasure reaches it. A group that is overrun, or belongs to a sink or a site's link, gets 409.
+      parameters:
+      - $ref: '#/components/parameters/group'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: The savepoint
+          content: {application/octet-stream: {schema: {type: string, format: binary}}}
+          headers:
+            Content-Disposition: {description: Names the file, schema: {type: string}}
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/GroupConflict'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '422': {$ref: '#/components/responses/VerificationFailed'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
+    post:
+      operationId: loadGroup
+      tags: [groups]
+      summary: Put all partitions back to a savepoint, in a new epoch
+      description: Needs `parley-admin`. Creates the group if there is none. A damaged file gets 400, and a node that lacks the savepoint's entries responds with 503.
+        The response is 409 if later entries have expired, or if the file does not fit the cluster or the group.
+      parameters:
+      - $ref: '#/components/parameters/group'
+      - {name: discardExpired, in: query, description: Gives up the savepoint's parked entries that have expired, schema: {type: boolean, default: false}}
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      requestBody:
+        required: true
+        content: {application/octet-stream: {schema: {type: string, format: binary}}}
+      responses:
+        '200':
+          description: Loaded
+          content: {application/json: {schema: {$ref: '#/components/schemas/Group'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '202':
+          description: Still replicating to `Parley-Nodes`
+          content: {application/json: {schema: {$ref: '#/components/schemas/Group'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/GroupConflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
   /api/v1/groups/{group}/checkpoints:
     post:
       operationId: requestGroupCheckpoint
@@ -4654,6 +4730,119 @@ paths:
           $ref: '#/components/responses/Unavailable'
         '507':
           $ref: '#/components/responses/LimitReached'
+  /api/v1/checkpoints/{id}/values:
+    get:
+      operationId: getCheckpointValues
+      tags: [checkpoints]
+      summary: The values in an automatic checkpoint
+      description: 'Omits the names that the caller may not read.'
+      parameters:
+      - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/CheckpointId'}}
+      - {name: name, in: query, description: Only this name, schema: {type: string}}
+      - {name: prefix, in: query, description: Only the names that begin with it, schema: {type: string}}
+      - {name: type, in: query, schema: {type: string, enum: [counter, maximum, register, set, map]}}
+      - {name: node, in: query, description: 'Whose snapshot is read; default: this node''s, or else the first', schema: {$ref: '#/components/schemas/NodeId'}}
+      - {name: limit, in: query, description: 'How many items get a line; default: all. The last line counts all', schema: {type: integer, minimum: 1, maximum: 1000}}
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: 'A line for each item, by name, with `type`, `name`, the `key` of a member or entry, and `values`, the latest first. A value has `value` for a number, `mediaType` with `text` or `base64`, and `expires`. Lines with `percent` show the progress. The last line has `end` with the snapshot''s `node` and the number of `items`, or else `error` with a problem'
+          content:
+            application/x-ndjson: {schema: {type: string}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '422': {$ref: '#/components/responses/VerificationFailed'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/checkpoints/{id}/diff:
+    get:
+      operationId: diffCheckpoint
+      tags: [checkpoints]
+      summary: The values that differ from those in a checkpoint
+      description: 'Without `to`, it compares with this node now, and is the preview of a revert.'
+      parameters:
+      - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/CheckpointId'}}
+      - {name: name, in: query, description: Only this name, schema: {type: string}}
+      - {name: prefix, in: query, description: Only the names that begin with it, schema: {type: string}}
+      - {name: type, in: query, schema: {type: string, enum: [counter, maximum, register, set, map]}}
+      - {name: node, in: query, description: 'Whose snapshot is read; default: this node''s, or else the first', schema: {$ref: '#/components/schemas/NodeId'}}
+      - {name: to, in: query, description: Another automatic checkpoint, schema: {$ref: '#/components/schemas/CheckpointId'}}
+      - {name: limit, in: query, description: 'How many items get a line; default: all. The last line counts all', schema: {type: integer, minimum: 1, maximum: 1000}}
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: 'Lines as for the values, but an item has the lists `before` and `after`. If a revert would leave it alone, it has `skipped` (`expired` or `refused`) and a `detail`. `end` counts those by reason in `skipped`, and has the `preview`'
+          content:
+            application/x-ndjson: {schema: {type: string}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '422': {$ref: '#/components/responses/VerificationFailed'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/checkpoints/{id}/revert:
+    post:
+      operationId: revertToCheckpoint
+      tags: [checkpoints]
+      summary: Undo the differences that a preview has shown
+      description: 'Send it to the node that has made the preview, as the same user. It is not atomic, and is safe to repeat.'
+      parameters:
+      - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/CheckpointId'}}
+      - {name: limit, in: query, description: 'How many items get a line; default: all. The last line counts all', schema: {type: integer, minimum: 1, maximum: 1000}}
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [preview]
+              properties:
+                preview: {type: string, description: From the last line of the differences}
+      responses:
+        '200':
+          description: 'Lines as for the differences. An item is reverted unless it has `skipped`, which is `changed` if it was written since the preview'
+          content:
+            application/x-ndjson: {schema: {type: string}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '422': {$ref: '#/components/responses/VerificationFailed'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
   /api/v1/checkpoints/{id}/verification:
     post:
       operationId: verifyCheckpoint
@@ -11878,6 +12067,7 @@ components:
         members: {type: array, items: {$ref: '#/components/schemas/GroupMember'}}
         assignments: {type: array, items: {$ref: '#/components/schemas/PartitionAssignment'}}
         overrun: {type: boolean, description: True if a partition is overrun}
+        saved: {type: string, format: date-time, description: 'After a load: when the savepoint was saved'}
         skipped: {$ref: '#/components/schemas/SkippedEntries'}
     GroupPage:
       type: object

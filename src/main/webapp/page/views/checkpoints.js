@@ -6,11 +6,12 @@ import {CHUNK, bounds, verify} from '../proof.js';
 import {table} from '../table.js';
 import {capitalised, number, seconds, size, span} from '../text.js';
 import {badge, button, empty, facts, heading, notice, panel, timestamp, toolbar} from '../ui.js';
+import {openValues} from './checkpoint-values.js';
 
 /** @import {View} from '../view.js' */
 
 /**
- * @typedef {{id: string, series?: string, status: string, opened: string, completed?: string, expectedNodes: string[], missingNodes: string[],
+ * @typedef {{id: string, series?: string, automatic: boolean, status: string, opened: string, completed?: string, expectedNodes: string[], missingNodes: string[],
  *     nodes: Record<string, {size: number, logicalTime: string}>, combinedRoot?: string, conflicts?: string[]}} Checkpoint
  */
 
@@ -62,7 +63,7 @@ export function checkpoints(view) {
     const rows = table(list.items, {
       label: 'Checkpoints',
       key: one => one.id,
-      details: {open, toggle, content: one => details(view, one, open.get(one.id))},
+      details: {open, toggle, content: one => details(view, one, list.items, open.get(one.id))},
       columns: [
         ['ID', one => one.id, 'fill'],
         ['Series', one => one.series ?? '–', 'optional'],
@@ -110,8 +111,11 @@ function duration({opened, completed}) {
   return took < 10 ? `${took.toFixed(1)} s` : span(took);
 }
 
-/** @type {(view: View, one: Checkpoint, newBytes?: Map<string, number>) => HTMLElement} */
-function details(view, one, newBytes) {
+/** @param {Checkpoint} checkpoint */
+const hasValues = ({automatic, nodes}) => automatic && Object.keys(nodes).length > 0;
+
+/** @type {(view: View, one: Checkpoint, all: Checkpoint[], newBytes?: Map<string, number>) => HTMLElement} */
+function details(view, one, all, newBytes) {
   /** @param {string} node */
   function actions(node) {
     const where = path('checkpoints', one.id, 'nodes', node);
@@ -123,6 +127,7 @@ function details(view, one, newBytes) {
   }
 
   const nodes = Object.keys(one.nodes);
+  const others = all.filter(other => other !== one && hasValues(other)).map(other => other.id);
   return el(
     'div',
     {class: 'stack'},
@@ -130,6 +135,7 @@ function details(view, one, newBytes) {
     one.series && facts({Series: one.series}),
     one.combinedRoot && facts({'Combined root': el('code', {}, one.combinedRoot)}),
     one.missingNodes.length > 0 && facts({[one.status === 'collecting' ? 'Waiting for' : 'Missing nodes']: one.missingNodes.join(', ')}),
+    hasValues(one) && toolbar(button('Values and revert', () => openValues(view, one.id, others))),
     nodes.length > 0 &&
       table(nodes, {
         label: `States of ${one.id}`,

@@ -100,7 +100,7 @@ class ArchitectureTest {
   /** The layers within {@code node}. Its own classes are on top. */
   private static final List<List<String>> NODE_ROWS =
       List.of(
-          List.of("node.backup", "node.token"),
+          List.of("node.backup", "node.revert", "node.token"),
           List.of("node.admin", "node.export", "node.monitor"),
           List.of(
               "node.archive",

@@ -14,6 +14,8 @@ import io.parley.replica.OriginState;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Store;
 import io.parley.replica.internal.KindTraits.InSnapshot;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -42,9 +44,9 @@ import java.util.stream.Stream;
  */
 public final class Snapshot {
   /** The text {@code parley-snapshot-2}. */
-  private static final byte[] MAGIC = "qparley-snapshot-2".getBytes(StandardCharsets.US_ASCII);
+  static final byte[] MAGIC = "qparley-snapshot-2".getBytes(StandardCharsets.US_ASCII);
 
-  private static final int ORIGIN = 18;
+  static final int ORIGIN = 18;
   private static final int TOMBSTONES_AT_ONCE = 4096;
 
   private Snapshot() {}
@@ -79,6 +81,16 @@ public final class Snapshot {
           new ArrayDeque<>(early.getOrDefault(origin.origin(), List.of())),
           out);
     }
+  }
+
+  /**
+   * Gives the cells of a snapshot that any release has written, one at a time and in their order.
+   * Check the bytes against the state's root first.
+   *
+   * @throws IllegalArgumentException if the bytes are no snapshot
+   */
+  public static void read(InputStream in, Consumer<NamedCell> cells) throws IOException {
+    new SnapshotReader(in).read(cells);
   }
 
   private static boolean isIn(ReplicaState state, NamedCell cell) {

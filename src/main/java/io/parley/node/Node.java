@@ -19,6 +19,7 @@ import io.parley.node.monitor.ReplicaLag;
 import io.parley.node.oidc.SignOn;
 import io.parley.node.retention.CleanerTask;
 import io.parley.node.retention.WipeStatus;
+import io.parley.node.revert.CheckpointValues;
 import io.parley.node.state.CellService;
 import io.parley.node.state.CounterExpiryService;
 import io.parley.node.state.CounterService;
@@ -86,6 +87,7 @@ public class Node implements NodeStatus {
   @Produces final Service<DataServices> data = () -> running().data;
   @Produces final Service<ReplicationWaits> replication = () -> running().replication;
   @Produces final Service<NodeCheckpoints> checkpoints = () -> running().checkpoints;
+  @Produces final Service<CheckpointValues> checkpointValues = () -> running().checkpointValues;
   @Produces final Service<PartitionStates> partitionStates = () -> running().partitionStates;
   @Produces final Service<Administration> administration = () -> running().administration;
   @Produces final Service<Access> access = () -> running().access;

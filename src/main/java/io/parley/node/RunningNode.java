@@ -35,6 +35,7 @@ import io.parley.node.monitor.DiskUsage;
 import io.parley.node.monitor.NodeMonitor;
 import io.parley.node.oidc.SignOn;
 import io.parley.node.retention.CleanerTask;
+import io.parley.node.revert.CheckpointValues;
 import io.parley.node.state.DefinitionConflict;
 import io.parley.node.state.DefinitionService;
 import io.parley.node.state.FloorGuard;
@@ -98,6 +99,7 @@ final class RunningNode implements AutoCloseable {
   final NodeDatabase database;
   final JpaStore store;
   final NodeCheckpoints checkpoints;
+  final CheckpointValues checkpointValues;
   final PartitionStates partitionStates;
   final Access access;
   final TokenTask tokens;
@@ -338,6 +340,7 @@ final class RunningNode implements AutoCloseable {
             executor);
     gossip.acknowledgements().listen(replication::confirmed);
     checkpoints.onHolders(replication::check);
+    this.checkpointValues = NodeReverts.of(this);
     this.administration =
         new Administration(
             writer,

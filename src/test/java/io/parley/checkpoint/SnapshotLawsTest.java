@@ -3,13 +3,17 @@ package io.parley.checkpoint;
 import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.parley.crdt.Origin;
 import io.parley.replica.CheckpointCell;
 import io.parley.replica.CounterCell;
 import io.parley.replica.NamedCell;
 import io.parley.replica.RegisterCell;
 import io.parley.replica.Replica;
 import io.parley.replica.Replicas;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -107,6 +111,24 @@ class SnapshotLawsTest {
             });
 
     assertEquals(wanted, parse(CheckpointVectorsTest.snapshot(of)));
+  }
+
+  @Property(tries = 200)
+  void itsReaderGivesTheLiveCellsAndRefusesACutItem(@ForAll("histories") List<Step> history)
+      throws IOException {
+    Replica of = run(history).get(0);
+    List<NamedCell> wanted = new ArrayList<>();
+    for (Origin origin : of.state().origins().keySet()) {
+      wanted.addAll(of.store().named(origin, 0, Long.MAX_VALUE, 1000, Long.MAX_VALUE));
+    }
+    wanted.removeIf(cell -> !cell.live() || cell instanceof CheckpointCell);
+    byte[] snapshot = CheckpointVectorsTest.snapshot(of);
+    List<NamedCell> read = new ArrayList<>();
+    Snapshot.read(new ByteArrayInputStream(snapshot), read::add);
+    assertEquals(wanted, read);
+    assertThrows(
+        IllegalArgumentException.class,
+        () -> Snapshot.read(new ByteArrayInputStream(snapshot, 0, snapshot.length - 1), any -> {}));
   }
 
   private static void open(Replica at, String id) {

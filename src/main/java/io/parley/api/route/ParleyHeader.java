@@ -46,9 +46,7 @@ public enum ParleyHeader {
     if (known.filter(accepted::contains).isEmpty()) {
       throw RequestException.invalid(
           "header: got %s, which this route cannot honour, want %s"
-              .formatted(
-                  Quoted.of(known.map(header -> header.label).orElse(name)),
-                  known.map(header -> "it " + header.where).orElse(all())));
+              .formatted(Quoted.of(name), known.map(header -> "it " + header.where).orElse(all())));
     }
   }
 

@@ -85,6 +85,12 @@ public final class Routes {
           group("groups/*/partitions/*/states", "POST")
               .with(Trait.STREAMED_BODY, "v1/groups/*/partitions/*/states"),
           group("groups/*/partitions/*/checkpoints", "POST").accepts(NODES),
+          group("groups/*/savepoint")
+              .allow(ADMIN, "POST")
+              .accepts(NODES)
+              .uncached()
+              .with(Trait.STREAMED_BODY, "v1/groups/*/savepoint")
+              .with(Trait.UNLIMITED_BODY, "v1/groups/*/savepoint"),
           // Its 202 could not tell whether a replication level was reached.
           group("groups/*/checkpoints", "POST"),
           group("groups/*", "PUT", "DELETE").audited("DELETE").accepts(NODES),

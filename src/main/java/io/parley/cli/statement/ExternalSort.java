@@ -3,49 +3,34 @@ package io.parley.cli.statement;
 import io.parley.app.view.rows.Bytes;
 import io.parley.cli.support.ProgressBar;
 import io.parley.cli.support.Workspace;
-import java.io.Closeable;
+import io.parley.segment.RecordSort;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Iterator;
-import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.apache.lucene.codecs.CodecUtil;
-import org.apache.lucene.store.ChecksumIndexInput;
-import org.apache.lucene.store.Directory;
-import org.apache.lucene.store.IOContext;
-import org.apache.lucene.store.IndexOutput;
-import org.apache.lucene.store.NIOFSDirectory;
 import org.apache.lucene.util.BytesRef;
-import org.apache.lucene.util.BytesRefIterator;
-import org.apache.lucene.util.IOUtils;
-import org.apache.lucene.util.OfflineSorter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Groups any number of records in bounded memory. A few stay in memory, and more go to a file that
- * Lucene sorts. Many {@link Section}s share that memory and file. Add all records first, and then
- * read each section at most once, in the order of their creation.
+ * Groups any number of records in bounded memory. Many {@link Section}s share one {@link
+ * RecordSort}. Add all records first, and then read each section at most once, in the order of
+ * their creation.
  *
  * <p>A record is its section, group, rank and value, and then the position of the rank.
  */
 final class ExternalSort implements AutoCloseable {
-  private static final int FILES_IN_A_MERGE = 128;
-
   private final Workspace workspace;
-  private final List<BytesRef> buffer = new ArrayList<>();
-  private final List<Closeable> resources = new ArrayList<>();
-  private @Nullable FileSort file;
-  private @Nullable BytesRefIterator sorted;
+  private final RecordSort records;
+  private @Nullable ProgressBar sorting;
   private @Nullable BytesRef next;
-  private long bytes;
+  private boolean reading;
   private int sections;
 
   ExternalSort(Workspace workspace) {
     this.workspace = workspace;
+    this.records = new RecordSort(workspace::folder, workspace.bufferBytes, this::showSorted);
   }
 
   final class Section {
@@ -73,7 +58,7 @@ final class ExternalSort implements AutoCloseable {
      */
     @SuppressWarnings("StreamToIterable") // A group may not fit in memory, so it is read once.
     void forEachGroup(String label, Consumer<Iterable<Bytes.Reader>> action) {
-      while (sorted == null || (next != null && ByteBuffer.wrap(next.bytes).getInt() < number)) {
+      while (!reading || (next != null && ByteBuffer.wrap(next.bytes).getInt() < number)) {
         advance();
       }
       try (ProgressBar bar = workspace.progress(label, label.isEmpty() ? 0 : size)) {
@@ -111,102 +96,36 @@ final class ExternalSort implements AutoCloseable {
   }
 
   private void store(byte[] record) {
-    buffer.add(new BytesRef(record));
-    bytes += record.length;
-    // Several sorts fill at once, and objects take more memory than Lucene's buffer does.
-    if (bytes > workspace.bufferBytes / 8) {
-      try {
-        if (file == null) {
-          file = new FileSort(new NIOFSDirectory(workspace.folder()));
-        }
-        for (BytesRef waiting : buffer) {
-          file.writer.write(waiting);
-        }
-        buffer.clear();
-      } catch (IOException e) {
-        throw workspace.failure(e);
-      }
-    }
-  }
-
-  private void advance() {
     try {
-      if (sorted == null) {
-        Iterator<BytesRef> few = buffer.stream().sorted().iterator();
-        sorted = file != null ? file.finish() : () -> few.hasNext() ? few.next() : null;
-      }
-      next = sorted.next();
+      records.add(record);
     } catch (IOException e) {
       throw workspace.failure(e);
     }
   }
 
-  @Override
-  public void close() {
-    IOUtils.closeWhileHandlingException(resources);
-  }
-
-  /** It has its own reader and writer, because Lucene's limit a record to 32 KB. */
-  private final class FileSort extends OfflineSorter {
-    private final ProgressBar bar = workspace.progress("sorting", ProgressBar.UNKNOWN);
-    private final IndexOutput unsorted;
-    private final ByteSequencesWriter writer;
-    private long written;
-
-    FileSort(Directory directory) throws IOException {
-      super(
-          directory,
-          "run",
-          DEFAULT_COMPARATOR,
-          BufferSize.megabytes(Math.max(1, workspace.bufferBytes / MB)),
-          FILES_IN_A_MERGE,
-          -1,
-          null,
-          1);
-      unsorted = directory.createTempOutput("records", "", IOContext.DEFAULT);
-      writer = getWriter(unsorted, 0);
-      resources.add(writer);
-    }
-
-    BytesRefIterator finish() throws IOException {
-      try (bar) {
-        CodecUtil.writeFooter(unsorted);
-        writer.close();
-        String name = sort(unsorted.getName());
-        getDirectory().deleteFile(unsorted.getName());
-        var reader = getReader(getDirectory().openChecksumInput(name, IOContext.READONCE), name);
-        resources.addAll(List.of(reader, () -> getDirectory().deleteFile(name), getDirectory()));
-        return reader;
+  private void advance() {
+    try {
+      next = records.next();
+    } catch (IOException e) {
+      throw workspace.failure(e);
+    } finally {
+      reading = true;
+      if (sorting != null) {
+        sorting.close();
+        sorting = null;
       }
     }
+  }
 
-    @Override
-    protected ByteSequencesWriter getWriter(IndexOutput output, long records) {
-      return new ByteSequencesWriter(output) {
-        @Override
-        public void write(byte[] record, int from, int length) throws IOException {
-          out.writeVInt(length);
-          out.writeBytes(record, from, length);
-          if (records > 0) {
-            bar.showBytes(written += length);
-          }
-        }
-      };
+  private void showSorted(long bytes) {
+    if (sorting == null) {
+      sorting = workspace.progress("sorting", ProgressBar.UNKNOWN);
     }
+    sorting.showBytes(bytes);
+  }
 
-    @Override
-    protected ByteSequencesReader getReader(ChecksumIndexInput input, String fileName) {
-      return new ByteSequencesReader(input, fileName) {
-        @Override
-        public @Nullable BytesRef next() throws IOException {
-          if (in.getFilePointer() >= end) {
-            return null;
-          }
-          byte[] record = new byte[in.readVInt()];
-          in.readBytes(record, 0, record.length);
-          return new BytesRef(record);
-        }
-      };
-    }
+  @Override
+  public void close() {
+    records.close();
   }
 }

@@ -367,8 +367,10 @@ class ApiCollectionIT extends ApiTest {
     assertRefused(put(entry, "x", REPLACES, read, REPLACES, read), 400, invalid, REPLACES);
     assertRefused(put(entry, "x", REPLACES, read + "000"), 503, "replication", "not yet received");
     assertRefused(put(entry, "x", EXPIRES, "soon"), 400, invalid, EXPIRES);
-    assertRefused(remove(entry, EXPIRES, "1h"), 400, invalid, EXPIRES);
-    assertRefused(put("/registers/" + name, "x", REPLACES, read), 400, invalid, REPLACES);
+    // Payara reports a header's name in lower case.
+    assertRefused(remove(entry, "parley-expires", "1h"), 400, invalid, "parley-expires");
+    assertRefused(
+        put("/registers/" + name, "x", "parley-replaces", read), 400, invalid, "parley-replaces");
     assertRefused(put(entry, "x".repeat(262_145)), 413, "too-large", "parley.max-value");
     assertRefused(put(map + "/entries/a%1Fb", "x"), 400, invalid, "key");
     assertRefused(put(map + "%1Fa/entries/b", "x"), 400, invalid, "name");

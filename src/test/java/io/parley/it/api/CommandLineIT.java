@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.parley.cli.Run;
 import io.parley.cli.remote.Fields;
+import io.parley.cli.support.Exit;
 import io.parley.it.Tier;
 import io.parley.it.support.Admin;
 import io.parley.it.support.Tokens;
@@ -130,6 +131,30 @@ class CommandLineIT extends ApiTest {
     line("verify", proof, "--root", root, "--state", state).expect(1, "opening in the header");
     assertFalse(line("checkpoints policy --series @/eu --reset").expect(0).out().contains("77"));
     line("checkpoints delete @").expect(0, "removed");
+  }
+
+  @Test
+  void aRevertShowsItsChangesFirstAndLeavesLaterOnesAlone() {
+    line("registers set @.tea 3.50").expect(0);
+    line("counters add @.sold 12").expect(0);
+    line("checkpoints open @ --expect n1 --wait").expect(0);
+    line("registers delete @.tea").expect(0);
+    line("counters add @.sold 1000").expect(0);
+    line("checkpoints values @ --name @.tea").expect(0, "3.50", "1 item in the snapshot of n1");
+    line("checkpoints diff @ --prefix @ --type counter").expect(0, "1012", "1 item changed");
+    line("checkpoints diff @ --to @").expect(0, "0 items changed");
+    line("checkpoints diff @ --type gauge").expect(Exit.USAGE.code, "gauge");
+    line("checkpoints revert @").expect(Exit.USAGE.code, "--prefix");
+
+    Run shown = line("checkpoints revert @ --prefix @ --json").expect(6, "nothing was changed");
+    String last = shown.out().lines().reduce("", (earlier, later) -> later);
+    String preview = Fields.parse(last).orElseThrow().object("end").text("preview");
+    line("counters add @.sold 1").expect(0);
+    line("checkpoints revert @ --preview", preview).expect(6, "Reverted 1 item, and left 1 item");
+    line("registers get @.tea").expect(0, "3.50");
+    line("checkpoints revert @ --prefix @ --yes").expect(0, "1013", "Reverted 1 item");
+    assertEquals("12", json(line("counters get @.sold --json")).text("value"));
+    line("checkpoints delete @").expect(0);
   }
 
   @Test

@@ -152,6 +152,32 @@ class ReleasedDataIT {
         "n1", new ServerSetup(setup.product(), setup.installation(), settings), containers);
   }
 
+  private static void assertSnapshotsAreRead(NodeClient node) {
+    String id =
+        node
+            .call("GET", "/checkpoints?status=complete", null, null)
+            .json()
+            .getJsonArray("items")
+            .getValuesAs(JsonObject.class)
+            .stream()
+            .filter(checkpoint -> checkpoint.getBoolean("automatic"))
+            .findFirst()
+            .orElseThrow()
+            .getString("id");
+    String path = "/checkpoints/" + id;
+    String values = node.call("GET", path + "/values", null, null).expect(200).body();
+    String changed = node.call("GET", path + "/diff", null, null).expect(200).body();
+    for (String type : List.of("counter", "register")) {
+      // What has not changed since was read just as the database has it.
+      assertTrue(
+          values
+              .lines()
+              .filter(line -> line.startsWith("{\"type\":\"" + type))
+              .anyMatch(line -> !changed.contains(line.substring(0, line.indexOf("\"values\"")))),
+          changed);
+    }
+  }
+
   private static void setClock(Server server, Released release, Recording recording) {
     recording.setClock(server);
     assumeTrue(
@@ -186,6 +212,7 @@ class ReleasedDataIT {
       if (!release.speaks(HeadMessage.SINCE)) {
         assertEveryLogIsSigned(node);
       }
+      assertSnapshotsAreRead(node);
       assertWritesContinue(node);
       if (release.has(GroupCell.KIND)) {
         assertTheGroupContinues(node);

@@ -105,6 +105,8 @@ class ReleasedGroupsApiIT extends ApiTest {
                 start.getString("epoch"), start.getString("cursor"), state.getString("root")));
     shapes.get("/groups/@.values/states/totals").is(200);
     shapes.get("/groups/@.values/states/totals#csv", "Accept", "text/csv").is(200);
+    byte[] file = shapes.get("/groups/@.values/savepoint").is(200).body();
+    shapes.send("POST", "/groups/@.values/savepoint", "application/octet-stream", file).is(200);
   }
 
   private static void administration(ResponseShapes shapes) {

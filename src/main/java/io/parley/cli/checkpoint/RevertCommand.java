@@ -1,0 +1,75 @@
+package io.parley.cli.checkpoint;
+
+import io.parley.cli.remote.Fields;
+import io.parley.cli.support.CommandException;
+import io.parley.cli.support.Exit;
+import java.net.http.HttpRequest;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Shows what differs from a checkpoint, asks, and then undoes exactly that. */
+@Command(
+    name = "revert",
+    description =
+        "Gives names the values that they had in a checkpoint. It shows the changes first.")
+final class RevertCommand extends ValuesCommand {
+  @Option(
+      names = {"-y", "--yes"},
+      description = "Do not ask before reverting.")
+  boolean yes;
+
+  @Option(
+      names = "--preview",
+      paramLabel = "PREVIEW",
+      description = "Revert what an earlier call without --yes has shown, and do not ask.")
+  @Nullable String preview;
+
+  @Override
+  protected Exit run() {
+    if (preview != null) {
+      if (name != null || prefix != null || type != null || node != null) {
+        throw CommandException.usage(
+            "a --preview has its own names, type and snapshot; leave those out");
+      }
+      return revert(preview);
+    }
+    if (name == null && prefix == null) {
+      throw CommandException.usage("give --name or --prefix; --prefix '' reverts all names");
+    }
+    HttpRequest.Builder diff = request("/diff", null);
+    Fields end = show(diff, any -> true, "IN " + id, "NOW");
+    long changes = end.number("items") - skipped(end);
+    if (changes > 0 && !yes && !terminal().confirm("Revert " + count(changes) + "?")) {
+      throw new CommandException(
+          Exit.REFUSED,
+          "nothing was changed; to revert %s as shown, run: parley checkpoints revert %s --preview %s"
+              .formatted(count(changes), id, end.text("preview")));
+    }
+    // Even without a change to make, a revert frees the counters after an interrupted one.
+    return changes > 0 || yes ? revert(end.text("preview")) : report(end);
+  }
+
+  private Exit revert(String shown) {
+    String body = Fields.of("preview", shown).toString();
+    HttpRequest.Builder post = api().request("POST", path() + "/revert", "application/json", body);
+    return report(show(post, item -> wantsJson() || item.has("skipped"), "IN " + id, "NOW"));
+  }
+
+  private Exit report(Fields end) {
+    long skipped = skipped(end);
+    if (!wantsJson()) {
+      String rest = skipped == 0 ? "" : ", and left " + count(skipped) + " alone";
+      terminal().print("Reverted " + count(end.number("items") - skipped) + rest);
+    }
+    // An expired value would be gone anyway, so only the others are a failure to revert.
+    return skipped > end.object("skipped").number("expired") ? Exit.REFUSED : Exit.OK;
+  }
+
+  private static long skipped(Fields end) {
+    return Stream.of("expired", "changed", "refused")
+        .mapToLong(end.object("skipped")::number)
+        .sum();
+  }
+}

@@ -1,0 +1,65 @@
+package io.parley.node;
+
+import io.parley.node.revert.CheckpointValues;
+import io.parley.node.revert.ValueServices;
+import io.parley.node.writer.ReplicationWaits;
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.NullMarked;
+
+/** Wires the values of checkpoints into a running node. */
+@NullMarked
+final class NodeReverts {
+  private static final Duration MAJORITY_TIMEOUT = Duration.ofSeconds(10);
+
+  private NodeReverts() {}
+
+  static CheckpointValues of(RunningNode node) {
+    return new CheckpointValues(
+        new CheckpointValues.Parts(
+            id -> node.checkpoints.service().find(id).checkpoint(),
+            node.checkpoints.states(),
+            node.writer,
+            new ValueServices(
+                node.data.cells(),
+                node.data.counters(),
+                node.data.registers(),
+                node.data.elements(),
+                node.data.batches()),
+            node.cellReader::purgedAfter,
+            () -> awaitMajority(node),
+            node.clock::time));
+  }
+
+  static Component component(CheckpointValues values) {
+    return new Component("the values of checkpoints")
+        .start(values::start)
+        .metrics(
+            all ->
+                all.count(
+                    "parley.reverted",
+                    "Names, members and keys that this node has reverted to a checkpoint",
+                    () -> values,
+                    CheckpointValues::reverted));
+  }
+
+  private static boolean awaitMajority(RunningNode node) {
+    ReplicationWaits.Wait wait =
+        node.replication.awaitRivals(node.writer.state(), nodes -> nodes / 2 + 1);
+    try {
+      return wait.result()
+          .toCompletableFuture()
+          .get(MAJORITY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+          .majority();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    } catch (ExecutionException | TimeoutException e) {
+      return false;
+    } finally {
+      wait.timeout();
+    }
+  }
+}

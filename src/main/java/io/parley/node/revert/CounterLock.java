@@ -1,0 +1,93 @@
+package io.parley.node.revert;
+
+import io.parley.gossip.Peer;
+import io.parley.node.state.CellService;
+import io.parley.node.writer.Writes;
+import io.parley.replica.CellKind;
+import io.parley.replica.CellKinds;
+import io.parley.replica.NamedCell;
+import io.parley.replica.Stamp;
+import io.parley.replica.UnknownKindException;
+import io.parley.replica.internal.RecordKind;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Lets one node at a time revert counters. A revert adds a difference, so two at once would add it
+ * twice. All other types get the same value from both.
+ *
+ * <p>Each node has a replicated record that says whether it is reverting. A node sets its own, and
+ * waits until it has caught up with a majority that has it. Two majorities share a node (I31), so
+ * of two nodes at least one then sees the other's record. If that record is still set, the node
+ * gives up. If it is cleared, the node also has the writes before it (I2), and its revert leaves
+ * those counters alone.
+ */
+final class CounterLock {
+  private static final RecordKind<CellKind<?>, NamedCell, Stamp> RECORDS = CellKinds.records();
+  private static final int WEIGHT = 400;
+
+  private final Writes writer;
+  private final CellService cells;
+  private final BooleanSupplier majority;
+
+  /**
+   * @param majority waits until a majority has what this node has, and has shown its own writes
+   */
+  CounterLock(Writes writer, CellService cells, BooleanSupplier majority) {
+    this.writer = writer;
+    this.cells = cells;
+    this.majority = majority;
+  }
+
+  /** Returns why it could not be taken. Call {@link #release} in either case. */
+  Optional<String> take() {
+    try {
+      set(true);
+    } catch (UnknownKindException e) {
+      return Optional.of("Counters can be reverted once all nodes are upgraded.");
+    }
+    if (!majority.getAsBoolean()) {
+      return Optional.of(
+          "No majority of the nodes has confirmed that no other revert is changing counters. Try again when they are reachable, and upgraded.");
+    }
+    return writer.status().peers().stream()
+        .filter(Peer::expected)
+        .map(Peer::node)
+        .filter(this::isSet)
+        .findFirst()
+        .map(
+            node ->
+                "A revert of counters at %s is under way, or was interrupted. Wait for it, or revert at that node."
+                    .formatted(node));
+  }
+
+  /** Also clears the record that an interrupted revert has left. */
+  void release() {
+    if (isSet(writer.state().current().node())) {
+      set(false);
+    }
+  }
+
+  private boolean isSet(String node) {
+    return cells.read(RECORDS.kind(), name(node)).stream()
+        .anyMatch(cell -> RECORDS.value(cell).length > 0);
+  }
+
+  private void set(boolean reverting) {
+    Revert.await(
+        writer.submit(
+            batch -> {
+              batch.require(RECORDS.kind().since());
+              String name = name(batch.current().node());
+              List<? extends NamedCell> present = batch.named(RECORDS.kind(), name);
+              return batch.writeImplied(
+                  stamp -> RECORDS.cell(stamp, name, present, new byte[reverting ? 1 : 0]));
+            },
+            WEIGHT));
+  }
+
+  private static String name(String node) {
+    return "reverting/" + node;
+  }
+}

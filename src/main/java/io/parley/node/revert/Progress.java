@@ -1,0 +1,30 @@
+package io.parley.node.revert;
+
+import java.util.function.DoubleConsumer;
+
+/** Turns the progress of equal steps into the share of the whole that is done. */
+final class Progress {
+  private final DoubleConsumer listener;
+  private final int steps;
+  private int finished;
+  private double share;
+
+  Progress(DoubleConsumer listener, int steps) {
+    this.listener = listener;
+    this.steps = steps;
+  }
+
+  void at(long done, long total) {
+    share = (finished + (double) done / Math.max(1, total)) / steps;
+    repeat();
+  }
+
+  /** Shows that work goes on, although nobody can say how far it is. */
+  void repeat() {
+    listener.accept(share);
+  }
+
+  void nextStep() {
+    finished++;
+  }
+}
