@@ -19,6 +19,7 @@ import io.parley.replica.RegisterCell;
 import io.parley.replica.Replica;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Replicas;
+import io.parley.replica.StoreException;
 import io.parley.replica.WriteBatch;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -93,7 +94,7 @@ class CellCacheTest {
         case 2 -> {
           ReplicaState before = replica.state();
           crash(database);
-          replica.reload();
+          reloadAfterCrash();
           assertEquals(before, replica.state());
         }
         case 3 -> purgeTombstonesOfRegisters();
@@ -107,6 +108,16 @@ class CellCacheTest {
     }
     assertAgreesWithRows();
     assertTrue(store.cache().statistics().hits() > 0);
+  }
+
+  /** The pool may have been opening a connection during the crash. A node tries again too. */
+  private void reloadAfterCrash() {
+    try {
+      replica.reload();
+    } catch (StoreException e) {
+      database.pool().getHikariPoolMXBean().softEvictConnections();
+      replica.reload();
+    }
   }
 
   private static void change(WriteBatch batch, Random random) {

@@ -146,14 +146,17 @@ class CommandLineIT extends ApiTest {
     line("checkpoints diff @ --type gauge").expect(Exit.USAGE.code, "gauge");
     line("checkpoints revert @").expect(Exit.USAGE.code, "--prefix");
 
-    Run shown = line("checkpoints revert @ --prefix @ --json").expect(6, "nothing was changed");
+    // This node is one of three, and runs alone. So only RevertIT can revert a counter.
+    line("registers set @.new 1").expect(0);
+    String revert = "checkpoints revert @ --prefix @ --type register";
+    Run shown = line(revert + " --json").expect(6, "nothing was changed");
     String last = shown.out().lines().reduce("", (earlier, later) -> later);
     String preview = Fields.parse(last).orElseThrow().object("end").text("preview");
-    line("counters add @.sold 1").expect(0);
+    line("registers set @.new later").expect(0);
     line("checkpoints revert @ --preview", preview).expect(6, "Reverted 1 item, and left 1 item");
     line("registers get @.tea").expect(0, "3.50");
-    line("checkpoints revert @ --prefix @ --yes").expect(0, "1013", "Reverted 1 item");
-    assertEquals("12", json(line("counters get @.sold --json")).text("value"));
+    line(revert + " --yes").expect(0, "later", "Reverted 1 item");
+    line("registers get @.new").expect(6);
     line("checkpoints delete @").expect(0);
   }
 

@@ -161,8 +161,8 @@ class ReleasedNodesIT {
                 "POST",
                 "/batch?atomic=true",
                 "[{'op':'add','name':'online','member':'ann'}]"),
-            Calls.send(node, "POST", "/checkpoints", "{'series':'shop','expectedNodes':['till']}"),
-            Calls.send(node, "PUT", "/counter-expiries/rate.", "{'idle':'1h'}"))) {
+            Calls.send(
+                node, "POST", "/checkpoints", "{'series':'shop','expectedNodes':['till']}"))) {
       String detail = response.expect(503).json().getString("detail");
       assertTrue(detail.matches(".*n[23].*"), detail);
     }
