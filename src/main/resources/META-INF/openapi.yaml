@@ -12840,7 +12840,7 @@ components:
     prefer:
       name: Prefer
       in: header
-      description: '`wait=5`: how many seconds to wait for `Parley-Nodes`; 10 by default, at most 25'
+      description: '`wait=5`: how many seconds to wait for `Parley-Nodes`; 10 by default, at most 25. `return=minimal`: in a batch, the write of a register responds only with `stamp` and `droppedExpiry`'
       schema:
         type: string
     scope:

@@ -106,6 +106,10 @@ final class Calls {
             .POST(BodyPublishers.ofByteArray(body));
     batch.key().ifPresent(key -> request.header("Idempotency-Key", key));
     askFor(level, batch::timeLeft, request);
+    if (batch.hasKeyedUpdates()) {
+      // The node stores the response for a day, and only the stamps of registers are read here.
+      request.header("Prefer", "return=minimal");
+    }
     // The EJB has no atomic batches, and that of an older node would ignore the level.
     boolean mayBeLocal = !batch.isAtomic() && (target.hasKeys() || !level.needsPeers());
     return authorised(

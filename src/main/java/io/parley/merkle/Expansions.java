@@ -29,22 +29,28 @@ final class Expansions {
   /** The lanes of an element that may be removed soon. Nobody may change them. */
   static short[] ofAdded(Hash seed) {
     short[] lanes = of(seed);
-    ADDED[place(seed)] = new Kept(seed, lanes);
+    int first = place(seed, 0);
+    int second = place(seed, 1);
+    ADDED[ADDED[first] == null || ADDED[second] != null ? first : second] = new Kept(seed, lanes);
     return lanes;
   }
 
   /** The lanes of an element that will not be needed again. Nobody may change them. */
   static short[] ofRemoved(Hash seed) {
-    Kept kept = ADDED[place(seed)];
-    if (kept == null || !kept.seed().equals(seed)) {
-      return of(seed);
+    for (int choice = 0; choice < 2; choice++) {
+      int place = place(seed, choice);
+      Kept kept = ADDED[place];
+      if (kept != null && kept.seed().equals(seed)) {
+        ADDED[place] = null;
+        return kept.lanes();
+      }
     }
-    ADDED[place(seed)] = null;
-    return kept.lanes();
+    return of(seed);
   }
 
-  private static int place(Hash seed) {
-    return Math.floorMod(seed.hashCode(), KEPT);
+  /** Each seed has two possible places, so that few elements displace each other. */
+  private static int place(Hash seed, int choice) {
+    return Math.floorMod(seed.hashCode() >>> (Short.SIZE * choice), KEPT);
   }
 
   static short[] of(Hash seed) {

@@ -40,8 +40,11 @@ public final class SetHash {
   private static final int LANES = SIZE / Short.BYTES;
   private static final SetHash EMPTY = new SetHash(new short[LANES]);
 
-  /** Limits the memory of the noted changes to about 1 MiB, and the time to apply them. */
-  private static final int MAX_PENDING = 8192;
+  /**
+   * Limits the memory of the noted changes to about 3 MiB, and the time to apply them. A busy
+   * origin makes about this many between two digests, which need the lanes anyway.
+   */
+  private static final int MAX_PENDING = 32_768;
 
   private static final byte ELEMENT = 0x02;
   private static final int CHANGE_BYTES = 1 + Hash.SIZE;

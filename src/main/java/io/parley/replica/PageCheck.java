@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.IntSupplier;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 
 /** Finds how much of a page a batch may take; changes nothing. */
 final class PageCheck {
@@ -139,14 +140,14 @@ final class PageCheck {
             .filter(NamedCell.class::isInstance)
             .map(NamedCell.class::cast)
             .filter(NamedCell::replacesLargeValues)
-            .sorted(Comparator.comparingLong(Cell::timestamp))
-            .toList();
+            .collect(Collectors.toCollection(ArrayList::new));
     long replaced = writeSet.replacedBytes();
     long possible =
         Math.min(replacing.size() * (long) Limits.MAX_VALUE_BYTES, writeSet.usage().bytes());
     if (replaced + possible <= Limits.MAX_REPLACED_BYTES) {
       return Long.MAX_VALUE;
     }
+    replacing.sort(Comparator.comparingLong(Cell::timestamp));
     Set<CellKey> names = new HashSet<>();
     long last = -1;
     for (NamedCell cell : replacing) {

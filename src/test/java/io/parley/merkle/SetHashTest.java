@@ -45,7 +45,7 @@ class SetHashTest {
     Random random = new Random(1);
     SetHash.Accumulator eager = SetHash.empty().accumulate();
     SetHash lazy = SetHash.empty();
-    for (int i = 0; i < 9_000; i++) {
+    for (int i = 0; i < 33_000; i++) {
       byte[] element = {(byte) random.nextInt(50)};
       boolean adds = random.nextBoolean();
       lazy = adds ? lazy.add(element) : lazy.remove(element);

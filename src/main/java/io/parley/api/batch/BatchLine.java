@@ -68,8 +68,10 @@ record BatchLine<T>(
 
   /**
    * Reads one line, which is JSON; throws a {@link RequestException} if it is not a valid write.
+   *
+   * @param minimal whether the caller prefers a minimal response
    */
-  static BatchLine<?> read(byte[] line, DataServices data, Caller caller) {
+  static BatchLine<?> read(byte[] line, DataServices data, Caller caller, boolean minimal) {
     JsonFields fields = JsonFields.ofLine(line, "json");
     String op = fields.text(OP, ONE_OF_OPS).orElse("");
     if (op.equals(APPEND)) {
@@ -77,7 +79,7 @@ record BatchLine<T>(
     }
     for (DataType.BatchOp known : DATA_OPS) {
       if (known.name().equals(op)) {
-        return named(known, fields, data, caller);
+        return named(known, fields, data, caller, minimal);
       }
     }
     throw RequestException.invalid("op: got \"%s\", want one of %s".formatted(op, OPS));
@@ -117,7 +119,7 @@ record BatchLine<T>(
   }
 
   private static BatchLine<?> named(
-      DataType.BatchOp op, JsonFields fields, DataServices data, Caller caller) {
+      DataType.BatchOp op, JsonFields fields, DataServices data, Caller caller, boolean minimal) {
     List<String> known = new ArrayList<>(List.of(OP, NAME));
     known.addAll(op.fields());
     known.add(KEY);
@@ -126,7 +128,9 @@ record BatchLine<T>(
     Supplier<DataWrite<?>> write = op.parse(data, name, fields, caller.rights());
     String key = key(fields, caller);
     Part<Supplier<JsonObjectBuilder>> part =
-        part(() -> write.get().under(key, data), op.key(name, fields));
+        part(
+            () -> (minimal ? write.get().minimal() : write.get()).under(key, data),
+            op.key(name, fields));
     return new BatchLine<>(part, done -> Response.Status.OK, Supplier::get, Optional.empty());
   }
 

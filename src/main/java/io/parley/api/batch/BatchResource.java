@@ -6,6 +6,7 @@ import io.parley.api.body.BatchBudget;
 import io.parley.api.data.RivalReport;
 import io.parley.api.http.Lines;
 import io.parley.api.http.MediaTypes;
+import io.parley.api.http.Preferences;
 import io.parley.api.http.QueryFlag;
 import io.parley.api.http.RequestBody;
 import io.parley.api.log.Appends;
@@ -45,6 +46,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.io.InputStream;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -98,6 +100,7 @@ public class BatchResource {
             source,
             key,
             all,
+            Preferences.minimal(Collections.list(request.getHeaders(Preferences.HEADER))),
             request.getRequestURI()),
         request,
         answer -> Response.ok(answer.bytes(), MediaType.APPLICATION_JSON_TYPE).build());
@@ -112,21 +115,22 @@ public class BatchResource {
       boolean atomic,
       String instance) {
 
-    return write(data, caller, body, split(data.settings(), body), key, atomic, instance);
+    return write(data, caller, body, split(data.settings(), body), key, atomic, false, instance);
   }
 
-  private static CompletionStage<JsonBody> write(
+  static CompletionStage<JsonBody> write(
       DataServices data,
       Caller caller,
       byte[] body,
       List<Lines.Line> source,
       @Nullable String key,
       boolean atomic,
+      boolean minimal,
       String instance) {
     // Only the numbers are kept, so that the lines' bytes are freed while the batch waits.
     String unit = source.get(0).unit();
     int[] numbers = source.stream().mapToInt(Lines.Line::number).toArray();
-    List<BatchLine<?>> lines = parse(source, data, caller);
+    List<BatchLine<?>> lines = parse(source, data, caller, minimal);
     boolean hasElements = lines.stream().anyMatch(BatchLine::isOfElement);
     return commit(data, caller, body, lines, key, atomic, instance)
         .thenApply(written -> hasElements ? new RivalReport(written, data) : written)
@@ -193,18 +197,18 @@ public class BatchResource {
         .thenApply(done -> () -> answer(lines, instance));
   }
 
-  private static List<Lines.Line> split(Settings settings, byte[] body) {
+  static List<Lines.Line> split(Settings settings, byte[] body) {
     return Lines.split(
         body, settings.get(LimitSettings.MAX_LINES), settings.get(LimitSettings.MAX_LINES_BYTES));
   }
 
   /** Parses all lines first, so nothing is written if one is invalid. */
   private static List<BatchLine<?>> parse(
-      List<Lines.Line> source, DataServices data, Caller caller) {
+      List<Lines.Line> source, DataServices data, Caller caller, boolean minimal) {
     List<BatchLine<?>> lines = new ArrayList<>();
     for (Lines.Line line : source) {
       try {
-        lines.add(BatchLine.read(line.json(), data, caller));
+        lines.add(BatchLine.read(line.json(), data, caller, minimal));
       } catch (RequestException e) {
         throw new RequestException(e.kind(), line.place() + ": " + e.getMessage());
       }

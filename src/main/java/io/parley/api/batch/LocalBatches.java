@@ -4,8 +4,10 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.parley.access.Caller;
 import io.parley.api.body.BatchBudget;
 import io.parley.api.guard.AccessControl;
+import io.parley.api.http.Lines;
 import io.parley.api.http.MediaTypes;
 import io.parley.api.http.Paths;
+import io.parley.api.http.Preferences;
 import io.parley.api.problem.Problem;
 import io.parley.api.problem.Problems;
 import io.parley.api.response.AsyncResponses;
@@ -86,14 +88,14 @@ public class LocalBatches {
   }
 
   private Map<String, String> respond(Caller caller, Map<?, ?> call, byte[] body) {
+    String prefer = call.get("prefer") instanceof String text ? text : "";
     try {
       return write(
           caller,
           body,
           call.get("key") instanceof String key ? IdempotencyKey.of(key, caller) : null,
-          ReplicationLevel.of(
-              call.get("nodes") instanceof String nodes ? nodes : null,
-              call.get("prefer") instanceof String prefer ? prefer : null));
+          Preferences.minimal(List.of(prefer)),
+          ReplicationLevel.of(call.get("nodes") instanceof String nodes ? nodes : null, prefer));
     } catch (RuntimeException e) {
       Problem problem = Problems.of(e);
       return answer(problem.status(), Problem.MEDIA_TYPE, problem.body(INSTANCE));
@@ -119,11 +121,16 @@ public class LocalBatches {
   }
 
   private Map<String, String> write(
-      Caller caller, byte[] body, @Nullable String key, Optional<ReplicationLevel> level) {
+      Caller caller,
+      byte[] body,
+      @Nullable String key,
+      boolean minimal,
+      Optional<ReplicationLevel> level) {
     metrics.get().counter("parley.local.batches").increment();
     try {
+      List<Lines.Line> lines = BatchResource.split(settings.get(), body);
       JsonBody written =
-          BatchResource.write(data.get(), caller, body, key, false, INSTANCE)
+          BatchResource.write(data.get(), caller, body, lines, key, false, minimal, INSTANCE)
               .toCompletableFuture()
               .get(AsyncResponses.WAIT.toSeconds(), TimeUnit.SECONDS);
       if (level.isEmpty()) {

@@ -189,17 +189,27 @@ public final class RegisterType implements DataType<RegisterCell> {
     }
     return new DataWrite<>(
         data.registers().replacing(name, value.mediaType(), value.bytes(), asked, expiry),
-        put ->
-            put.droppedExpiry() == 0
-                ? json(name, put.cell())
-                : json(name, put.cell()).add("droppedExpiry", Times.rfc3339(put.droppedExpiry())),
+        put -> withDroppedExpiry(json(name, put.cell()), put),
+        put -> withDroppedExpiry(onlyStamp(put.cell()), put),
         request);
+  }
+
+  private static JsonObjectBuilder withDroppedExpiry(
+      JsonObjectBuilder json, RegisterService.Put put) {
+    return put.droppedExpiry() == 0
+        ? json
+        : json.add("droppedExpiry", Times.rfc3339(put.droppedExpiry()));
+  }
+
+  private static JsonObjectBuilder onlyStamp(RegisterCell cell) {
+    return Json.object().add("stamp", Precondition.stamp(cell.origin(), cell.version()));
   }
 
   DataWrite<RegisterCell> deleting(DataServices data, String name, Precondition asked) {
     return new DataWrite<>(
         data.registers().deleting(name, asked),
         cell -> json(name, cell),
+        RegisterType::onlyStamp,
         List.of("delete", name, asked.text()));
   }
 

@@ -21,11 +21,26 @@ import org.jspecify.annotations.Nullable;
 /**
  * A write with the body of its response, so that both can be put under an idempotency key.
  *
+ * @param minimalJson the body for a caller that prefers a minimal one
  * @param request the operation's name and arguments, as bytes or with a stable {@code toString}.
  *     Their hash is stored, so changing them turns a retry after an upgrade into a conflict
  */
 @NullMarked
-public record DataWrite<T>(Write<T> write, Function<T, JsonObjectBuilder> json, List<?> request) {
+public record DataWrite<T>(
+    Write<T> write,
+    Function<T, JsonObjectBuilder> json,
+    Function<T, JsonObjectBuilder> minimalJson,
+    List<?> request) {
+  /** A write whose response has only one form. */
+  public DataWrite(Write<T> write, Function<T, JsonObjectBuilder> json, List<?> request) {
+    this(write, json, json, request);
+  }
+
+  /** The same request, so a repeat gets the response in the form that was stored first. */
+  public DataWrite<T> minimal() {
+    return new DataWrite<>(write, minimalJson, request);
+  }
+
   /**
    * The write to commit. Its result gives the body, so that the writer builds it only for a key.
    */

@@ -1,5 +1,6 @@
 package io.parley.api.session;
 
+import io.parley.api.http.Preferences;
 import io.parley.api.problem.RequestException;
 import io.parley.api.text.Quoted;
 import jakarta.servlet.http.HttpServletRequest;
@@ -39,7 +40,9 @@ public record ReplicationLevel(IntUnaryOperator count, Duration patience) {
     List<String> levels = Collections.list(request.getHeaders(HEADER));
     return levels.isEmpty()
         ? Optional.empty()
-        : of(String.join(", ", levels), request.getHeader("Prefer"));
+        : of(
+            String.join(", ", levels),
+            String.join(", ", Collections.list(request.getHeaders(Preferences.HEADER))));
   }
 
   /** The level for the values of {@link #HEADER} and {@code Prefer}. */

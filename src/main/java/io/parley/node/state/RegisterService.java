@@ -131,6 +131,9 @@ public final class RegisterService {
   }
 
   private static void refuseReserved(String name) {
+    if (!name.startsWith(CheckpointPolicy.REGISTER)) {
+      return;
+    }
     if (name.equals(CheckpointPolicy.REGISTER)
         || Arrays.stream(CheckpointPolicy.Field.values())
             .anyMatch(f -> name.equals(f.register()) || name.startsWith(f.register() + "/"))) {

@@ -133,9 +133,9 @@ final class DeferredCommits {
 
   private void addCells(Changes commit) {
     for (NamedCell cell : commit.removed()) {
-      names.add(CellKey.of(cell));
       NamedCell unwritten = put.remove(cell.stamp());
       if (unwritten == null) {
+        names.add(CellKey.of(cell));
         removed.add(cell);
       } else {
         bytes -= unwritten.weight();

@@ -42,7 +42,7 @@ class BatchLineFuzzTest {
   }
 
   private static void write(byte[] line, WriteBatch batch) {
-    BatchLine<?> read = BatchLine.read(line, DATA, CALLER);
+    BatchLine<?> read = BatchLine.read(line, DATA, CALLER, false);
     if (JsonFields.ofLine(line, "json").has("key")) {
       return; // only the database can detect reuse
     }

@@ -8,6 +8,7 @@ import io.parley.it.PayaraShortSuite;
 import io.parley.it.Tier;
 import jakarta.json.JsonObject;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -112,6 +113,32 @@ class ApiBatchIT extends ApiTest {
     api.post("/batch", LINES, line.formatted(name, "€", "ISO-8859-1")).is(400);
     api.post("/batch", LINES, line.formatted(name, "e", "latin-one")).is(400);
     api.post("/batch", LINES, line.formatted(name, "\\ud800", "UTF-8")).is(400);
+  }
+
+  @Test
+  void aMinimalResponseHasOnlyARegistersStampAndIsRepeatedAsItWasStored() {
+    String name = NAMES + "minimal";
+    String put = "{\"op\":\"put\",\"name\":\"" + name + "\",\"text\":\"a\"}\n";
+    String lines = put + "{\"op\":\"increment\",\"name\":\"" + name + "\"}";
+    ApiClient.Answer first =
+        api.post(
+                "/batch", LINES, lines, "Idempotency-Key", name, "Prefer", "wait=1, return=minimal")
+            .is(200);
+
+    List<JsonObject> items = first.json().getJsonArray("items").getValuesAs(JsonObject.class);
+    JsonObject written = items.get(0).getJsonObject("body");
+    assertEquals(Set.of("stamp"), written.keySet());
+    api.call(
+            "DELETE",
+            "/registers/" + name,
+            null,
+            "If-Match",
+            '"' + written.getString("stamp") + '"')
+        .is(200);
+    assertEquals("1", items.get(1).getJsonObject("body").getString("value"));
+    assertEquals(
+        first.text(), api.post("/batch", LINES, lines, "Idempotency-Key", name).is(200).text());
+    assertEquals(name, write(put).get(0).getJsonObject("body").getString("name"));
   }
 
   @Test
