@@ -2481,10 +2481,10 @@ paths:
       tags: [groups]
       summary: Put all partitions back to a savepoint, in a new epoch
       description: Needs `parley-admin`. Creates the group if there is none. A damaged file gets 400, and a node that lacks the savepoint's entries responds with 503.
-        The response is 409 if later entries have expired, or if the file does not fit the cluster or the group.
+        The response is 409 if later entries have expired or are lost, or if the file does not fit the cluster or the group.
       parameters:
       - $ref: '#/components/parameters/group'
-      - {name: discardExpired, in: query, description: Gives up the savepoint's parked entries that have expired, schema: {type: boolean, default: false}}
+      - {name: discardExpired, in: query, description: 'Gives up parked entries that have expired, and entries that are lost', schema: {type: boolean, default: false}}
       - $ref: '#/components/parameters/idempotencyKey'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/prefer'
@@ -10413,7 +10413,7 @@ components:
         next: {$ref: '#/components/schemas/Next'}
     ElementWrite:
       type: object
-      description: A caller who may write the set or map but not read it gets neither `values` nor `alone`
+      description: A caller who may write the set or map but not read it gets no `values`, `alone` or `droppedExpiry`
       required: [stamp, origin, timestamp]
       properties:
         set: {type: string}
@@ -10424,6 +10424,7 @@ components:
         origin: {$ref: '#/components/schemas/Origin'}
         timestamp: {$ref: '#/components/schemas/Time'}
         expires: {$ref: '#/components/schemas/Time'}
+        droppedExpiry: {type: string, format: date-time, description: 'After a write without an expiry, the earliest time at which a value that it replaced would have expired'}
         mediaType: {type: string, description: Only in a map}
         size: {type: integer, format: int64, description: Bytes; only in a map}
         values: {type: integer, description: 'How many values this node has afterwards; with `Parley-Nodes`, once it has caught up with those nodes'}
@@ -12068,6 +12069,8 @@ components:
         assignments: {type: array, items: {$ref: '#/components/schemas/PartitionAssignment'}}
         overrun: {type: boolean, description: True if a partition is overrun}
         saved: {type: string, format: date-time, description: 'After a load: when the savepoint was saved'}
+        warnings: {type: array, items: {type: string}, description: 'After a load: which entries the group may miss'}
+        warningCodes: {type: array, items: {type: string}, description: The code of each warning}
         skipped: {$ref: '#/components/schemas/SkippedEntries'}
     GroupPage:
       type: object
@@ -12127,7 +12130,7 @@ components:
         lag: {$ref: '#/components/schemas/GroupLag'}
         parked: {type: integer}
         checkpoint: {$ref: '#/components/schemas/PartitionCheckpoint'}
-        overrun: {type: boolean, description: True while its cursor is behind expired entries}
+        overrun: {type: boolean, description: 'True while its cursor is behind expired entries. If they expired during a load, it stays true until the next load or rewind'}
     PartitionOwner:
       type: object
       required: [member]
@@ -12189,7 +12192,7 @@ components:
         cursors: {type: object, additionalProperties: {type: string}, description: By partition}
         replayed: {type: array, items: {type: string}, description: Acknowledge these refs with the cursors}
         more: {type: boolean}
-        overrun: {type: boolean, description: True if the poll skipped entries that were cut}
+        overrun: {type: boolean, description: True if the poll skipped entries that were cut or that expired during a load}
         skippedCorrections: {type: boolean, description: True if it has left out a correction}
     PolledEntry:
       allOf:

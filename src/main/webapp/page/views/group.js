@@ -153,13 +153,20 @@ function load(view, {name}) {
   const content = [
     el('p', {}, 'The file replaces the group’s cursors, states and parked entries, and the members handle all later entries again.'),
     field('Savepoint', input('file', {type: 'file'}), 'Its states may have data that was erased after it was saved.'),
-    el('fieldset', {}, el('label', {}, input('discardExpired', {type: 'checkbox', required: false}), 'Give up its parked entries that have expired')),
+    el('fieldset', {}, el('label', {}, input('discardExpired', {type: 'checkbox', required: false}), 'Give up parked entries that have expired, and entries that are lost')),
   ];
   view.dialog({title: `Load a savepoint into ${name}`, verb: 'Load', danger: true, content}, async form => {
     const where = `${path('groups', name, 'savepoint')}?discardExpired=${form.has('discardExpired')}`;
     const body = /** @type {File} */ (form.get('file'));
-    await call('POST', where, {body, headers: {'Content-Type': 'application/octet-stream'}, timeout: UPLOAD_TIMEOUT});
-    return `Loaded ${body.name} into ${name}.`;
+    const response = await call('POST', where, {body, headers: {'Content-Type': 'application/octet-stream'}, timeout: UPLOAD_TIMEOUT});
+    /** @type {{warnings?: string[]}} */
+    const {warnings = []} = await response.json();
+    const done = `Loaded ${body.name} into ${name}.`;
+    if (warnings.length === 0) {
+      return done;
+    }
+    view.toast('warning', `${done} ${warnings.join('. ')}.`);
+    return undefined;
   });
 }
 

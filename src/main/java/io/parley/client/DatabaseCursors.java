@@ -12,6 +12,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.UUID;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If an application runs on several servers that share the database, each may have a consumer of
  * the same name. When several are at the same position, one does the work and the others continue
- * after it. Each instance serves one consumer at a time.
+ * after it. Servers with a database each all do the work, and all but the first {@linkplain
+ * LogConsumer#warnings are warned}. Each instance serves one consumer at a time.
  */
 public final class DatabaseCursors implements CursorStore {
   /**
@@ -33,6 +35,12 @@ public final class DatabaseCursors implements CursorStore {
   /** There is no row yet; the first one begins with 0. */
   private static final long NONE = -1;
 
+  private static final String INSERT =
+      "INSERT INTO parley_cursor (reached, consumer, changes) VALUES (?, ?, 0)";
+
+  /** The name of the row that has the database's id in place of a cursor. */
+  private static final String ID_ROW = "(database)";
+
   private final String consumer;
   private final DataSource database;
   private final UserTransaction transaction;
@@ -41,6 +49,7 @@ public final class DatabaseCursors implements CursorStore {
   private long changes = NONE;
 
   private boolean checked;
+  private @Nullable String databaseId;
 
   /**
    * @param consumer the consumer's name, up to 200 characters
@@ -85,6 +94,47 @@ public final class DatabaseCursors implements CursorStore {
     }
   }
 
+  String consumer() {
+    return consumer;
+  }
+
+  /** A random id that all servers of this database share. Call it after {@link #load}. */
+  String databaseId() {
+    if (databaseId == null) {
+      try (Connection connection = database.getConnection()) {
+        String stored = selectId(connection);
+        databaseId = stored == null ? insertId(connection) : stored;
+      } catch (SQLException e) {
+        throw failed(e);
+      }
+    }
+    return databaseId;
+  }
+
+  private static @Nullable String selectId(Connection connection) throws SQLException {
+    try (PreparedStatement select =
+        connection.prepareStatement("SELECT reached FROM parley_cursor WHERE consumer = ?")) {
+      select.setString(1, ID_ROW);
+      try (ResultSet rows = select.executeQuery()) {
+        return rows.next() ? rows.getString(1) : null;
+      }
+    }
+  }
+
+  /** It fails if another server was faster, and the next call then reads that server's id. */
+  private static String insertId(Connection connection) throws SQLException {
+    String id = UUID.randomUUID().toString();
+    try (PreparedStatement insert = connection.prepareStatement(INSERT)) {
+      insert.setString(1, id);
+      insert.setString(2, ID_ROW);
+      insert.executeUpdate();
+    }
+    if (!connection.getAutoCommit()) {
+      connection.commit();
+    }
+    return id;
+  }
+
   @Override
   public void advance(String cursor, Runnable work) {
     try {
@@ -114,7 +164,7 @@ public final class DatabaseCursors implements CursorStore {
   private void keep(String cursor) throws SQLException {
     String statement =
         changes == NONE
-            ? "INSERT INTO parley_cursor (reached, consumer, changes) VALUES (?, ?, 0)"
+            ? INSERT
             : "UPDATE parley_cursor SET reached = ?, changes = changes + 1"
                 + " WHERE consumer = ? AND changes = ?";
     try (Connection connection = database.getConnection();

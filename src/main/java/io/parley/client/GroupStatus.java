@@ -12,7 +12,8 @@ import java.util.Optional;
  * @param members those whose lease runs
  * @param checkpoints those with changed states, since the last rewind
  * @param meanCheckpoint their mean duration
- * @param overrun whether a stored cursor is behind entries that have expired
+ * @param overrun whether a stored cursor is behind entries that have expired, or has passed entries
+ *     that expired during the load of a savepoint
  */
 public record GroupStatus(
     String name,

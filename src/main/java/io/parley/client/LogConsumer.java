@@ -36,6 +36,7 @@ public final class LogConsumer implements Runnable, AutoCloseable {
   private final CursorStore cursors;
   private final @Nullable Handler handler;
   private final @Nullable Consumer<List<EventChange>> changeHandler;
+  private final @Nullable ConsumerClaim claim;
   private final CountDownLatch closed = new CountDownLatch(1);
   private final AbsentEntries absent = new AbsentEntries(LogConsumer::warn);
   private volatile @Nullable String reached;
@@ -56,6 +57,10 @@ public final class LogConsumer implements Runnable, AutoCloseable {
     this.log = log;
     this.cursors = cursors;
     this.handler = handler;
+    this.claim =
+        cursors instanceof DatabaseCursors stored
+            ? new ConsumerClaim(log, stored.consumer(), stored::databaseId)
+            : null;
   }
 
   /**
@@ -136,6 +141,9 @@ public final class LogConsumer implements Runnable, AutoCloseable {
         }
         continue;
       }
+      if (claim != null && goesOn()) {
+        claim.checkIfDue();
+      }
       if (!goesOn()) {
         return;
       }
@@ -212,6 +220,17 @@ public final class LogConsumer implements Runnable, AutoCloseable {
    */
   public List<String> problems() {
     return Stream.ofNullable(failure).map(Throwable::toString).toList();
+  }
+
+  /**
+   * Says whether a consumer of the same name and entries has had its {@link DatabaseCursors} in
+   * another database first, so that both handle every entry. It is logged too, and stops nothing.
+   * Any thread may call it.
+   *
+   * @since 1.2.0
+   */
+  public List<String> warnings() {
+    return claim == null ? List.of() : claim.warnings();
   }
 
   /**

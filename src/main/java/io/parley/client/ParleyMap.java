@@ -82,9 +82,18 @@ public final class ParleyMap<V> {
   }
 
   private Versioned<V> versioned(JsonObject item) {
+    return versioned(item, codec);
+  }
+
+  private Versioned<V> listed(JsonObject item) {
+    String value = "key \"" + item.text("key") + "\" of map \"" + name() + "\"";
+    return versioned(item, Register.naming(value, codec));
+  }
+
+  private Versioned<V> versioned(JsonObject item, Codec<V> reader) {
     List<Stored<V>> values = new ArrayList<>();
-    values.add(Register.shown(item, codec));
-    values.addAll(item.objects("rivals", rival -> Register.shown(rival, codec)));
+    values.add(Register.shown(item, reader));
+    values.addAll(item.objects("rivals", rival -> Register.shown(rival, reader)));
     V value = values.get(0).value();
     if (merge != null) {
       value = values.get(values.size() - 1).value();
@@ -98,6 +107,8 @@ public final class ParleyMap<V> {
   /**
    * All entries, ordered by key. One request brings up to 1,000 of them, or 1 MiB. This is no
    * snapshot.
+   *
+   * @throws IllegalStateException naming a key whose value the codec cannot read
    */
   public Map<String, Versioned<V>> entries() {
     return Outcome.of(entriesAsync());
@@ -105,7 +116,7 @@ public final class ParleyMap<V> {
 
   /** As {@link #entries()}, without waiting. */
   public CompletableFuture<Map<String, Versioned<V>>> entriesAsync() {
-    return lines.list(this::versioned);
+    return lines.list(this::listed);
   }
 
   /** Writes a value in place of all that the node has under the key. */

@@ -186,6 +186,23 @@ public final class Register<T> {
         event.find("expires").map(Register::time));
   }
 
+  /** The caller of a list cannot know which of its values has failed, so this codec names it. */
+  static <T> Codec<T> naming(String value, Codec<T> codec) {
+    return Codec.of(
+        codec.mediaType(),
+        codec::encode,
+        bytes -> {
+          try {
+            return codec.decode(bytes);
+          } catch (RuntimeException e) {
+            throw new IllegalStateException(
+                "The codec cannot read the %s (%s). Write it anew, or delete it"
+                    .formatted(value, e),
+                e);
+          }
+        });
+  }
+
   static Instant time(String text) {
     Instant usual = UsualTime.parse(text);
     return usual == null ? Instant.parse(text) : usual;

@@ -42,6 +42,8 @@ public final class Registers<T> {
   /**
    * Their values, ordered by name. One request brings up to 1,000 of them, or 1 MiB. This is no
    * snapshot.
+   *
+   * @throws IllegalStateException naming a register that the codec cannot read
    */
   public Map<String, Stored<T>> list() {
     return Outcome.of(listAsync());
@@ -50,7 +52,7 @@ public final class Registers<T> {
   /** As {@link #list}, without waiting. */
   public CompletableFuture<Map<String, Stored<T>>> listAsync() {
     return new Listing(nodes, "registers?values=true", prefix)
-        .read(item -> register("").shown(Json.members(item)))
+        .read(this::shown)
         .exceptionallyCompose(
             // A node of version 1.0.0 lists only names.
             failure ->
@@ -83,7 +85,7 @@ public final class Registers<T> {
     for (String name : names) {
       done =
           done.thenAcceptBoth(
-              register(name).getAsync(),
+              listed(name).getAsync(),
               (unused, found) -> found.ifPresent(value -> values.put(name, value)));
     }
     return done;
@@ -99,6 +101,15 @@ public final class Registers<T> {
         .add(
             Selector.prefix(Selector.Kind.REGISTER, prefix),
             (name, event) -> listener.accept(name, event.map(register(name)::shown)));
+  }
+
+  private Stored<T> shown(String item) {
+    JsonObject members = Json.members(item);
+    return listed(members.text("name")).shown(members);
+  }
+
+  private Register<T> listed(String name) {
+    return new Register<>(nodes, name, Register.naming("register \"" + name + "\"", codec));
   }
 
   private Register<T> register(String name) {

@@ -50,14 +50,22 @@ public final class View extends ViewQuery {
     return put(path, definition);
   }
 
-  /** As {@link #define}, but it leaves a view alone that the responding node has. */
+  /**
+   * As {@link #define}, but it leaves a view alone that the responding node has. For such a view,
+   * the right to read it is enough.
+   */
   public ViewStatus defineIfAbsent(String definition) {
     return Outcome.of(defineIfAbsentAsync(definition));
   }
 
   /** As {@link #defineIfAbsent}, without waiting. */
   public CompletableFuture<ViewStatus> defineIfAbsentAsync(String definition) {
-    return put(path + "?ifAbsent=true", definition);
+    return put(path + "?ifAbsent=true", definition)
+        .exceptionallyCompose(
+            failure ->
+                Calls.cause(failure) instanceof RefusedException refusal && refusal.status() == 403
+                    ? statusAsync().thenApply(present -> present.orElseThrow(() -> refusal))
+                    : CompletableFuture.failedFuture(failure));
   }
 
   /**

@@ -3,10 +3,12 @@ package io.parley.group;
 import io.parley.crdt.InvalidInputException;
 import io.parley.group.GroupRefusedException.Reason;
 import io.parley.group.internal.EntryTimes;
+import io.parley.group.internal.LoadRecord;
 import io.parley.replica.EntryRef;
 import io.parley.replica.FailedEntry;
 import io.parley.replica.GroupCell;
 import io.parley.replica.GroupDefinition;
+import io.parley.replica.GroupEpoch;
 import io.parley.replica.MovesCell;
 import io.parley.replica.Partitions;
 import io.parley.replica.WriteBatch;
@@ -228,6 +230,7 @@ public final class Groups {
   private static GroupCell endEpoch(WriteBatch batch, GroupCell cell, long from, boolean deleted) {
     // A deletion skips a number, to win against a concurrent rewind.
     long number = cell.epochNumber() + (deleted ? 2 : 1);
+    LoadRecord.of(batch, cell).ifPresent(load -> load.end(batch, new GroupEpoch(number, 0)));
     return batch.write(
         stamp ->
             new GroupCell(

@@ -4,6 +4,7 @@ import io.parley.crdt.InvalidInputException;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.group.GroupRefusedException.Reason;
+import io.parley.group.internal.LoadRecord;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;
@@ -25,6 +26,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * One request with which a member stores its progress. A cursor that has passed no entry of the
@@ -39,6 +41,7 @@ public final class Progress {
   private final Group group;
   private final EntryFilter filter;
   private final String member;
+  private final Optional<LoadRecord> load;
 
   /** A member's partitions mostly have equal cursors, so one query serves them all. */
   private final Map<List<VersionVector>, Boolean> passed = new HashMap<>();
@@ -68,6 +71,7 @@ public final class Progress {
     this.filter = this.group.definition().filter();
     this.member = GroupCell.requireName("member", member);
     this.group.requireEpoch(epoch);
+    this.load = LoadRecord.of(batch, this.group.cell());
   }
 
   /**
@@ -211,8 +215,24 @@ public final class Progress {
         && !passesEntries(cursor, before.cursor())) {
       return before;
     }
+    Optional<LoadRecord> overtaken = load.filter(record -> needsMark(record, partition));
     partition.write(batch, next, group.definition().keep(), millis, this::timestamp);
+    overtaken.ifPresent(record -> record.mark(batch, partition.number(), before.cursor()));
     return next;
+  }
+
+  /** Once the cursor has moved, nothing else shows that an expiry had overtaken it. */
+  private boolean needsMark(LoadRecord record, Partition partition) {
+    VersionVector cursor = partition.latest().cursor();
+    return record.isCatchingUp(cursor)
+        && expiries().anyMatch(expiry -> record.isOvertaken(cursor, expiry))
+        && !record.isMarked(partition.number());
+  }
+
+  private Stream<ExpiryCell> expiries() {
+    return index.streams().keySet().stream()
+        .filter(filter::matchesStream)
+        .flatMap(stream -> batch.named(ExpiryCell.KIND, stream).stream());
   }
 
   private boolean passesEntries(VersionVector from, VersionVector to) {
@@ -237,9 +257,7 @@ public final class Progress {
       return false;
     }
     return !from.merge(readable.apply(filter)).covers(cut)
-        || index.streams().keySet().stream()
-            .filter(filter::matchesStream)
-            .flatMap(stream -> batch.named(ExpiryCell.KIND, stream).stream())
+        || expiries()
             .map(ExpiryCell::upTo)
             .anyMatch(last -> last.isCoveredBy(to) && !last.isCoveredBy(from));
   }

@@ -2,6 +2,7 @@ package io.parley.retention;
 
 import io.parley.group.Group;
 import io.parley.group.Partition;
+import io.parley.group.internal.LoadRecord;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;
@@ -24,7 +25,14 @@ import org.jspecify.annotations.Nullable;
 /** Finds who still needs an entry (I21). Use it for one step. */
 final class Holds {
 
-  private record Reader(Group group, EntryFilter filter) {}
+  private record Reader(Group group, EntryFilter filter, Optional<LoadRecord> load) {
+    /** Whether any partition holds up the entry while it catches up after a load. */
+    boolean holdsAfterLoad(EntryRef entry) {
+      return load.isPresent()
+          && group.partitions().stream()
+              .anyMatch(one -> load.get().holds(one.latest().cursor(), entry));
+    }
+  }
 
   private final Step step;
   private final Map<String, Long> overrun = new TreeMap<>();
@@ -53,7 +61,7 @@ final class Holds {
     }
     for (Reader reader : readers()) {
       if (reader.filter().matches(entry)) {
-        need(reader.group(), entry)
+        need(reader, entry)
             .ifPresent(
                 kind ->
                     holds.add(
@@ -98,19 +106,26 @@ final class Holds {
               .distinct()
               .sorted()
               .flatMap(name -> Group.find(batch::named, name, batch.now()).stream())
-              .map(group -> new Reader(group, group.definition().startingAt(0).filter()))
+              .map(
+                  group ->
+                      new Reader(
+                          group,
+                          group.definition().startingAt(0).filter(),
+                          LoadRecord.of(batch, group.cell())))
               .toList();
     }
     return readers;
   }
 
-  private Optional<Hold.Kind> need(Group group, Entry entry) {
+  private Optional<Hold.Kind> need(Reader reader, Entry entry) {
+    Group group = reader.group();
     Partition partition = group.partition(Partitions.of(entry, group.definition().partitions()));
     EntryRef ref = EntryRef.of(entry);
     // An entry before the group's start is needed only if a rewind has left it parked.
     boolean delivered = entry.timestamp() >= group.definition().from();
     if (delivered
         && (!ref.isCoveredBy(partition.latest().cursor())
+            || reader.holdsAfterLoad(ref)
             || step.statements().mayReread(group.name()))) {
       return Optional.of(Hold.Kind.GROUP);
     }

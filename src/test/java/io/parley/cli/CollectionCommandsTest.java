@@ -83,6 +83,15 @@ class CollectionCommandsTest extends ScriptedFixture {
   }
 
   @Test
+  void aWriteSaysThatItDropsAnExpiry() {
+    String dropped = "{'values':1,'droppedExpiry':'2031-01-01T00:00:00Z'}";
+    cluster.next("/sets/s/members/a", json(200, dropped));
+    cluster.next("/maps/m/entries/k", json(200, dropped));
+    parley("sets add s a").expect(0, "was to expire at 2031-01-01T00:00:00Z");
+    parley("maps put m k v").expect(0, "was to expire at 2031-01-01T00:00:00Z");
+  }
+
+  @Test
   void aWriteSaysThatItHasARivalOrIsNotConfirmed() {
     cluster.next(
         "/sets/s/members/a",

@@ -200,4 +200,21 @@ class CollectionCallsTest {
       assertEquals(Map.of(), members);
     }
   }
+
+  @Test
+  void aListNamesTheValueThatItsCodecCannotRead() {
+    parley.register("n.good", Codec.longs()).put(1L);
+    parley.register("n.bad", Codec.text()).put("one");
+    map.put("tea", "two");
+    Map<String, Executable> lists =
+        Map.of(
+            "register \"n.bad\"", parley.registers("n.", Codec.longs())::list,
+            "key \"tea\" of map \"m\"", parley.map("m", Codec.longs())::entries);
+    lists.forEach(
+        (name, list) -> {
+          IllegalStateException failure = assertThrows(IllegalStateException.class, list);
+          assertTrue(failure.getMessage().contains(name), failure::getMessage);
+          assertEquals(NumberFormatException.class, failure.getCause().getClass());
+        });
+  }
 }

@@ -105,7 +105,11 @@ record ElementJson(String type, String field) {
   }
 
   JsonObjectBuilder written(ElementService.Written written) {
-    return stamped(named(written.cell().name()), written.cell()).add(VALUES, written.values());
+    JsonObjectBuilder json =
+        stamped(named(written.cell().name()), written.cell()).add(VALUES, written.values());
+    return written.droppedExpiry() == 0
+        ? json
+        : json.add("droppedExpiry", Times.rfc3339(written.droppedExpiry()));
   }
 
   JsonObjectBuilder removed(String name, ElementService.Removed removed) {

@@ -78,7 +78,11 @@ public final class GroupMetrics {
         "0 while the lag is only a lower limit",
         tags,
         figures.lag().total().exact() ? 1 : 0);
-    gauge("overrun", "Partitions that a hard limit has overtaken", tags, figures.overrun().size());
+    gauge(
+        "overrun",
+        "Partitions that a hard limit, or an expiry during a load, has overtaken",
+        tags,
+        figures.overrun().size());
     gauge("members", "Members with a lease", tags, totals.members());
     gauge("parked", "Parked entries", tags, totals.parked());
     gauge("state.bytes", "Size of the states in the latest checkpoints", tags, totals.stateBytes());

@@ -5,8 +5,8 @@ import io.parley.api.http.QueryFlag;
 import io.parley.api.problem.RequestException;
 import io.parley.api.response.DataWrite;
 import io.parley.api.text.Times;
+import io.parley.api.text.WarningJson;
 import io.parley.checkpoint.StateHead;
-import io.parley.group.Group;
 import io.parley.group.savepoint.internal.SavepointFile;
 import io.parley.node.DataServices;
 import io.parley.node.checkpoint.KeptStates;
@@ -57,12 +57,16 @@ public record SavepointRequest(
   }
 
   private CompletionStage<Loaded> commit(
-      SavepointFile file, Write<Group> write, boolean discard, @Nullable String key) {
+      SavepointFile file, Write<Savepoints.Result> write, boolean discard, @Nullable String key) {
     String time = Times.rfc3339(file.savepoint().time());
     List<StateHead> heads = KeptStates.heads(file.savepoint().states());
     Write<JsonObjectBuilder> described =
         new Write<>(
-            batch -> GroupJson.summary(write.operation().stage(batch)).add("saved", time),
+            batch -> {
+              Savepoints.Result result = write.operation().stage(batch);
+              return WarningJson.add(
+                  GroupJson.summary(result.group()).add("saved", time), result.warnings());
+            },
             write.bytes());
     return new DataWrite<>(
             described, json -> json, List.of("group-load", group, file.id().hex(), discard))

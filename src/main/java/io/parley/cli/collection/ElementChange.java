@@ -88,6 +88,12 @@ abstract class ElementChange extends NodeCommand {
       request.header("Parley-Replaces", headerValue("--replaces", replaces));
     }
     Api.Reply reply = replication.send(api(), request);
+    if (reply.body().has("droppedExpiry")) {
+      terminal()
+          .warn(
+              "what this write replaced was to expire at %s, and the write never does; give --expires to set an expiry"
+                  .formatted(reply.body().text("droppedExpiry")));
+    }
     if (reply.status() == 202 && reply.body().has("stamp")) {
       terminal()
           .warn(

@@ -87,7 +87,7 @@ abstract class SavepointCommand extends OneGroup {
 
     @Option(
         names = "--discard-expired",
-        description = "Give up the savepoint's parked entries that have expired.")
+        description = "Give up parked entries that have expired, and entries that are lost.")
     boolean discardExpired;
 
     @Override
@@ -112,6 +112,7 @@ abstract class SavepointCommand extends OneGroup {
       } catch (IOException e) {
         throw CommandException.file(file, e);
       }
+      group.texts("warnings").forEach(terminal()::warn);
       Fields totals = group.object("statistics");
       print(
           group,

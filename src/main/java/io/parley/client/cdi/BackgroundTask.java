@@ -20,6 +20,11 @@ abstract class BackgroundTask implements Runnable, AutoCloseable {
   /** Empty if it is working, or has finished. */
   abstract List<String> problems();
 
+  /** What the health check shows without going down. */
+  List<String> warnings() {
+    return List.of();
+  }
+
   @Override
   public final void run() {
     try {

@@ -37,7 +37,7 @@ final class ClientHealth implements HealthCheck {
         HealthCheckResponse.named("parley-client").status(background.isRunning());
     for (BackgroundTask task : background.tasks()) {
       List<String> problems = task.problems();
-      response.withData(task.name(), text(problems));
+      response.withData(task.name(), text(problems.isEmpty() ? task.warnings() : problems));
       if (!problems.isEmpty()) {
         response.down();
       }

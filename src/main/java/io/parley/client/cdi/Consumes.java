@@ -12,13 +12,14 @@ import java.lang.annotation.Target;
  *
  * <p>The same transaction stores its position in the table {@code parley_cursor} (see {@link
  * io.parley.client.DatabaseCursors}). So each entry takes effect once <b>in that database</b>.
- * Servers that have a database each all handle every entry; to share the work among them, use
- * {@link Processes}. When the method throws, the same entries come again after a while.
+ * Servers that have a database each all handle every entry, and all but the first log a warning; to
+ * share the work among them, use {@link Processes}. When the method throws, the same entries come
+ * again after a while.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
 public @interface Consumes {
-  /** The name of its cursor in the database. The nodes do not know it. */
+  /** The name of its cursor in the database. It is no consumer group of the nodes. */
   String group();
 
   /**

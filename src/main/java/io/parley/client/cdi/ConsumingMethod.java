@@ -87,6 +87,11 @@ final class ConsumingMethod extends BackgroundTask {
     return needsEnd ? List.of("No node has reported the end of the log yet") : consumer.problems();
   }
 
+  @Override
+  List<String> warnings() {
+    return consumer.warnings();
+  }
+
   /** Runs the consumer from its cursor. The consumer logs the cause of a failure. */
   @Override
   boolean attempt() {

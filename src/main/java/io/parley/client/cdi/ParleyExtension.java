@@ -24,11 +24,11 @@ import jakarta.enterprise.inject.spi.BeforeShutdown;
 import jakarta.enterprise.inject.spi.Extension;
 import jakarta.enterprise.inject.spi.InjectionPoint;
 import jakarta.enterprise.inject.spi.ObserverMethod;
+import jakarta.enterprise.inject.spi.ProcessBean;
 import jakarta.enterprise.inject.spi.ProcessBeanAttributes;
 import jakarta.enterprise.inject.spi.ProcessInjectionPoint;
 import jakarta.enterprise.inject.spi.ProcessManagedBean;
 import jakarta.enterprise.inject.spi.ProcessObserverMethod;
-import jakarta.enterprise.inject.spi.ProcessProducerMethod;
 import jakarta.inject.Named;
 import jakarta.inject.Singleton;
 import java.lang.reflect.Method;
@@ -72,12 +72,15 @@ public class ParleyExtension implements Extension {
   private final Map<ProcessingMethod, Bean<?>> processing = new LinkedHashMap<>();
   private final Background background = new Background();
   private final CompletableFuture<Boolean> startedInTime = new CompletableFuture<>();
-  private boolean made;
+  private volatile boolean made;
   private boolean wantsOutbox;
   private boolean observesReady;
 
-  void isMade(@Observes ProcessProducerMethod<Parley, ?> producer) {
-    made = true;
+  /** The application's producer may be a method or a field. */
+  void isMade(@Observes ProcessBean<?> processed) {
+    if (processed.getBean().getTypes().contains(Parley.class)) {
+      made = true;
+    }
   }
 
   /** The client's classes cannot be proxied, and a singleton needs no proxy. */
@@ -298,10 +301,13 @@ public class ParleyExtension implements Extension {
       if (ConfiguredParley.wantsHealthCheck()) {
         ClientHealth.add(discovery, background);
       }
-    } catch (NoClassDefFoundError e) {
-      discovery.addDefinitionError(
-          new IllegalStateException(
-              "parley.client.health: this server lacks MicroProfile Health", e));
+    } catch (LinkageError e) {
+      // Such a server has nowhere to show the check, and the application works without it.
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "parley.client.health: there is no check, because this server lacks MicroProfile Health."
+              + " On WildFly, run server-config/wildfly/configure.sh ({0})",
+          e.toString());
     }
   }
 }

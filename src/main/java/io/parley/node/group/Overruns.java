@@ -3,6 +3,7 @@ package io.parley.node.group;
 import io.parley.crdt.VersionVector;
 import io.parley.group.Group;
 import io.parley.group.Partition;
+import io.parley.group.internal.LoadRecord;
 import io.parley.replica.CellKinds;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;
@@ -13,12 +14,17 @@ import io.parley.replica.RetentionLimits;
 import io.parley.replica.Store;
 import io.parley.replica.internal.Policies;
 import io.parley.replica.internal.PolicyRule;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the partitions whose stored cursors a hard limit has overtaken. Thread-safe. */
+/**
+ * Finds the partitions whose stored cursors an expiry has overtaken, either by a hard limit or
+ * during a load (see {@link LoadRecord}). Thread-safe.
+ */
 public final class Overruns {
   private final Store store;
 
@@ -29,17 +35,45 @@ public final class Overruns {
   /** The overrun partitions of each group, in the same order. */
   public List<Set<Integer>> of(List<Group> groups) {
     List<ExpiryCell> forced = groups.isEmpty() ? List.of() : forced();
-    return groups.stream()
-        .map(
-            group ->
-                group.partitions().stream()
-                    .filter(partition -> missed(forced, group, partition.latest().cursor()))
-                    .map(Partition::number)
-                    .collect(Collectors.toSet()))
-        .toList();
+    return groups.stream().map(group -> of(group, forced)).toList();
   }
 
-  /** Whether one of these cursors of the group is behind such an expiry. */
+  private Set<Integer> of(Group group, List<ExpiryCell> forced) {
+    return Stream.concat(
+            group.partitions().stream()
+                .filter(partition -> missed(forced, group, partition.latest().cursor())),
+            LoadRecord.of(store, group.cell()).stream().flatMap(load -> sinceLoad(group, load)))
+        .map(Partition::number)
+        .collect(Collectors.toSet());
+  }
+
+  /** It reads the cursors anew, because those from before an ordinary expiry look overtaken. */
+  private Stream<Partition> sinceLoad(Group group, LoadRecord load) {
+    List<ExpiryCell> expiries = store.all(ExpiryCell.KIND);
+    return Group.find(store::named, group.name(), group.now()).stream()
+        .filter(present -> present.epoch().equals(group.epoch()))
+        .flatMap(present -> present.partitions().stream())
+        .filter(
+            one ->
+                isOvertaken(load, one.latest().cursor(), expiries) || load.isMarked(one.number()));
+  }
+
+  /** Whether an expiry that the group's load has not checked is ahead of one of these cursors. */
+  boolean anySinceLoad(Group group, Collection<VersionVector> cursors) {
+    LoadRecord load = LoadRecord.of(store, group.cell()).orElse(null);
+    if (load == null || cursors.stream().noneMatch(load::isCatchingUp)) {
+      return false;
+    }
+    List<ExpiryCell> expiries = store.all(ExpiryCell.KIND);
+    return cursors.stream().distinct().anyMatch(cursor -> isOvertaken(load, cursor, expiries));
+  }
+
+  private static boolean isOvertaken(
+      LoadRecord load, VersionVector cursor, List<ExpiryCell> expiries) {
+    return expiries.stream().anyMatch(expiry -> load.isOvertaken(cursor, expiry));
+  }
+
+  /** Whether one of these cursors of the group is behind an expiry by a hard limit. */
   boolean any(Group group, List<VersionVector> cursors) {
     List<ExpiryCell> forced = cursors.isEmpty() ? List.of() : forced();
     return cursors.stream().anyMatch(cursor -> missed(forced, group, cursor));

@@ -71,7 +71,7 @@ public final class Poll {
     return scan(request.max());
   }
 
-  /** Whether the last {@link #read} has skipped entries that were cut. */
+  /** Whether the last {@link #read} has skipped entries that were cut, or expired during a load. */
   public synchronized boolean isOverrun() {
     return service.isOverrun(opened, start);
   }

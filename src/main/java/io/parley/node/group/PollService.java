@@ -353,12 +353,11 @@ public final class PollService {
     return new PartitionFeed(part.entries(), next, part.more(), part.behind(), part.conflicts());
   }
 
-  /**
-   * Whether a poll has skipped cut entries. Ask after its read, because a cut may race with that.
-   */
+  /** Whether a poll has skipped entries. Ask after its read, because a cut may race with that. */
   boolean isOverrun(Group group, Start start) {
     VersionVector cuts = index.cuts(store.visible(writer.state()), start.definition().filter());
     return start.replay().stream().anyMatch(ref -> ref.isCoveredBy(cuts))
+        || new Overruns(store).anySinceLoad(group, start.cursors().values())
         || new Overruns(store)
             .any(
                 group,

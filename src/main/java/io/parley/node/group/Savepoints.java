@@ -1,6 +1,7 @@
 package io.parley.node.group;
 
 import io.parley.checkpoint.StateHead;
+import io.parley.crdt.VersionVector;
 import io.parley.group.Group;
 import io.parley.group.GroupRefusedException;
 import io.parley.group.savepoint.internal.LaterEntries;
@@ -25,6 +26,7 @@ import io.parley.replica.ReplicaState;
 import io.parley.replica.StateRef;
 import io.parley.replica.Store;
 import io.parley.replica.Usage;
+import io.parley.text.Warning;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -38,9 +40,11 @@ import java.util.function.Supplier;
 public final class Savepoints {
   /** Commits a load, and may wrap it, such as in an idempotency key. */
   public interface Commit<T> {
-    /** The write's result is the loaded group, as its batch sees it. */
-    CompletionStage<T> of(SavepointFile file, Write<Group> write);
+    CompletionStage<T> of(SavepointFile file, Write<Result> write);
   }
+
+  /** The loaded group as its batch sees it, and what it may miss. */
+  public record Result(Group group, List<Warning> warnings) {}
 
   /** A file that stays readable until it is closed. Close it exactly once. */
   public static final class Saved implements AutoCloseable {
@@ -100,11 +104,13 @@ public final class Savepoints {
     GroupService.requireOfUsers(groups.store()::named, group.name());
     Savepoint savepoint = Savepoint.take(groups.store(), source);
     // A load would hide this loss, because it counts only the entries that expire after the save.
-    if (new Overruns(groups.store())
-        .any(group, savepoint.checkpoints().stream().map(PartitionCheckpoint::cursor).toList())) {
+    Overruns overruns = new Overruns(groups.store());
+    List<VersionVector> cursors =
+        savepoint.checkpoints().stream().map(PartitionCheckpoint::cursor).toList();
+    if (overruns.any(group, cursors) || overruns.anySinceLoad(group, cursors)) {
       throw new GroupRefusedException(
           GroupRefusedException.Reason.CONFLICT,
-          "A hard limit has removed entries that group \"%s\" has yet to handle; save it once its members have caught up"
+          "A hard limit, or an expiry during a load, has removed entries that group \"%s\" has yet to handle; save it once its members have caught up"
               .formatted(group.name()));
     }
     byte[] start = SavepointFile.start(savepoint);
@@ -118,7 +124,7 @@ public final class Savepoints {
    * Stores a file's states, and then commits the load.
    *
    * @param allowed may refuse the caller the savepoint's streams
-   * @param discardExpired whether to give up the parked entries that have expired
+   * @param discardExpired whether to give up expired parked entries, and lost entries
    */
   public <T> CompletionStage<T> load(
       String user,
@@ -143,11 +149,12 @@ public final class Savepoints {
     }
   }
 
-  private Write<Group> prepare(
+  private Write<Result> prepare(
       String name, SavepointFile file, boolean discardExpired, List<Pins.Pin> pins)
       throws IOException {
     Savepoint saved = file.savepoint();
     Checked checked;
+    List<Warning> warnings;
     try {
       check(name, saved, discardExpired);
       requireRoom(groups.store()::named, replica.get().usage(), name, saved);
@@ -161,6 +168,9 @@ public final class Savepoints {
       file.end();
       // Retention has gone on during the upload.
       checked = check(name, saved, discardExpired);
+      warnings =
+          new LostEntries(checked.savepoint(), groups.log().index(), LostEntries.MAX_BYTES)
+              .check(groups.store().visible(replica.get()).version(), discardExpired);
     } catch (GroupRefusedException | LimitReachedException refusal) {
       // The first try of this request may have succeeded, and only the writer knows its key.
       return new Write<>(
@@ -176,7 +186,7 @@ public final class Savepoints {
           checked.later().requireNoNewExpiry(batch);
           requireRoom(batch::named, batch.usage(), name, saved);
           Load.stage(batch, name, checked.savepoint());
-          return Group.get(batch, name);
+          return new Result(Group.get(batch, name), warnings);
         });
   }
 

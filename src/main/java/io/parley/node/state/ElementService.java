@@ -51,8 +51,10 @@ public final class ElementService {
    * The outcome of a write.
    *
    * @param values how many values the element has at this node afterwards
+   * @param droppedExpiry when the first of the replaced values would have expired, if the new one
+   *     never does; otherwise 0
    */
-  public record Written(ElementCell cell, int values) {}
+  public record Written(ElementCell cell, int values, long droppedExpiry) {}
 
   /**
    * The outcome of a removal.
@@ -123,9 +125,20 @@ public final class ElementService {
           limits.requireForValue(batch, kept == values.size(), size - replacedBytes);
           long expires = expiry.time(batch.now());
           ElementCell cell = CellService.known(same -> write(same, target, value, expires), batch);
-          return new Written(cell, kept + (cell.hasValue(batch.now()) ? 1 : 0));
+          return new Written(
+              cell,
+              kept + (cell.hasValue(batch.now()) ? 1 : 0),
+              expires == 0 ? firstReplacedExpiry(target, values) : 0);
         },
         size + WEIGHT);
+  }
+
+  private static long firstReplacedExpiry(Target target, List<ElementCell> values) {
+    return values.stream()
+        .filter(one -> one.expires() > 0 && target.replaces(one))
+        .mapToLong(ElementCell::expires)
+        .min()
+        .orElse(0);
   }
 
   private static ElementCell write(

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class TokenCheck {
   private static final int MAX_CACHED = 2048;
-  static final String UNSIGNED = "is not signed by the present key of a node that this node knows";
+  static final String UNSIGNED =
+      "is not signed by the present key of a node that this node knows; if its node has got another id or key, create a new one";
 
   private final Tokens.Parts parts;
   private final Records records;

@@ -24,6 +24,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Resets and expiry through batch lines, on a node with room for two names. */
 class ResetAndExpiryTest {
@@ -101,6 +103,31 @@ class ResetAndExpiryTest {
 
     node.line(200, expiring);
     node.rights = RightsFormat.of(Map.of("readNames", List.of("m"), "writeNames", List.of("r")));
+    assertFalse(node.line(200, plain).containsKey("droppedExpiry"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{'op':'add','name':'s','member':'ann'",
+        "{'op':'putEntry','name':'s','entry':'ann','text':'y'"
+      })
+  void aWriteOfASetOrMapReportsOnlyAnExpiryThatItDrops(String start) {
+    String plain = start + "}";
+    String expiring = start + ",'expires':'1s'}";
+    String earlier = node.line(200, expiring).getString("stamp");
+    JsonObject renewed = node.line(200, expiring);
+    assertFalse(renewed.containsKey("droppedExpiry"));
+    JsonObject rival = node.line(200, start + ",'replaces':'" + earlier + "'}");
+    assertFalse(rival.containsKey("droppedExpiry"));
+    assertEquals(renewed.get("expires"), node.line(200, plain).get("droppedExpiry"));
+    assertFalse(node.line(200, plain).containsKey("droppedExpiry"));
+    node.line(200, expiring);
+    node.now += 2_000_000;
+    assertFalse(node.line(200, plain).containsKey("droppedExpiry"));
+
+    node.line(200, expiring);
+    node.rights = RightsFormat.of(Map.of("readNames", List.of("m"), "writeNames", List.of("s")));
     assertFalse(node.line(200, plain).containsKey("droppedExpiry"));
   }
 

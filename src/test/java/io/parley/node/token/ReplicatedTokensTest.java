@@ -148,6 +148,16 @@ class ReplicatedTokensTest {
   }
 
   @Test
+  void aNewIdEndsTheTokensOfANodeThatHasRunAloneAndTheRefusalSaysSo() {
+    TokenCluster alone = new TokenCluster(1);
+    TokenHost trial = alone.start("trial");
+    Issued token = trial.create(trial.ownUser("admin", ADMIN, null), WRITER);
+    TokenHost renamed = alone.start("n1", alone.members.remove("trial").store, 0, false);
+    renamed.refuses(token, "another id");
+    renamed.accepts(renamed.create(renamed.ownUser("admin", ADMIN, null), WRITER));
+  }
+
+  @Test
   void aRemovedNodeIssuesNothingMore() {
     Issued before = n1.create(admin, WRITER);
     heal();

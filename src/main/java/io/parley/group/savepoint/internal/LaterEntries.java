@@ -11,8 +11,6 @@ import io.parley.replica.EntryRef;
 import io.parley.replica.ExpiryCell;
 import io.parley.replica.FailedEntry;
 import io.parley.replica.LogIndex;
-import io.parley.replica.PartitionCheckpoint;
-import io.parley.replica.Partitions;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Store;
 import io.parley.replica.StreamPattern;
@@ -100,20 +98,15 @@ public final class LaterEntries {
   private boolean takesEntries(LogIndex index, ExpiryCell expiry, long after) {
     EntryFilter stream = filter.inStreams(List.of(new StreamPattern(expiry.name())));
     EntryRef upTo = expiry.upTo();
-    List<Entry> page = index.headers(stream, upTo.origin(), after, upTo.version(), PAGE);
-    while (page.stream().noneMatch(entry -> expiry.covers(entry.stamp()) && isLater(entry))) {
-      if (page.size() < PAGE) {
-        return false;
+    // A page from the archive may be short although more follow.
+    for (long at = after; at < upTo.version(); ) {
+      List<Entry> page = index.headers(stream, upTo.origin(), at, upTo.version(), PAGE);
+      if (page.stream().anyMatch(entry -> expiry.covers(entry.stamp()) && saved.precedes(entry))) {
+        return true;
       }
-      page =
-          index.headers(stream, upTo.origin(), page.get(PAGE - 1).version(), upTo.version(), PAGE);
+      at = page.isEmpty() ? upTo.version() : page.get(page.size() - 1).version();
     }
-    return true;
-  }
-
-  private boolean isLater(Entry entry) {
-    List<PartitionCheckpoint> all = saved.checkpoints();
-    return !EntryRef.of(entry).isCoveredBy(all.get(Partitions.of(entry, all.size())).cursor());
+    return false;
   }
 
   /**

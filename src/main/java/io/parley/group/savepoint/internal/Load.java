@@ -4,6 +4,7 @@ import io.parley.crdt.VersionVector;
 import io.parley.group.Group;
 import io.parley.group.GroupRefusedException;
 import io.parley.group.GroupRefusedException.Reason;
+import io.parley.group.internal.LoadRecord;
 import io.parley.group.internal.MovedCursors;
 import io.parley.replica.EntryRef;
 import io.parley.replica.FailedEntry;
@@ -26,16 +27,13 @@ import java.util.stream.IntStream;
 
 /**
  * Puts a group back to a savepoint. A load writes what a deletion and a creation would, but with
- * the saved checkpoints, and it keeps the leases. So every release understands it, and the new
- * epoch fences the members.
+ * the saved checkpoints and a {@link LoadRecord}, and it keeps the leases. So every release
+ * understands it, and the new epoch fences the members.
  *
  * <p>It also begins a new generation. Unlike a rewind, it must not take over the entries that are
  * parked concurrently at another node, because the saved states may reflect them (I16).
  */
 public final class Load {
-  /** A deletion adds 2, so a load wins against a concurrent deletion or rewind. */
-  private static final int EPOCHS = 3;
-
   /** If checkpoint 1 has not reached a node, a member there would start with empty states. */
   private static final long LEAST_NUMBER = 2;
 
@@ -161,7 +159,7 @@ public final class Load {
     Savepoint checked = check(batch::named, batch.result().version(), name, saved);
     Optional<GroupCell> before = batch.named(GroupCell.KIND, name).stream().findFirst();
     Optional<GroupCell> live = before.filter(GroupCell::live);
-    long number = before.map(GroupCell::epochNumber).orElse(0L) + EPOCHS;
+    long number = before.map(GroupCell::epochNumber).orElse(0L) + LoadRecord.EPOCHS;
     GroupDefinition definition =
         live.orElse(saved.group()).definition().startingAt(saved.definition().from());
     List<GroupCell.Assigned> assigned = live.map(GroupCell::assigned).orElse(List.of());
@@ -170,6 +168,7 @@ public final class Load {
             new GroupCell(
                 stamp, name, number, stamp.timestamp(), number, false, definition, assigned, 0);
     GroupEpoch epoch = loaded.apply(saved.group().stamp()).epoch();
+    Optional<LoadRecord> earlier = live.flatMap(cell -> LoadRecord.of(batch, cell));
     batch.together(
         () -> {
           for (int partition = 0; partition < definition.partitions(); partition++) {
@@ -179,6 +178,8 @@ public final class Load {
                 epoch,
                 checked.checkpoints().get(partition));
           }
+          earlier.ifPresent(record -> record.end(batch, epoch));
+          LoadRecord.begin(batch, name, epoch);
           before.ifPresent(cell -> keepOwner(batch, cell, number));
           // It comes last, so that a node which gets only a part starts no member without states.
           batch.write(loaded);

@@ -5,12 +5,15 @@ import io.parley.group.Group;
 import io.parley.group.GroupRefusedException;
 import io.parley.group.GroupRefusedException.Reason;
 import io.parley.group.Partition;
+import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
+import io.parley.replica.EntryRef;
 import io.parley.replica.ExpiryCell;
 import io.parley.replica.FailedEntry;
 import io.parley.replica.GroupCell;
 import io.parley.replica.GroupDefinition;
 import io.parley.replica.PartitionCheckpoint;
+import io.parley.replica.Partitions;
 import io.parley.replica.StateRef;
 import io.parley.replica.Store;
 import java.util.List;
@@ -110,8 +113,14 @@ public record Savepoint(
   }
 
   /** What all partitions have passed. */
-  VersionVector least() {
+  public VersionVector least() {
     return cursors(checkpoints, VersionVector::minimum);
+  }
+
+  /** Whether the entry's partition has yet to reach it. */
+  public boolean precedes(Entry entry) {
+    int partition = Partitions.of(entry, checkpoints.size());
+    return !EntryRef.of(entry).isCoveredBy(checkpoints.get(partition).cursor());
   }
 
   /** What any partition has passed. */

@@ -1,0 +1,151 @@
+package io.parley.group.internal;
+
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.EntryRef;
+import io.parley.replica.ExpiryCell;
+import io.parley.replica.GroupCell;
+import io.parley.replica.GroupEpoch;
+import io.parley.replica.PartitionCell;
+import io.parley.replica.PartitionCheckpoint;
+import io.parley.replica.Store;
+import io.parley.replica.WriteBatch;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Finds the entries that a group has lost to an expiry which was concurrent with the load of a
+ * savepoint. A node that has not heard of the load goes by the group's former cursors.
+ *
+ * <p>The load records the versions that its node had. A partition is <em>catching up</em> until its
+ * cursor has reached them. Meanwhile it holds up the expiry of all the group's later entries, and
+ * not only of its own. So a new expiry beyond its cursor has overtaken it, and that can be told
+ * even after the entries are cut. When the cursor moves on, a mark keeps that fact for the epoch.
+ *
+ * <p>The record and the marks are {@link PartitionCell}s of other names, so that older nodes
+ * replicate them.
+ */
+@NullMarked
+public final class LoadRecord {
+  /** What a load adds to the epoch. A deletion adds 2, so a load wins against it and a rewind. */
+  public static final int EPOCHS = 3;
+
+  private final Function<String, List<PartitionCell>> cells;
+  private final GroupCell group;
+  private final EntryFilter filter;
+
+  /** One for each of concurrent loads. */
+  private final List<VersionVector> versions;
+
+  private LoadRecord(
+      Function<String, List<PartitionCell>> cells, GroupCell group, List<VersionVector> versions) {
+    this.cells = cells;
+    this.group = group;
+    this.filter = group.definition().filter();
+    this.versions = versions;
+  }
+
+  /** Empty unless a load has begun the group's present epoch. */
+  public static Optional<LoadRecord> of(Store store, GroupCell group) {
+    return of(name -> store.named(PartitionCell.KIND, name), group);
+  }
+
+  /** The same as a batch sees it. */
+  public static Optional<LoadRecord> of(WriteBatch batch, GroupCell group) {
+    return of(name -> batch.named(PartitionCell.KIND, name), group);
+  }
+
+  private static Optional<LoadRecord> of(
+      Function<String, List<PartitionCell>> cells, GroupCell group) {
+    // A load begins a generation, but never the first, so most groups need no query.
+    if (group.generation() != group.epochNumber() || group.generation() < EPOCHS) {
+      return Optional.empty();
+    }
+    List<VersionVector> versions =
+        cells.apply(recordName(group.name())).stream()
+            .filter(cell -> cell.epoch().equals(group.epoch()))
+            .flatMap(cell -> cell.checkpoints().stream())
+            .map(PartitionCheckpoint::cursor)
+            .toList();
+    return versions.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new LoadRecord(cells, group, versions));
+  }
+
+  private static String recordName(String group) {
+    return group + "/loaded";
+  }
+
+  private String markName(int partition) {
+    return PartitionCell.name(group.name(), partition) + "/overrun";
+  }
+
+  /** Records a load, which has checked all expiries that the batch has. */
+  public static void begin(WriteBatch batch, String group, GroupEpoch epoch) {
+    write(batch, recordName(group), epoch, batch.result().version());
+  }
+
+  /** Whether a partition with this cursor has yet to reach the load in any log. */
+  public boolean isCatchingUp(VersionVector cursor) {
+    return !versions.stream().allMatch(cursor::covers);
+  }
+
+  /** Whether a partition with this cursor holds up an entry, even one of another partition. */
+  public boolean holds(VersionVector cursor, EntryRef entry) {
+    Origin origin = entry.origin();
+    return !entry.isCoveredBy(cursor)
+        && versions.stream().anyMatch(loaded -> cursor.get(origin) < loaded.get(origin));
+  }
+
+  /** Whether an expiry that the load has not checked has overtaken a cursor. */
+  public boolean isOvertaken(VersionVector cursor, ExpiryCell expiry) {
+    return holds(cursor, expiry.upTo())
+        && versions.stream().anyMatch(loaded -> loaded.get(expiry.origin()) < expiry.version())
+        && filter.matchesStream(expiry.name())
+        && (expiry.latest() == 0 || expiry.latest() >= filter.from());
+  }
+
+  /** Whether the partition has moved on after it was overtaken. */
+  public boolean isMarked(int partition) {
+    return cells.apply(markName(partition)).stream()
+        .anyMatch(cell -> cell.live() && cell.epoch().equals(group.epoch()));
+  }
+
+  /** Notes that a partition was overtaken at this cursor. */
+  public void mark(WriteBatch batch, int partition, VersionVector cursor) {
+    write(batch, markName(partition), group.epoch(), cursor);
+  }
+
+  /** Removes the record and the marks, because a later epoch begins. */
+  public void end(WriteBatch batch, GroupEpoch next) {
+    remove(batch, recordName(group.name()), next);
+    for (int partition = 0; partition < group.definition().partitions(); partition++) {
+      if (isMarked(partition)) {
+        remove(batch, markName(partition), next);
+      }
+    }
+  }
+
+  private static void write(WriteBatch batch, String name, GroupEpoch epoch, VersionVector cursor) {
+    List<PartitionCheckpoint> content =
+        List.of(new PartitionCheckpoint(0, batch.now(), "none", cursor, List.of(), List.of()));
+    batch.write(
+        stamp ->
+            new PartitionCell(
+                stamp,
+                name,
+                epoch,
+                VersionVector.EMPTY.with(stamp.origin(), stamp.version()),
+                content,
+                0,
+                0));
+  }
+
+  private static void remove(WriteBatch batch, String name, GroupEpoch epoch) {
+    batch.write(
+        stamp -> new PartitionCell(stamp, name, epoch, VersionVector.EMPTY, List.of(), 0, 0));
+  }
+}
