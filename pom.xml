@@ -2054,8 +2054,33 @@
         <extras.skip>false</extras.skip>
         <maven.test.skip>true</maven.test.skip>
       </properties>
+      <!-- A profile cannot activate another, so this repeats what "kafka" needs for parley-kafka.jar. -->
+      <dependencies>
+        <dependency>
+          <groupId>org.apache.kafka</groupId>
+          <artifactId>kafka-streams</artifactId>
+          <version>${kafka.version}</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
       <build>
         <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>compile-kafka</id>
+                <goals>
+                  <goal>testCompile</goal>
+                </goals>
+                <configuration>
+                  <skip>false</skip>
+                  <compileSourceRoots>${project.basedir}/src/kafka/java</compileSourceRoots>
+                  <outputDirectory>${project.build.directory}/kafka/classes</outputDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-dependency-plugin</artifactId>
@@ -2102,6 +2127,10 @@
                 </goals>
                 <configuration>
                   <target>
+                    <ant antfile="src/kafka/build.xml" target="jar">
+                      <property name="version" value="${project.version}"/>
+                      <property name="build" value="${project.build.directory}"/>
+                    </ant>
                     <ant antfile="src/dist/build.xml">
                       <property name="name" value="parley-${project.version}"/>
                       <property name="version" value="${project.version}"/>

@@ -17,7 +17,7 @@
       <fileset dir="src/docs" includes="tutorials/*/*"/>
     </copy>
     <copy todir="${home}/lib">
-      <filelist dir="${build}" files="parley.war,parley-classes.jar,parley-cli.jar,parley-client.jar,parley-core.jar"/>
+      <filelist dir="${build}" files="parley.war,parley-classes.jar,parley-cli.jar,parley-client.jar,parley-core.jar,parley-kafka.jar"/>
       <fileset dir="${servers}" includes="*-lib/*.jar"/>
     </copy>
   </target>
@@ -58,6 +58,10 @@
       <fileset dir="${build}/sbom"/>
     </copy>
     <unzip src="${home}/lib/parley-cli.jar" dest="${home}/licenses/command">
+      <patternset includes="META-INF/**/*LICENSE*,META-INF/**/*NOTICE*,META-INF/THIRD-PARTY.txt"/>
+      <cutdirsmapper dirs="1"/>
+    </unzip>
+    <unzip src="${home}/lib/parley-kafka.jar" dest="${home}/licenses/kafka">
       <patternset includes="META-INF/**/*LICENSE*,META-INF/**/*NOTICE*,META-INF/THIRD-PARTY.txt"/>
       <cutdirsmapper dirs="1"/>
     </unzip>

@@ -1,9 +1,12 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Packs parley-kafka.jar for the profile "kafka": the command's jar, the program, and Kafka Streams. -->
-<project name="kafka" default="jar" basedir="../..">
-  <target name="jar">
-    <!-- For the script "local". -->
+<!-- Packs parley-kafka.jar for the profiles "kafka" and "dist": the command's jar, the program, and Kafka Streams. -->
+<project name="kafka" default="local" basedir="../..">
+  <!-- For the script "local". Only the profile "kafka" has a broker on this path. -->
+  <target name="local" depends="jar">
     <echo file="${build}/kafka/classpath" message="${toString:maven.test.classpath}" encoding="UTF-8"/>
+  </target>
+
+  <target name="jar">
     <concat destfile="${build}/kafka/THIRD-PARTY.txt">
       <filelist dir="src" files="cli/THIRD-PARTY.txt,kafka/THIRD-PARTY.txt"/>
       <filterchain>

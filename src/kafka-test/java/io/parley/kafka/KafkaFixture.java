@@ -181,7 +181,8 @@ abstract class KafkaFixture {
     }
 
     String totals() throws Exception {
-      return node.run("parley totals $1 --by key --csv --raw | tail -n +2 | tr -d '\\r'", name);
+      return node.run(
+          "parley totals $1 --by key --csv --raw 2>err | tail -n +2 | tr -d '\\r'", name);
     }
 
     /** The sum of the offsets that the last stage has committed. */

@@ -126,6 +126,18 @@ class KafkaIT extends KafkaFixture {
   }
 
   @Test
+  void aStatementCountsTheDeadLettersOfItsPeriod() throws Exception {
+    String view = SUM.replace("\"values", "\"time\":\"/t\",\"period\":\"month\",\"values");
+    createTopic("rejected", 1);
+    Pipeline one = new Pipeline("rejected", true, view, QUICK);
+    send("rejected", "{'t':'2026-01-05','n':42}");
+    send("rejected", "{'t':'2026-01-05','n':'1,000'}");
+    assertEquals("acme,42", one.drain());
+    assertHas("rejected", node.run("parley close $1 2026-01", one.name));
+    assertHas("leaves out 1 entry", node.run("parley statement $1 2026-01", one.name));
+  }
+
+  @Test
   void aPartitionThatIsAddedIsReadWithoutARestart() throws Exception {
     createTopic("grown", 1);
     Pipeline one = new Pipeline("grown", true, SUM, QUICK + "metadata.max.age.ms=1000");

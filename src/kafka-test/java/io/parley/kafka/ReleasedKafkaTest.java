@@ -171,7 +171,9 @@ class ReleasedKafkaTest {
 
   private void rollUp(String run, Settings settings) {
     AtomicLong watermark = new AtomicLong();
-    Topology job = RollUpJob.topology(settings, Map.of("in", "topic-id"), 1, watermark::get);
+    Topology job =
+        RollUpJob.topology(
+            settings, new Sources(Map.of("in", "topic-id"), Map.of()), 1, watermark::get);
     observeTasks(job);
     Properties config = new Properties();
     config.put("application.id", settings.application);
@@ -229,7 +231,8 @@ class ReleasedKafkaTest {
       String json = values.get(i);
       var record = new ConsumerRecord<>(topic, 3, i, "acme".getBytes(UTF_8), json.getBytes(UTF_8));
       headersOf(json).forEach(record.headers()::add);
-      Delivery delivery = new Delivery(settings, new ParleyApi(settings), "topic-id", progress);
+      Sources sources = new Sources(Map.of(topic, "topic-id"), Map.of());
+      Delivery delivery = new Delivery(settings, new ParleyApi(settings), sources, progress, 2_000);
       progress = delivery.send(List.of(record), 1_000);
       for (Request request : requests) {
         if (!request.body().isEmpty()) {

@@ -2,17 +2,25 @@ package io.parley.kafka;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.app.view.EntryReader;
+import io.parley.app.view.Reading;
+import io.parley.app.view.ViewDefinition;
 import io.parley.cli.support.CommandException;
 import io.parley.it.support.JsonText;
+import io.parley.replica.EntryAttributes;
+import io.parley.replica.NewEntry;
 import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -36,6 +44,7 @@ class RollUpJobTest {
   @AutoClose private TopologyTestDriver driver;
   private Instant now = Instant.parse("2027-01-01T00:00:00Z");
   private long watermark;
+  private final Sources sources = new Sources(Map.of("in", "1"), Map.of());
 
   private Path view(String members) throws IOException {
     String json = "{'streams':'s','time':'/t','period':'month'," + members + "}";
@@ -50,7 +59,7 @@ class RollUpJobTest {
   }
 
   private void start(String members, String... more) throws IOException {
-    var job = RollUpJob.topology(settings(members, more), Map.of("in", "1"), 1, () -> watermark);
+    var job = RollUpJob.topology(settings(members, more), sources, 1, () -> watermark);
     Properties config = new Properties();
     config.put("state.dir", folder.toString());
     driver = new TopologyTestDriver(job, config, now);
@@ -60,6 +69,15 @@ class RollUpJobTest {
     String json = "{\"id\":%s,\"t\":\"%s\",\"n\":%s}".formatted(id, time, n);
     var text = new StringSerializer();
     driver.createInputTopic("in", text, text).pipeInput("acme", json, Instant.parse(time));
+  }
+
+  private void sendRaw(String value, String... headers) {
+    var record = new TestRecord<>("acme", value.replace('\'', '"'));
+    for (int i = 0; i < headers.length; i += 2) {
+      record.headers().add(headers[i], headers[i + 1].getBytes(UTF_8));
+    }
+    var text = new StringSerializer();
+    driver.createInputTopic("in", text, text).pipeInput(record);
   }
 
   private void pass(int hours, boolean keepsUp) {
@@ -131,6 +149,65 @@ class RollUpJobTest {
   }
 
   @Test
+  void theViewOverRollUpsRejectsAPlaceholderForEachDeadLetterAtItsTime() throws IOException {
+    String optional = "'values':{'n':{'sum':'/n','optional':true}}";
+    start(optional);
+    send(1, NOON, 1);
+    send(1, NOON, 2);
+    sendRaw("{'id':2,'t':'2026-02-05T00:00:00Z','n':'1,000'}");
+    sendRaw("{'t':'2026-03-05T00:00:00Z','n':1}");
+    sendRaw("no JSON");
+    ViewDefinition events = settings(optional).views.firstEntry().getValue();
+    ViewDefinition view = ViewDefinition.parse(RollUpView.of(events, "s").toString());
+    List<String> periods = new ArrayList<>();
+    for (var placeholder : read("a-roll-ups").toList()) {
+      assertFalse(placeholder.value().matches(".*(acme|1,000).*"), placeholder.value());
+      var entry =
+          new NewEntry(
+              "s", RecordReader.JSON, placeholder.value().getBytes(UTF_8), EntryAttributes.NONE);
+      Reading reading = new EntryReader(view).read(RecordReader.stamped(entry, 1)).orElseThrow();
+      assertNotNull(reading.rejection());
+      periods.add(
+          EntryReader.isUndated(view, reading) ? "any" : view.periodAt(reading.time()).name());
+    }
+    assertEquals(List.of("2026-01", "2026-02", "2026-03", "any"), periods);
+  }
+
+  @Test
+  void aMendedDeadLetterCountsOnceEvenAfterItsIdHasExpired() throws IOException {
+    start(SUM);
+    String mended = "\0\0\0\0\7{'id':1,'t':'" + NOON + "','n':1000}";
+    sendRaw(mended, DeadLetter.RECORD, "in/0/0");
+    assertEquals(List.of("1000"), values());
+    IntStream.range(0, 3).forEach(i -> pass(25, true));
+    sendRaw(mended, DeadLetter.RECORD, "in/0/0");
+    sendRaw(mended.replace("1000", "1"), DeadLetter.RECORD, "in/0/0");
+    assertEquals(List.of(), values());
+    assertEquals(1, read("a-dead-letters").count());
+  }
+
+  @Test
+  void ofEventsWithOneTimeTheLaterRecordIsTheLatestInAnyOrderOfMerging() throws IOException {
+    ViewDefinition view = settings("'values':{'n':{'latest':'/n'}}").views.get("");
+    var group = new RollUp.Group(0, 1, null, List.of(), List.of());
+    long[] times = {3, 4, 5, 5};
+    for (String order : List.of("0123", "1032", "0312", "1302", "3021", "2130", "3120")) {
+      List<RollUp> parts = new ArrayList<>();
+      for (int offset : order.chars().map(digit -> digit - '0').toArray()) {
+        var reading =
+            new Reading(times[offset], null, List.of(), List.of(List.of("v" + offset)), null);
+        parts.add(RollUp.of(view, reading, new Place("in", 0, offset)));
+      }
+      assertTrue(parts.get(0).add(parts.get(1), group.encode()));
+      assertTrue(parts.get(2).add(parts.get(3), group.encode()));
+      RollUp all = RollUp.decode(parts.get(0).encode());
+      assertTrue(all.add(RollUp.decode(parts.get(2).encode()), group.encode()));
+      JsonObject json = JsonText.object(new String(all.json(group), UTF_8));
+      assertEquals("{\"n\":\"v3\"}", json.get("values").toString(), order);
+    }
+  }
+
+  @Test
   void uniqueValuesAreSplitIntoArraysThatAViewCanRead() throws IOException {
     start("'values':{'n':{'unique':'/n'}}");
     IntStream.range(0, 300).forEach(n -> send(n, NOON, n));
@@ -165,6 +242,7 @@ class RollUpJobTest {
     "parley.flush, 0s",
     "parley.flush, 5",
     "parley.stream, ''",
+    "parley.key, /customer",
     "parley.windows, hour"
   })
   void aRefusedSettingIsNamed(String name, String value) {

@@ -28,12 +28,15 @@ import org.jspecify.annotations.Nullable;
  * merger then gets its {@link Progress}.
  *
  * <p>It also remembers the last offset from each partition of the input, because Kafka's own
- * offsets can be reset or expire. A record that it has had is skipped, however old its id is.
+ * offsets can be reset or expire. A record that it has had is skipped, however old its id is. The
+ * same holds for a mended dead letter.
  */
 final class Accumulator extends ContextualProcessor<byte[], byte[], byte[], byte[]> {
   private static final String OPEN = "open";
   private static final String STATE = "state";
   private static final String INPUT = "input/";
+  private static final String MENDED = "mended/";
+  private static final String AHEAD = "ahead";
 
   private static final long REPORT_MILLIS = 10_000;
 
@@ -80,6 +83,9 @@ final class Accumulator extends ContextualProcessor<byte[], byte[], byte[], byte
     private Progress reported = Progress.NONE;
     private long reportedAt;
 
+    /** See {@link Progress#ahead}. */
+    private long ahead = Objects.requireNonNullElse(number(AHEAD), 0L);
+
     void take(Record<byte[], byte[]> record) {
       Bytes.Reader in = new Bytes.Reader(record.value());
       String topicId = in.name();
@@ -91,8 +97,8 @@ final class Accumulator extends ContextualProcessor<byte[], byte[], byte[], byte
         return;
       }
       Counts outcome = Counts.DEAD_LETTER;
-      if (record.headers().lastHeader(Place.REASON) == null) {
-        outcome = count(in, place);
+      if (record.headers().lastHeader(DeadLetter.REASON) == null) {
+        outcome = count(in, place, DeadLetter.placeIn(record.headers()).orElse(null));
       } else {
         context().forward(record.withKey(in.bytes()).withValue(in.bytes()));
       }
@@ -100,26 +106,57 @@ final class Accumulator extends ContextualProcessor<byte[], byte[], byte[], byte
       state.put(input, all.write(new Bytes.Writer().natural(place.offset())).toBytes());
     }
 
-    private Counts count(Bytes.Reader in, Place place) {
+    private Counts count(Bytes.Reader in, Place place, @Nullable Place mended) {
       byte[] group = in.key().bytes();
       byte[] event = in.key().bytes();
       byte[] id = in.bytes();
       int content = (int) in.natural();
-      Integer earlier = id == null ? null : ids.add(id, content);
+      Integer earlier = mended == null ? null : addMended(mended, content);
+      if (earlier == null && id != null) {
+        earlier = ids.add(id, content);
+      }
       if (earlier == null) {
         open.add(group, event);
+        noteWindow(RollUp.Group.startMillis(group));
         return Counts.EVENT;
       }
       if (earlier == content) {
         return Counts.REPEAT;
       }
+      RollUp single = RollUp.decode(event);
       forward(
           new byte[0],
-          RollUp.decode(event).json(RollUp.Group.decode(group)),
-          place.headers(
+          single.json(RollUp.Group.decode(group)),
+          DeadLetter.headers(
               new RecordHeaders(),
-              "conflict: an earlier event has its id, with another key, time, field or value"));
+              Objects.requireNonNullElse(mended, place),
+              DeadLetter.CONFLICT
+                  + "an earlier event has its id or mends the same dead letter, with another key, time, field or value",
+              single.last()));
       return Counts.DEAD_LETTER;
+    }
+
+    /** As {@link SeenIds#add}, but for ever, because the command retry sends old letters again. */
+    private @Nullable Integer addMended(Place first, int content) {
+      Long earlier = number(MENDED + first);
+      if (earlier != null) {
+        return earlier.intValue();
+      }
+      state.put(MENDED + first, new Bytes.Writer().fixed(content).toBytes());
+      return null;
+    }
+
+    /** A view that is set for a future period must not find events there with the old price. */
+    private void noteWindow(long start) {
+      if (start > ahead && start > context().currentSystemTimeMs()) {
+        ahead = start;
+        state.put(AHEAD, new Bytes.Writer().fixed(start).toBytes());
+      }
+    }
+
+    private @Nullable Long number(String name) {
+      byte[] stored = state.get(name);
+      return stored == null ? null : new Bytes.Reader(stored).fixed();
     }
 
     private void forward(byte[] key, byte[] value, Headers headers) {
@@ -130,7 +167,9 @@ final class Accumulator extends ContextualProcessor<byte[], byte[], byte[], byte
       long read = watermark.getAsLong();
       ids.expire(read, now, settings.repeats);
       long flushed = open.flush(read - read % settings.flush.toMillis(), now);
-      if (flushed != reported.until() || Math.abs(now - reportedAt) >= REPORT_MILLIS) {
+      if (flushed != reported.until()
+          || ahead != reported.ahead()
+          || Math.abs(now - reportedAt) >= REPORT_MILLIS) {
         report(flushed, now);
       }
     }
@@ -144,7 +183,7 @@ final class Accumulator extends ContextualProcessor<byte[], byte[], byte[], byte
           counts = counts.plus(Counts.read(in));
         }
       }
-      Progress progress = new Progress(flushed, counts, 0, null);
+      Progress progress = new Progress(flushed, counts, ahead);
       if (!progress.equals(reported)) {
         forward(
             new byte[0],

@@ -5,19 +5,21 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.gson.Gson;
 import io.parley.app.statement.ProducerProgress;
 import io.parley.app.view.EventTime;
+import io.parley.app.view.Period;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
 import io.parley.merkle.Hash;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -35,6 +37,7 @@ final class Binding {
    * @param topics the ids of the input's topics and of our own, by name
    * @param starts the first offset that each partition had, unless that was 0
    * @param views a hash of each definition, by its first period
+   * @param truncations see {@link Sources}. It is null in the register of 1.1.0
    * @param accepted whether the user has accepted changes since the last start
    */
   private record Stored(
@@ -43,6 +46,7 @@ final class Binding {
       Map<String, String> topics,
       Map<String, Long> starts,
       Map<String, String> views,
+      @Nullable Map<String, List<Long>> truncations,
       boolean accepted) {}
 
   final Map<String, String> topicIds = new TreeMap<>();
@@ -55,6 +59,10 @@ final class Binding {
   private final ParleyApi parley;
   private final String register;
   private final Map<String, String> views = new TreeMap<>();
+  private final Map<String, List<Long>> truncations = new TreeMap<>();
+
+  /** The ids of the present topics, and of those that earlier settings had. */
+  private final Map<String, String> knownTopics = new TreeMap<>();
 
   /** Creates the topics that the program writes. */
   Binding(Settings settings, Broker broker, ParleyApi parley) {
@@ -85,6 +93,11 @@ final class Binding {
     topics.forEach(topic -> topicIds.put(topic, broker.idOf(topic)));
   }
 
+  /** For use after {@link #renew}. */
+  Sources sources() {
+    return new Sources(knownTopics, truncations);
+  }
+
   /** A topic that is made again uses its offsets again. */
   void requireSameTopics(Collection<String> topics) {
     for (String topic : topics) {
@@ -102,14 +115,15 @@ final class Binding {
    * @return the changes
    */
   List<String> renew(boolean accept) {
-
+    knownTopics.putAll(topicIds);
     Stored now =
         new Stored(
             settings.application,
             settings.get("id").orElse(""),
-            new TreeMap<>(topicIds),
+            knownTopics,
             new TreeMap<>(),
             views,
+            truncations,
             accept);
     // In this order, an instance that starts at the same time is not taken for an earlier run.
     boolean hasRun = !broker.committed(settings.senderGroup()).isEmpty();
@@ -134,6 +148,7 @@ final class Binding {
       compare(before, now, changes);
       before.topics().forEach(now.topics()::putIfAbsent);
       now.starts().putAll(before.starts());
+      Optional.ofNullable(before.truncations()).ifPresent(truncations::putAll);
     }
     Map<TopicPartition, Long> lost =
         findLosses(settings.application, settings.topics, before, now, changes);
@@ -141,6 +156,9 @@ final class Binding {
         settings.rollsUp()
             ? findLosses(settings.senderGroup(), settings.sentTopics(), before, now, changes)
             : Map.of();
+    Map<TopicPartition, Long> cut = findTruncations(settings.application, lost, changes);
+    Map<TopicPartition, Long> cutRollUps =
+        settings.rollsUp() ? findTruncations(settings.senderGroup(), unsent, changes) : Map.of();
     if (!accept && !changes.isEmpty()) {
       throw new CommandException(
           Exit.REFUSED,
@@ -151,6 +169,12 @@ final class Binding {
     broker.move(settings.senderGroup(), unsent);
     if (!now.equals(before)) {
       parley.put(register, GSON.toJson(now));
+    }
+    // Until the register has a truncation, the committed offset is the only sign of it.
+    broker.move(settings.application, cut);
+    broker.move(settings.senderGroup(), cutRollUps);
+    if (settings.rollsUp() && !accept) {
+      SeenIds.extendRetention(settings, broker);
     }
     return changes;
   }
@@ -201,13 +225,62 @@ final class Binding {
         .tailMap("", false)
         .forEach(
             (from, view) -> {
-              if (!before.views().containsKey(from)
-                  && EventTime.instant(view.periodNamed(from).start()).isBefore(Instant.now())) {
+              if (!before.views().containsKey(from) && mayHaveEvents(view.periodNamed(from))) {
                 changes.add(
-                    "parley.view.%s is new, but would not reach the events that this period has had"
+                    "parley.view.%s is new, but would not reach the events that this period or a later one has had"
                         .formatted(from));
               }
             });
+  }
+
+  private boolean mayHaveEvents(Period from) {
+    long start = EventTime.instant(from.start()).toEpochMilli();
+    return start < System.currentTimeMillis() || start <= Status.of(settings, broker).ahead();
+  }
+
+  /**
+   * Returns the offsets from which a group must read again, and notes them.
+   *
+   * @param moved the partitions that begin anew in any case
+   */
+  private Map<TopicPartition, Long> findTruncations(
+      String group, Map<TopicPartition, Long> moved, List<String> changes) {
+    Map<TopicPartition, OffsetAndMetadata> committed = new HashMap<>(broker.committed(group));
+    Set<String> read = new HashSet<>(topicIds.keySet());
+    if (settings.rollsUp()) {
+      RollUpJob.stateTopics(settings).filter(broker.topics()::contains).forEach(read::add);
+    }
+    committed.keySet().removeIf(one -> !read.contains(one.topic()) || moved.containsKey(one));
+    if (committed.isEmpty()) {
+      return Map.of();
+    }
+    List<String> topics =
+        committed.keySet().stream().map(TopicPartition::topic).distinct().toList();
+    Map<TopicPartition, Long> cuts;
+    try (var probe = Clients.reader(settings, "none")) {
+      cuts = Truncations.find(probe, committed, broker.offsets(topics, OffsetSpec.latest()));
+    }
+    cuts.forEach(
+        (partition, offset) -> {
+          OffsetAndMetadata next = Objects.requireNonNull(committed.get(partition));
+          changes.add(
+              "the log of %s was cut back to the offset %s after it had been read up to %s, as by an unclean election, so new records take offsets that were read%s"
+                  .formatted(
+                      partition,
+                      offset,
+                      next.offset(),
+                      next.leaderEpoch().isPresent()
+                          ? ""
+                          : " (Kafka cannot tell whether some have arrived already, and those would be skipped)"));
+          String id = topicIds.get(partition.topic());
+          if (id != null) {
+            truncations.merge(
+                Sources.partitionOf(id, partition.partition()),
+                List.of(offset),
+                (earlier, added) -> Stream.concat(earlier.stream(), added.stream()).toList());
+          }
+        });
+    return cuts;
   }
 
   /** Returns the first offset of each partition that has lost unread records. */

@@ -14,6 +14,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -25,6 +27,7 @@ import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.InvalidTopicException;
@@ -94,9 +97,30 @@ final class Broker implements AutoCloseable {
   }
 
   boolean isCompacted(String topic) {
+    return setting(topic, "cleanup.policy").contains("compact");
+  }
+
+  String setting(String topic, String name) {
     var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
-    return await(admin.describeConfigs(List.of(resource)).all()).values().stream()
-        .anyMatch(config -> config.get("cleanup.policy").value().contains("compact"));
+    return Objects.requireNonNull(
+            await(admin.describeConfigs(List.of(resource)).all()).get(resource))
+        .get(name)
+        .value();
+  }
+
+  void alter(String topic, String name, String value) {
+    var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+    var change = new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET);
+    await(admin.incrementalAlterConfigs(Map.of(resource, List.of(change))).all());
+  }
+
+  boolean hasMembers(String group) {
+    try {
+      return await(admin.describeConsumerGroups(List.of(group)).all()).values().stream()
+          .anyMatch(found -> !found.members().isEmpty());
+    } catch (GroupIdNotFoundException e) {
+      return false;
+    }
   }
 
   Set<String> topics() {
@@ -164,12 +188,20 @@ final class Broker implements AutoCloseable {
   }
 
   void move(String group, Map<TopicPartition, Long> offsets) {
+    if (offsets.isEmpty()) {
+      return;
+    }
+    Map<TopicPartition, OffsetAndMetadata> before = committed(group);
     Map<TopicPartition, OffsetAndMetadata> moved = new HashMap<>();
-    offsets.forEach((partition, offset) -> moved.put(partition, new OffsetAndMetadata(offset)));
+    long now = System.currentTimeMillis();
+    offsets.forEach(
+        (partition, offset) ->
+            moved.put(
+                partition,
+                new OffsetAndMetadata(
+                    offset, Progress.of(before.get(partition)).movedTo(offset, now))));
     try {
-      if (!moved.isEmpty()) {
-        await(admin.alterConsumerGroupOffsets(group, moved).all());
-      }
+      await(admin.alterConsumerGroupOffsets(group, moved).all());
     } catch (UnknownMemberIdException e) {
       throw new CommandException(
           Exit.REFUSED,

@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.LogTruncationException;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
@@ -38,6 +39,11 @@ final class Clients implements KafkaClientSupplier {
     return config;
   }
 
+  /** A consumer without a group. */
+  static KafkaConsumer<byte[], byte[]> reader(Settings settings, String reset) {
+    return new Clients().getRestoreConsumer(consumerConfig(settings, reset));
+  }
+
   @Override
   public Admin getAdmin(Map<String, Object> config) {
     return Admin.create(config);
@@ -57,7 +63,8 @@ final class Clients implements KafkaClientSupplier {
           return super.poll(timeout);
         } catch (OffsetOutOfRangeException e) {
           String internal = Pattern.quote(config.get("group.id") + "-") + ".*-repartition";
-          if (e.partitions().stream().allMatch(one -> one.topic().matches(internal))) {
+          if (!(e instanceof LogTruncationException)
+              && e.partitions().stream().allMatch(one -> one.topic().matches(internal))) {
             // While this copy was paused, another has read and purged them. Rejoining skips
             // nothing.
             throw new TaskMigratedException("The next records are purged", e);

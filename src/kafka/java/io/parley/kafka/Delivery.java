@@ -2,13 +2,8 @@ package io.parley.kafka;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.parley.api.http.TextBody;
-import io.parley.api.problem.RequestException;
 import io.parley.app.statement.ProducerProgress;
 import io.parley.app.statement.Records;
-import io.parley.app.view.EntryReader;
-import io.parley.app.view.ViewDefinition;
-import io.parley.crdt.InvalidInputException;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.Identity;
 import io.parley.replica.NewEntry;
@@ -28,32 +23,51 @@ import org.jspecify.annotations.Nullable;
  * alone.
  */
 final class Delivery {
+  private static final String RECORDS = "kafka";
+  private static final String PLACEHOLDERS = "kafka-dead-letter";
+
   private record Item(ConsumerRecord<byte[], byte[]> record, NewEntry entry) {}
 
-  /** It reads nothing but the id. */
-  private static final ViewDefinition EMPTY = RollUpView.parse("{\"streams\":\"any\"}");
-
   final List<ProducerRecord<byte[], byte[]>> deadLetters = new ArrayList<>();
+  private final List<NewEntry> placeholders = new ArrayList<>();
   private final Settings settings;
   private final ParleyApi parley;
-  private final String topicId;
-  private final RecordReader reader;
-  private final EntryReader ids;
+  private final Sources sources;
+  private final CopyReader reader;
+  private final Progress.Notes notes;
+  private final long now;
+  private final boolean hasRecordKeys;
   private long until;
   private Counts counts;
   private long sent;
   private @Nullable String cursor;
+  private long ahead;
+  private long unaccounted;
+  private long encodedKeys;
+  private long since;
 
-  Delivery(Settings settings, ParleyApi parley, String topicId, Progress before) {
+  /**
+   * @param now in milliseconds
+   */
+  Delivery(Settings settings, ParleyApi parley, Sources sources, Progress before, long now) {
     this.settings = settings;
     this.parley = parley;
-    this.topicId = topicId;
-    this.reader = new RecordReader(settings);
-    this.ids = reader.readerOf(EMPTY);
-    this.until = before.until();
+    this.sources = sources;
+    this.reader = new CopyReader(settings);
+    this.notes = before.notesAt(now);
+    this.now = now;
+    this.hasRecordKeys =
+        settings.key == null
+            && settings.views.values().stream().allMatch(view -> view.key() == null);
+    boolean otherTopics = settings.rollsUp() && notes.areOfOtherTopics(settings);
+    this.until = otherTopics ? 0 : before.until();
+    this.since = otherTopics ? now : notes.since();
     this.counts = before.counts();
     this.sent = before.sent();
     this.cursor = before.cursor();
+    this.ahead = before.ahead();
+    this.unaccounted = notes.unaccounted();
+    this.encodedKeys = notes.encodedKeys();
   }
 
   /** Throws a {@link ParleyApi.UnavailableException} if all the records must be tried again. */
@@ -62,14 +76,15 @@ final class Delivery {
     for (ConsumerRecord<byte[], byte[]> record : records) {
       if (settings.rollsUp() && record.headers().lastHeader(Progress.HEADER) != null) {
         Progress flushed = Progress.parse(new String(record.value(), UTF_8));
-        until = flushed.until() == 0 ? until : flushed.until();
+        until = flushed.until() > since ? flushed.until() : until;
         counts = flushed.counts();
+        ahead = Math.max(ahead, flushed.ahead());
         continue;
       }
       try {
         items.add(new Item(record, settings.rollsUp() ? rollUp(record) : copy(record)));
       } catch (IllegalArgumentException e) {
-        refuse(record, String.valueOf(e.getMessage()));
+        refuse(record, Encodings.explained(e, record.value()));
       }
     }
     if (!items.isEmpty()) {
@@ -78,29 +93,38 @@ final class Delivery {
       // The progress must not move on if Parley has lost what it had confirmed.
       var unused = parley.register(ProducerProgress.registerOf(settings.stream), cursor);
     }
+    if (!deadLetters.isEmpty()
+        && !(settings.placeholders && isTaken(parley.append(placeholders, cursor)))) {
+      unaccounted = now;
+    }
+    Marks marks =
+        records.isEmpty() ? notes.marks() : notes.marks().with(now, records.get(0).offset());
     return new Progress(
-        settings.rollsUp() || watermark == 0 ? until : watermark, counts, sent, cursor);
+        settings.rollsUp() || watermark == 0 ? until : watermark,
+        counts,
+        sent,
+        cursor,
+        ahead,
+        new Progress.Notes(unaccounted, encodedKeys, settings.topicsHash(), since, marks));
   }
 
   private NewEntry rollUp(ConsumerRecord<byte[], byte[]> record) {
     String key = Records.read(record.value(), json -> json.getString("key", ""));
     // A key from a payload may have characters that an entry's own key cannot.
     boolean valid = !key.isEmpty() && key.chars().noneMatch(Character::isISOControl);
-    return entry(record.value(), valid ? key : null, numberOf(record));
+    return entry(record.value(), valid ? key : null, numberOf(RECORDS, Place.of(record)));
   }
 
   private NewEntry copy(ConsumerRecord<byte[], byte[]> record) {
-    NewEntry read = reader.read(RecordReader.keyOf(record.key()), record.value(), record.headers());
-    if (read.attributes().identity() != null) {
-      return read;
-    }
-    try {
-      var unused = TextBody.payload(RecordReader.JSON, read.payload());
-    } catch (RequestException e) {
-      throw new InvalidInputException(String.valueOf(e.getMessage()), e);
-    }
-    Identity own = reader.identityOf(read, ids.read(RecordReader.stamped(read, 0)).orElseThrow());
-    return entry(read.payload(), read.attributes().key(), own == null ? numberOf(record) : own);
+    NewEntry read = reader.read(record);
+    return read.attributes().identity() != null
+        ? read
+        : entry(read.payload(), read.attributes().key(), numberOf(RECORDS, firstPlaceOf(record)));
+  }
+
+  /** A mended dead letter takes the number of the first record, and so counts once. */
+  private Place firstPlaceOf(ConsumerRecord<byte[], byte[]> record) {
+    return sources.mendedBy(record.headers()).orElseGet(() -> Place.of(record));
   }
 
   private NewEntry entry(byte[] json, @Nullable String key, Identity identity) {
@@ -108,11 +132,31 @@ final class Delivery {
         settings.stream, RecordReader.JSON, json, new EntryAttributes(key, identity, null));
   }
 
-  private Identity numberOf(ConsumerRecord<byte[], byte[]> record) {
-    return new Identity(
-        null,
-        "kafka:" + settings.stream + ":" + topicId + ":" + record.partition(),
-        record.offset() + 1);
+  private Identity numberOf(String kind, Place place) {
+    return Identity.of(
+        kind + ":" + settings.stream + ":" + sources.idOf(place) + ":" + place.partition(),
+        place.offset() + 1);
+  }
+
+  private boolean isTaken(HttpResponse<String> response) {
+    if (response.statusCode() >= 300) {
+      return false;
+    }
+    cursor = response.headers().firstValue("Parley-Cursor").orElse(cursor);
+    return true;
+  }
+
+  private void count(Item item) {
+    if (!settings.rollsUp()) {
+      counts = counts.plus(Counts.EVENT);
+    } else if (item.record().headers().lastHeader(DeadLetter.RECORD) != null) {
+      // A placeholder is no roll-up.
+      return;
+    }
+    sent++;
+    if (hasRecordKeys && Encodings.looksEncoded(item.entry().attributes().key())) {
+      encodedKeys++;
+    }
   }
 
   private void append(List<Item> items) {
@@ -120,10 +164,8 @@ final class Delivery {
     // JSON and CloudEvents take different routes.
     if (entries.stream().map(NewEntry::mediaType).distinct().count() == 1) {
       HttpResponse<String> response = parley.append(entries, cursor);
-      if (response.statusCode() < 300) {
-        cursor = response.headers().firstValue("Parley-Cursor").orElse(cursor);
-        sent += items.size();
-        counts = settings.rollsUp() ? counts : counts.plus(new Counts(items.size(), 0, 0));
+      if (isTaken(response)) {
+        items.forEach(this::count);
         return;
       }
       if (items.size() == 1) {
@@ -136,18 +178,24 @@ final class Delivery {
   }
 
   private void refuse(ConsumerRecord<byte[], byte[]> record, String reason) {
-    Place place = new Place(record.topic(), record.partition(), record.offset());
     if (settings.rollsUp()) {
       // It stands for many good events, so it waits until the cause is removed.
-      throw new ParleyApi.UnavailableException("roll-up " + place + ": " + reason, null);
+      throw new ParleyApi.UnavailableException("roll-up " + Place.of(record) + ": " + reason, null);
     }
+    Place place = firstPlaceOf(record);
     counts = counts.plus(Counts.DEAD_LETTER);
+    placeholders.add(
+        new NewEntry(
+            settings.stream,
+            "text/plain",
+            DeadLetter.amongCopies(place),
+            new EntryAttributes(null, numberOf(PLACEHOLDERS, place), null)));
     deadLetters.add(
         new ProducerRecord<>(
             settings.deadLetters(),
             null,
-            Place.limitedKey(record.key()),
-            Place.limited(record.value()),
-            place.headers(record.headers(), reason)));
+            DeadLetter.limitedKey(record.key()),
+            DeadLetter.limited(record.value()),
+            DeadLetter.headers(record.headers(), place, reason, null)));
   }
 }

@@ -1,8 +1,5 @@
 package io.parley.kafka;
 
-import io.parley.app.statement.ProducerProgress;
-import io.parley.app.view.EventTime;
-import io.parley.app.view.Period;
 import io.parley.app.view.ViewDefinition;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
@@ -13,7 +10,6 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,13 +18,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.logging.LogManager;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigException;
-import org.apache.kafka.common.errors.RetriableException;
 
 /** The commands of {@code parley-kafka.jar}. They have the exit codes of {@code parley}. */
 public final class Main {
@@ -40,11 +35,15 @@ public final class Main {
       NAME=VALUE overrides a setting of the file.
 
         view [PERIOD]   Prints the view to define over the roll-ups.
-        status          Shows the lag, the counts, and until when the stream is complete.
-        wait [PERIOD]   Waits until Parley has all that is in Kafka now. A period must have ended.
-        resend TIME     Sends again from a time or from "earliest", after a restore of Parley.
+        status          Shows the lag, the counts, until when the stream is complete, and what holds it up.
+        wait [PERIOD]   Waits until Parley has all that is in Kafka now, and counts the dead letters.
+                        A period must have ended. With --strict, dead letters give the exit code 1.
+        retry TOPIC     Sends the dead letters that can be read now to one of parley.topics. Each counts once.
+        resend TIME     Sends again what Parley got after a time, or all with "earliest", after a restore.
         accept          Lets the program go on after a change that has stopped it.
       """;
+
+  private static final String STRICT = "--strict";
 
   private final Terminal terminal;
   private final Settings settings;
@@ -71,12 +70,17 @@ public final class Main {
     List<String> words = arguments.stream().skip(1).filter(one -> !one.contains("=")).toList();
     List<String> overrides = arguments.stream().skip(1).filter(one -> one.contains("=")).toList();
     try {
-      if (!String.join(" ", words).matches("|status|accept|(view|wait)( \\S+)?|resend \\S+")) {
+      if (!String.join(" ", words)
+          .matches(
+              "|status|accept|view( [^- ]\\S*)?|wait( --strict)?( [^- ]\\S*)?( --strict)?|(resend|retry) (?!--)\\S+")) {
         throw CommandException.usage(
             "got %s after the settings file, want a command that --help lists".formatted(words));
       }
       new Main(terminal, new Settings(Path.of(arguments.get(0)), overrides))
-          .call(words.isEmpty() ? "" : words.get(0), words.stream().skip(1).findFirst());
+          .call(
+              words.isEmpty() ? "" : words.get(0),
+              words.stream().skip(1).filter(one -> !one.equals(STRICT)).findFirst(),
+              words.contains(STRICT));
       return Exit.OK;
     } catch (CommandException
         | CompletionException
@@ -104,12 +108,12 @@ public final class Main {
     return Exit.UNAVAILABLE;
   }
 
-  private void call(String command, Optional<String> argument) {
+  private void call(String command, Optional<String> argument, boolean strict) {
     if (command.equals("view")) {
       ViewDefinition latest = latestView();
       ViewDefinition view =
           argument
-              .map(name -> settings.views.floorEntry(period(name).name()).getValue())
+              .map(name -> settings.views.floorEntry(settings.period(name).name()).getValue())
               .orElse(latest);
       terminal.json(RollUpView.of(view, settings.stream).toString());
       RollUpView.notes(view).forEach(terminal::warn);
@@ -118,8 +122,13 @@ public final class Main {
     ParleyApi parley = new ParleyApi(settings);
     try (Broker broker = new Broker(settings)) {
       switch (command) {
-        case "status" -> Status.of(settings, broker).lines(settings).forEach(terminal::print);
-        case "wait" -> await(broker, parley, argument);
+        case "status" -> {
+          Status status = Status.of(settings, broker);
+          status.explained(settings, broker, parley).forEach(terminal::print);
+          status.warnings().forEach(terminal::warn);
+        }
+        case "wait" -> new WaitCommand(terminal, settings, broker, parley).run(argument, strict);
+        case "retry" -> retry(broker, argument.orElseThrow());
         case "resend" -> resend(broker, argument.orElseThrow());
         case "accept" -> {
           List<String> changes = new Binding(settings, broker, parley).renew(true);
@@ -135,16 +144,9 @@ public final class Main {
 
   private ViewDefinition latestView() {
     if (!settings.rollsUp()) {
-      throw CommandException.usage("parley.view is not set, so there is no view or period");
+      throw CommandException.usage("parley.view is not set, so there is no view");
     }
     return settings.views.lastEntry().getValue();
-  }
-
-  private Period period(String name) {
-    if (latestView().period() == null) {
-      throw CommandException.usage("the view has no period");
-    }
-    return latestView().periodNamed(name);
   }
 
   private static void serve(Service service) {
@@ -163,66 +165,55 @@ public final class Main {
     }
   }
 
-  private void await(Broker broker, ParleyApi parley, Optional<String> period) {
-    Instant now = Instant.now();
-    Instant end = period.map(name -> EventTime.instant(period(name).end())).orElse(now);
-    if (end.isAfter(now)) {
-      throw new CommandException(
-          Exit.NOT_READY,
-          "%s ends at %s. To wait for the events so far, leave the period out"
-              .formatted(period.orElseThrow(), end));
+  private void retry(Broker broker, String topic) {
+    if (!settings.topics.contains(topic)) {
+      throw CommandException.usage(
+          "TOPIC: got %s, want one of parley.topics. Add one for this purpose if other programs read them"
+              .formatted(topic));
     }
-    if (settings.rollsUp() && settings.flush.toSeconds() > 30) {
-      long flush = settings.flush.toMillis();
-      terminal.error(
-          "The next flush is at "
-              + now.truncatedTo(ChronoUnit.MILLIS).plusMillis(flush - now.toEpochMilli() % flush));
-    }
-    for (int seconds = 1; ; seconds++) {
-      String state;
-      try {
-        Status status = Status.of(settings, broker);
-        if (status.until() > now.toEpochMilli()) {
-          // A closing may follow at once, and must not warn of an older report.
-          parley.put(ProducerProgress.registerOf(settings.stream), status.json(settings));
-          status.lines(settings).forEach(terminal::print);
-          return;
-        }
-        state = String.join(", ", status.lines(settings));
-      } catch (RetriableException | ParleyApi.UnavailableException e) {
-        state = e.getMessage();
-      }
-      if (seconds % 30 == 0) {
-        terminal.error("Waiting for the running instances: " + state);
-      }
-      LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
+    var ends = broker.offsets(List.of(settings.deadLetters()), OffsetSpec.latest());
+    Map<String, Object> config = settings.kafka("producer.");
+    config.remove("transactional.id");
+    try (var consumer = Clients.reader(settings, "earliest");
+        var producer = new Clients().getProducer(config)) {
+      DeadLetters.Retried done = new DeadLetters(consumer, ends).retry(settings, producer, topic);
+      terminal.print("sent again: " + done.sent());
+      terminal.print("still unreadable or in conflict: " + done.left());
     }
   }
 
   private void resend(Broker broker, String time) {
-    OffsetSpec from;
+    long millis;
     try {
-      from =
-          time.equals("earliest")
-              ? OffsetSpec.earliest()
-              : OffsetSpec.forTimestamp(Instant.parse(time).toEpochMilli());
-    } catch (DateTimeException e) {
+      millis = time.equals("earliest") ? 0 : Instant.parse(time).toEpochMilli();
+    } catch (DateTimeException | ArithmeticException e) {
       throw new CommandException(
           Exit.USAGE,
           "TIME: got %s, want earliest, or one such as 2027-01-31T12:00:00Z".formatted(time),
           e);
     }
+    Map<TopicPartition, OffsetAndMetadata> committed = broker.committed(settings.senderGroup());
     Map<TopicPartition, Long> offsets =
         broker.positions(settings.senderGroup(), settings.sentTopics());
-    // A partition without a later record gives -1, and no position may move forwards.
     broker
-        .offsets(settings.sentTopics(), from)
+        .offsets(settings.sentTopics(), OffsetSpec.earliest())
         .forEach(
-            (partition, offset) ->
-                offsets.merge(
-                    partition,
-                    offset,
-                    (position, found) -> found < 0 ? position : Math.min(position, found)));
+            (partition, first) -> {
+              Marks marks = Progress.of(committed.get(partition)).notesAt(millis).marks();
+              long from = marks.sentBefore(millis).orElse(first);
+              if (millis > 0 && !settings.rollsUp() && marks.sentBefore(millis).isEmpty()) {
+                terminal.warn(
+                    "it is unknown how far %s was sent at that time, so it is sent from its beginning. Events whose ids Parley has forgotten become entries again"
+                        .formatted(partition));
+              }
+              if (from < first) {
+                terminal.warn(
+                    "Kafka has deleted the offsets %s to %s of %s, which Parley may lack"
+                        .formatted(from, first - 1, partition));
+              }
+              // No position may move forwards.
+              offsets.merge(partition, Math.max(from, first), Math::min);
+            });
     broker.move(settings.senderGroup(), offsets);
     terminal.print("The next start sends again from " + time);
   }

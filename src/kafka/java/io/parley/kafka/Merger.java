@@ -83,8 +83,7 @@ final class Merger extends ContextualProcessor<byte[], byte[], byte[], byte[]> {
         new Progress(
             Objects.requireNonNull(open).flush(due, now),
             all.get(context().taskId().partition()).counts(),
-            0,
-            null);
+            all.stream().mapToLong(Progress::ahead).max().orElseThrow());
     if (!progress.equals(reported)) {
       forward(
           progress.json().getBytes(UTF_8), new RecordHeaders().add(Progress.HEADER, new byte[0]));

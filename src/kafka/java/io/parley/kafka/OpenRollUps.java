@@ -3,7 +3,6 @@ package io.parley.kafka;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.streams.KeyValue;
@@ -75,7 +74,7 @@ final class OpenRollUps {
       next = all.hasNext() ? all.next().key : null;
     }
     for (KeyValue<byte[], byte[]> one : found) {
-      long start = TimeUnit.MICROSECONDS.toMillis(RollUp.Group.decode(one.key).start());
+      long start = RollUp.Group.startMillis(one.key);
       // A window that has only just begun would get a needless part.
       if (start < flushing || start > now) {
         out.accept(one.key, one.value);

@@ -77,9 +77,9 @@ final class ParleyApi {
     return "/registers/" + URLEncoder.encode(register, UTF_8);
   }
 
-  /** Appends all of some JSON entries or CloudEvents, or returns the response that refuses one. */
+  /** Appends all of some plain entries or CloudEvents, or returns the response that refuses one. */
   HttpResponse<String> append(List<NewEntry> entries, @Nullable String cursor) {
-    boolean plain = entries.get(0).mediaType().equals(RecordReader.JSON);
+    boolean plain = !entries.get(0).mediaType().startsWith("application/cloudevents");
     String body =
         entries.stream()
             .map(entry -> plain ? line(entry) : new String(entry.payload(), UTF_8))

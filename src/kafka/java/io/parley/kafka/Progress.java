@@ -6,20 +6,47 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * How far one partition has reached Parley. The {@link Sender} commits it as the metadata of its
- * offset, so every instance can read that of all partitions.
+ * offset, so every instance can read that of all partitions. Times are in milliseconds.
  *
- * @param until Parley has the events that happened, and reached Kafka, before this time in
- *     milliseconds
+ * @param until Parley has the events that happened, and reached Kafka, before this time
  * @param sent the records that Parley has confirmed
  * @param cursor covers their entries
+ * @param ahead the start of the latest window that had an event before it began; otherwise 0
+ * @param notes null until a sender after 1.1.0 has committed it
  */
-record Progress(long until, Counts counts, long sent, @Nullable String cursor) {
-  static final Progress NONE = new Progress(0, Counts.NONE, 0, null);
+record Progress(
+    long until,
+    Counts counts,
+    long sent,
+    @Nullable String cursor,
+    long ahead,
+    @Nullable Notes notes) {
+  static final Progress NONE = new Progress(0, Counts.NONE, 0);
 
   /** Marks a progress among the roll-ups. */
   static final String HEADER = "parley_progress";
 
   private static final Gson GSON = new Gson();
+
+  /**
+   * What the sender adds.
+   *
+   * @param unaccounted when the latest dead letter without a placeholder was written; otherwise 0
+   * @param encodedKeys the entries whose key {@link Encodings#looksEncoded}
+   * @param topics the {@link Settings#topicsHash} for which {@link Progress#until} holds; 0 if that
+   *     is unknown
+   * @param since when the topics last changed. An earlier flush may lack the events of a new one
+   */
+  record Notes(long unaccounted, long encodedKeys, int topics, long since, Marks marks) {
+    boolean areOfOtherTopics(Settings settings) {
+      return topics != 0 && topics != settings.topicsHash();
+    }
+  }
+
+  /** One that is on its way to the sender. */
+  Progress(long until, Counts counts, long ahead) {
+    this(until, counts, 0, null, ahead, null);
+  }
 
   /** Kafka's tools leave no metadata when they move an offset. */
   static Progress of(@Nullable OffsetAndMetadata committed) {
@@ -30,6 +57,26 @@ record Progress(long until, Counts counts, long sent, @Nullable String cursor) {
 
   static Progress parse(String json) {
     return GSON.fromJson(json, Progress.class);
+  }
+
+  /** The dead letters of 1.1.0 have no placeholders, and may have been written until now. */
+  Notes notesAt(long now) {
+    return notes != null
+        ? notes
+        : new Notes(counts.deadLetters() > 0 ? now : 0, 0, 0, 0, Marks.NONE);
+  }
+
+  /** The metadata of an offset that is moved. It keeps what stays true. */
+  String movedTo(long offset, long now) {
+    Notes old = notesAt(now);
+    Notes kept =
+        new Notes(
+            old.unaccounted(),
+            old.encodedKeys(),
+            old.topics(),
+            old.since(),
+            old.marks().upTo(offset));
+    return equals(NONE) ? "" : new Progress(0, Counts.NONE, 0, null, ahead, kept).json();
   }
 
   String json() {

@@ -55,7 +55,7 @@ final class RecordReader {
    * @param key the entry's, unless it is a CloudEvent with a key of its own
    * @throws IllegalArgumentException with the reason why it is a dead letter
    */
-  NewEntry read(@Nullable String key, byte @Nullable [] value, Headers headers) {
+  NewEntry read(@Nullable String key, byte @Nullable [] given, Headers headers) {
     Header header = headers.lastHeader("content-type");
     String type =
         header == null || header.value() == null ? null : text("content-type", header.value());
@@ -63,6 +63,10 @@ final class RecordReader {
         type != null && type.toLowerCase(Locale.ROOT).startsWith("application/cloudevents");
     SortedMap<String, List<String>> attributes =
         structured ? new TreeMap<>() : attributesIn(headers);
+    // A CloudEvent may have data of any type, which then keeps its bytes.
+    boolean opaque =
+        !attributes.isEmpty() && type != null && !type.toLowerCase(Locale.ROOT).contains("json");
+    byte[] value = given == null || opaque ? given : Encodings.withoutSchemaId(given);
     if (structured || !attributes.isEmpty()) {
       // Without a type, the JSON format takes data for JSON.
       NewEntry event =
@@ -107,7 +111,7 @@ final class RecordReader {
   }
 
   /** An erasure goes by the entry's key. The rest of the event keeps its bytes. */
-  private NewEntry withKey(NewEntry event, String key) {
+  NewEntry withKey(NewEntry event, String key) {
     String json = new String(event.payload(), UTF_8);
     String keyed =
         json.substring(0, json.lastIndexOf('}')) + ",\"" + KEY + "\":" + JsonText.quote(key) + "}";
@@ -138,10 +142,12 @@ final class RecordReader {
 
   /** For such a reader. A view without a time takes the record's. */
   static Entry stamped(NewEntry entry, long millis) {
-    return entry.at(
-        new Stamp(ORIGIN, 1, Math.max(1, Math.min(EventTime.MAX / 1000 - 1, millis)) * 1000),
-        0,
-        SALT);
+    return entry.at(new Stamp(ORIGIN, 1, micros(millis)), 0, SALT);
+  }
+
+  /** A record's timestamp as a time that a view can have. */
+  static long micros(long millis) {
+    return Math.max(1, Math.min(EventTime.MAX / 1000 - 1, millis)) * 1000;
   }
 
   /** Null if events have none. It throws as {@link #read} does, also for a rejected reading. */

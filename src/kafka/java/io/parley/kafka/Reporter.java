@@ -7,6 +7,7 @@ import io.parley.app.statement.ProducerProgress;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Logger;
@@ -56,20 +57,32 @@ final class Reporter implements AutoCloseable {
     }
   }
 
-  void report() {
+  /**
+   * @param stalled see {@link Watermark#stalled}
+   */
+  void report(List<String> stalled) {
     Status before = last;
     Status status = Status.of(settings, broker);
     last = status;
     if (status.counts().deadLetters() > (before == null ? 0 : before.counts().deadLetters())) {
       LOG.warning(
           "Records that do not count: %s. The topic %s has them, with the header %s"
-              .formatted(status.counts().deadLetters(), settings.deadLetters(), Place.REASON));
+              .formatted(status.counts().deadLetters(), settings.deadLetters(), DeadLetter.REASON));
+    }
+    if (before == null || before.warnings().isEmpty()) {
+      status.warnings().forEach(LOG::warning);
     }
     if (System.nanoTime() - logged >= LOG_NANOS) {
       logged = System.nanoTime();
       LOG.info(String.join(", ", status.lines(settings)));
+      if (!stalled.isEmpty()) {
+        LOG.warning("Held up: " + Stall.reasonFor(stalled));
+      }
     }
     parley.put(ProducerProgress.registerOf(settings.stream), status.json(settings));
+    if (!stalled.isEmpty()) {
+      new Stall(System.currentTimeMillis(), Stall.reasonFor(stalled)).publish(settings, parley);
+    }
   }
 
   @Override

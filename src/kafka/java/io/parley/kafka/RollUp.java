@@ -15,12 +15,15 @@ import io.parley.app.view.payload.Decimals;
 import io.parley.app.view.rows.Bytes;
 import jakarta.json.JsonObjectBuilder;
 import java.math.BigDecimal;
+import java.time.Instant;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +60,11 @@ final class RollUp {
           .texts(names)
           .lists(fields)
           .toBytes();
+    }
+
+    /** The start of an encoded group's window. */
+    static long startMillis(byte[] bytes) {
+      return TimeUnit.MICROSECONDS.toMillis(new Bytes.Reader(bytes).fixed());
     }
 
     static Group decode(byte[] bytes) {
@@ -108,15 +116,16 @@ final class RollUp {
     return single;
   }
 
-  /** Adds later records. It changes nothing and returns false if no view could read the result. */
+  /** Adds other records. It changes nothing and returns false if no view could read the result. */
   boolean add(RollUp more, byte[] group) {
     Map<String, Value> merged = new LinkedHashMap<>(values);
+    // Parts arrive in any order. Of events with one time, the later record wins, as in a view.
+    boolean isLater = more.last > last || (more.last == last && !more.endsBefore(this));
     for (Map.Entry<String, Value> one : more.values.entrySet()) {
       if (merged.getOrDefault(one.getKey(), one.getValue()).kind() != one.getValue().kind()) {
         return false;
       }
-      merged.merge(
-          one.getKey(), one.getValue(), (own, other) -> merge(own, other, more.last >= last));
+      merged.merge(one.getKey(), one.getValue(), (own, other) -> merge(own, other, isLater));
     }
     if (!fits(merged.values(), group)) {
       return false;
@@ -129,6 +138,28 @@ final class RollUp {
     events += more.events;
     last = Math.max(last, more.last);
     return true;
+  }
+
+  /** Whether the other has a later record in a partition that both have. */
+  private boolean endsBefore(RollUp other) {
+    for (var topic : offsets.entrySet()) {
+      for (var own : topic.getValue().entrySet()) {
+        Range range =
+            other
+                .offsets
+                .getOrDefault(topic.getKey(), Collections.emptyNavigableMap())
+                .get(own.getKey());
+        if (range != null && own.getValue().last() < range.last()) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  /** The time of its latest event. */
+  Instant last() {
+    return EventTime.instant(last);
   }
 
   private Map<Integer, Range> offsetsIn(String topic) {
@@ -223,7 +254,7 @@ final class RollUp {
             "end",
             EventTime.instant(group.end()),
             "last",
-            EventTime.instant(last),
+            last(),
             "events",
             events,
             "fields",

@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.commons.io.IOUtils;
+import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.streams.AutoOffsetReset;
 import org.apache.kafka.streams.CloseOptions;
@@ -105,7 +106,7 @@ final class RollUpJob implements AutoCloseable {
 
   @SuppressWarnings("removal") // A partitioner must still implement the method that is deprecated.
   static Topology topology(
-      Settings settings, Map<String, String> topicIds, int partitions, LongSupplier watermark) {
+      Settings settings, Sources sources, int partitions, LongSupplier watermark) {
     var bytes = Serdes.ByteArray();
     StreamsBuilder builder = new StreamsBuilder();
     Set<Integer> all = IntStream.range(0, partitions).boxed().collect(Collectors.toSet());
@@ -120,7 +121,7 @@ final class RollUpJob implements AutoCloseable {
                             record.timestamp() < 0
                                 ? System.currentTimeMillis()
                                 : record.timestamp()))
-            .process(() -> new EventMapper(settings, topicIds))
+            .process(() -> new EventMapper(settings, sources))
             .repartition(
                 Repartitioned.with(bytes, bytes)
                     .withName(EVENTS)
@@ -128,9 +129,10 @@ final class RollUpJob implements AutoCloseable {
             .process(
                 () -> new Accumulator(settings, watermark),
                 added(builder, Accumulator.stores(settings)));
-    results
-        .process(() -> deadLetters(true))
-        .to(settings.deadLetters(), Produced.with(bytes, bytes));
+    var letters = results.process(() -> deadLetters(true));
+    letters.to(settings.deadLetters(), Produced.with(bytes, bytes));
+    // A placeholder commits before its task's next progress, and so reaches the sender before that.
+    letters.process(RollUpJob::placeholders).to(settings.rollUps(), toPartitionInKey());
     results
         .process(() -> deadLetters(false))
         // Only a progress has an empty key.
@@ -141,14 +143,31 @@ final class RollUpJob implements AutoCloseable {
                 .withStreamPartitioner(
                     (topic, key, value, count) -> Optional.of(all).filter(any -> key.length == 0)))
         .process(() -> new Merger(partitions), added(builder, Merger.stores()))
-        .to(
-            settings.rollUps(),
-            Produced.with(
-                bytes,
-                bytes,
-                (topic, key, value, count) ->
-                    Optional.of(Set.of(Integer.valueOf(new String(key, UTF_8))))));
+        .to(settings.rollUps(), toPartitionInKey());
     return builder.build();
+  }
+
+  @SuppressWarnings("removal") // As above.
+  private static Produced<byte[], byte[]> toPartitionInKey() {
+    return Produced.with(
+        Serdes.ByteArray(),
+        Serdes.ByteArray(),
+        (topic, key, value, count) -> Optional.of(Set.of(Integer.valueOf(new String(key, UTF_8)))));
+  }
+
+  private static ContextualProcessor<byte[], byte[], byte[], byte[]> placeholders() {
+    return new ContextualProcessor<>() {
+      @Override
+      public void process(Record<byte[], byte[]> letter) {
+        context()
+            .forward(
+                new Record<>(
+                    Integer.toString(context().taskId().partition()).getBytes(UTF_8),
+                    DeadLetter.amongRollUps(letter.headers()),
+                    context().currentSystemTimeMs(),
+                    new RecordHeaders().add(letter.headers().lastHeader(DeadLetter.RECORD))));
+      }
+    };
   }
 
   /** The topics that Kafka Streams makes itself. */
@@ -170,7 +189,7 @@ final class RollUpJob implements AutoCloseable {
     return new ContextualProcessor<>() {
       @Override
       public void process(Record<byte[], byte[]> record) {
-        if (wanted == (record.headers().lastHeader(Place.REASON) != null)) {
+        if (wanted == (record.headers().lastHeader(DeadLetter.REASON) != null)) {
           context().forward(record);
         }
       }

@@ -96,8 +96,15 @@ final class RollUpView {
                 value ->
                     "Statements have the sum and the count of %1$s. To get it in totals, run: parley views formula VIEW '%1$s=round(\"%1$s%2$s\" / \"%1$s%3$s\", 6)'"
                         .formatted(value.name(), SUM, COUNT));
-    return Stream.concat(
-            averages, view.texts().stream().limit(1).map(any -> "Roll-ups have no text to search."))
-        .toList();
+    Stream<String> ties =
+        view.values().stream()
+            .filter(value -> value.kind() == Measure.Kind.LATEST)
+            .map(
+                value ->
+                    "Of events with the same time, %s takes the later record only if they have the same fields, and come in the order of their times in one partition. Otherwise it may take any of them, so give events distinct times or copy them."
+                        .formatted(value.name()));
+    Stream<String> texts =
+        view.texts().stream().limit(1).map(any -> "Roll-ups have no text to search.");
+    return Stream.of(averages, ties, texts).flatMap(some -> some).toList();
   }
 }

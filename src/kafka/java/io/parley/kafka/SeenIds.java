@@ -1,8 +1,12 @@
 package io.parley.kafka;
 
 import io.parley.app.view.rows.Bytes;
+import io.parley.cli.support.CommandException;
+import io.parley.cli.support.Exit;
 import java.time.Duration;
 import java.util.Map;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.streams.processor.api.ProcessorContext;
 import org.apache.kafka.streams.state.KeyValueStore;
@@ -49,12 +53,44 @@ final class SeenIds {
   }
 
   static StoreBuilder<?> store(Duration repeats) {
-    String kept = Long.toString(repeats.multipliedBy(2).plus(OUTAGE).toMillis());
+    String kept = Long.toString(retention(repeats));
     return Stores.windowStoreBuilder(
             Stores.persistentWindowStore(STORE, WINDOW.multipliedBy(2), WINDOW, false),
             Serdes.ByteArray(),
             Serdes.Integer())
         .withLoggingEnabled(Map.of("retention.ms", kept, "cleanup.policy", "delete"));
+  }
+
+  private static long retention(Duration repeats) {
+    return repeats.multipliedBy(2).plus(OUTAGE).toMillis();
+  }
+
+  /**
+   * Kafka Streams sets the retention of a changelog only when it creates that. After a longer
+   * {@code parley.repeats}, a task that moves would forget ids.
+   */
+  static void extendRetention(Settings settings, Broker broker) {
+    String topic = settings.application + "-" + STORE + "-changelog";
+    if (!broker.topics().contains(topic)) {
+      return;
+    }
+    long wanted = retention(settings.repeats);
+    long kept = Long.parseLong(broker.setting(topic, "retention.ms"));
+    if (kept < 0 || kept >= wanted) {
+      return;
+    }
+    try {
+      broker.alter(topic, "retention.ms", Long.toString(wanted));
+    } catch (AuthorizationException | PolicyViolationException e) {
+      // A retention that lacks only the allowance for an outage may be the operator's choice.
+      if (kept < wanted - OUTAGE.toMillis()) {
+        throw new CommandException(
+            Exit.REFUSED,
+            "the topic %s keeps ids for less time than parley.repeats needs, and the program may not alter it. Set its retention.ms to %s"
+                .formatted(topic, wanted),
+            e);
+      }
+    }
   }
 
   /** Returns the content that the id had before, or null if it is new. */

@@ -1,14 +1,16 @@
 package io.parley.kafka;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.NoOffsetForPartitionException;
@@ -34,6 +36,7 @@ final class Sender implements AutoCloseable {
   private final Binding binding;
   private final LongSupplier watermark;
   private final KafkaConsumer<byte[], byte[]> consumer;
+  private final Map<TopicPartition, OffsetAndMetadata> polled = new HashMap<>();
   private @Nullable KafkaProducer<byte[], byte[]> producer;
   private long visited = System.nanoTime();
 
@@ -59,6 +62,7 @@ final class Sender implements AutoCloseable {
   }
 
   private void send(ConsumerRecords<byte[], byte[]> records) {
+    polled.putAll(records.nextOffsets());
     boolean idleToo = !settings.rollsUp() && System.nanoTime() - visited > IDLE_NANOS;
     Set<TopicPartition> left =
         new HashSet<>(idleToo ? consumer.assignment() : records.partitions());
@@ -74,19 +78,28 @@ final class Sender implements AutoCloseable {
             new Delivery(
                 settings,
                 parley,
-                Objects.requireNonNull(binding.topicIds.get(partition.topic())),
-                Progress.of(committed.get(partition)));
+                binding.sources(),
+                Progress.of(committed.get(partition)),
+                System.currentTimeMillis());
         Progress progress = delivery.send(records.records(partition), watermark.getAsLong());
+        long position = consumer.position(partition);
+        // The leader's epoch lets the next start find a truncation.
+        Optional<Integer> epoch =
+            Stream.of(polled.get(partition), committed.get(partition))
+                .filter(known -> known != null && known.offset() == position)
+                .flatMap(known -> known.leaderEpoch().stream())
+                .findFirst();
         commit(
-            Map.of(partition, new OffsetAndMetadata(consumer.position(partition), progress.json())),
+            Map.of(partition, new OffsetAndMetadata(position, epoch, progress.json())),
             delivery.deadLetters);
         left.remove(partition);
       }
-
     } finally {
       left.retainAll(records.partitions());
-      left.forEach(
-          partition -> consumer.seek(partition, records.records(partition).get(0).offset()));
+      for (TopicPartition partition : left) {
+        var first = records.records(partition).get(0);
+        consumer.seek(partition, new OffsetAndMetadata(first.offset(), first.leaderEpoch(), ""));
+      }
     }
   }
 

@@ -61,7 +61,7 @@ final class Service {
                 generation ->
                     new RollUpJob(
                         settings,
-                        RollUpJob.topology(settings, binding.topicIds, binding.tasks, watermark),
+                        RollUpJob.topology(settings, binding.sources(), binding.tasks, watermark),
                         generation,
                         ended::completeExceptionally));
     LOG.info(
@@ -87,7 +87,7 @@ final class Service {
         "reporter",
         Duration.ofSeconds(10),
         () -> {
-          reporter.report();
+          reporter.report(watermark.stalled());
           binding.requireSameViews();
         });
     while (!ended.isDone()) {

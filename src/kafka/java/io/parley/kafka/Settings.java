@@ -1,5 +1,7 @@
 package io.parley.kafka;
 
+import io.parley.app.load.option.JsonText;
+import io.parley.app.view.Period;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.Window;
 import io.parley.cli.support.CommandException;
@@ -33,6 +35,7 @@ final class Settings {
   private static final String PREFIX = "parley.";
   private static final String VERSION = "view.";
   private static final List<String> OF_ROLL_UPS = List.of("window", "flush", "repeats");
+  private static final List<String> OF_COPIES = List.of("key", "placeholders");
   private static final List<String> COMMON =
       List.of("url", "token-file", "cacert", "nodes", "topics", "stream", "id", "view", "metrics");
 
@@ -54,6 +57,11 @@ final class Settings {
   final List<String> topics;
   final String stream;
   final @Nullable Pointer id;
+  final @Nullable Pointer key;
+
+  /** Whether a copy appends the placeholders of dead letters, as roll-ups always do. */
+  final boolean placeholders;
+
   final Window window;
   final Duration flush;
   final Duration repeats;
@@ -89,10 +97,12 @@ final class Settings {
     application = String.valueOf(kafka.get("application.id"));
     topics = list("topics");
     stream = value("stream", "", StreamPattern::requireName);
-    id =
-        get("id")
-            .map(text -> Pointer.parse(text).orElseThrow(() -> wrong("id", "a path such as /id")))
-            .orElse(null);
+    id = pointer("id");
+    key = pointer("key");
+    placeholders = get("placeholders").orElse("").equals("true");
+    if (!get("placeholders").orElse("true").matches("true|false")) {
+      throw wrong("placeholders", "true or false");
+    }
     window =
         Stream.of(Window.MINUTE, Window.HOUR, Window.DAY)
             .filter(one -> one.label().equals(get("window").orElse("hour")))
@@ -130,10 +140,11 @@ final class Settings {
     }
     if (name.startsWith(PREFIX)) {
       String ours = name.substring(PREFIX.length());
-      if (!COMMON.contains(ours) && !OF_ROLL_UPS.contains(ours) && !ours.startsWith(VERSION)) {
+      if (Stream.of(COMMON, OF_COPIES, OF_ROLL_UPS).noneMatch(names -> names.contains(ours))
+          && !ours.startsWith(VERSION)) {
         throw CommandException.usage(
-            "%s: no such setting. There are %s, and for roll-ups %s"
-                .formatted(name, COMMON, OF_ROLL_UPS));
+            "%s: no such setting. There are %s, for copies %s, and for roll-ups %s"
+                .formatted(name, COMMON, OF_COPIES, OF_ROLL_UPS));
       }
       own.put(ours, value);
     } else if (fixed == null) {
@@ -144,7 +155,13 @@ final class Settings {
   private void readViews() {
     path("view").ifPresent(path -> views.put("", UserFiles.parse(path, RollUpView::parse)));
     for (String name : own.keySet()) {
-      if (!rollsUp() && !COMMON.contains(name)) {
+      if (rollsUp() && OF_COPIES.contains(name)) {
+        throw CommandException.usage(
+            PREFIX
+                + name
+                + " is for copies. Roll-ups take the view's key, and always have placeholders");
+      }
+      if (!rollsUp() && !COMMON.contains(name) && !OF_COPIES.contains(name)) {
         throw CommandException.usage(PREFIX + name + " needs parley.view");
       }
       if (name.startsWith(VERSION)) {
@@ -188,6 +205,12 @@ final class Settings {
     }
   }
 
+  private @Nullable Pointer pointer(String name) {
+    return get(name)
+        .map(text -> Pointer.parse(text).orElseThrow(() -> wrong(name, "a path such as /" + name)))
+        .orElse(null);
+  }
+
   private Duration duration(String name, String otherwise) {
     Duration time = value(name, otherwise, Durations::parse);
     if (time.toSeconds() < 1) {
@@ -217,6 +240,31 @@ final class Settings {
 
   boolean rollsUp() {
     return !views.isEmpty();
+  }
+
+  /**
+   * A copy knows no view, so it takes the unit from the name, and the zone whose day ends first.
+   */
+  Period period(String name) {
+    if (!rollsUp()) {
+      String unit =
+          name.contains("W")
+              ? "week"
+              : name.contains("Q") ? "quarter" : name.length() > 7 ? "day" : "month";
+      return ViewDefinition.parse(
+              JsonText.object("streams", "any", "period", unit, "zone", "Etc/GMT-14").toString())
+          .periodNamed(name);
+    }
+    ViewDefinition latest = views.lastEntry().getValue();
+    if (latest.period() == null) {
+      throw CommandException.usage("the view has no period");
+    }
+    return latest.periodNamed(name);
+  }
+
+  /** It is never 0, and does not depend on the order of the topics. */
+  int topicsHash() {
+    return 2 * topics.stream().sorted().toList().hashCode() + 1;
   }
 
   String deadLetters() {

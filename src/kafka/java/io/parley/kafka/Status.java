@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -16,8 +17,19 @@ import org.apache.kafka.common.TopicPartition;
  *
  * @param lag the offsets that wait to be read, and for roll-ups also those that wait to be sent
  * @param until the least {@link Progress#until}
+ * @param ahead the latest {@link Progress#ahead}
+ * @param unaccounted the latest {@link Progress.Notes#unaccounted}
+ * @param otherTopics whether the roll-ups so far are of other topics than the settings name
  */
-record Status(long lag, long until, Counts counts, long sent) {
+record Status(
+    long lag,
+    long until,
+    Counts counts,
+    long sent,
+    long ahead,
+    long unaccounted,
+    long encodedKeys,
+    boolean otherTopics) {
   static Status of(Settings settings, Broker broker) {
     long lag =
         lagOf(
@@ -32,11 +44,22 @@ record Status(long lag, long until, Counts counts, long sent) {
         broker.offsets(settings.sentTopics(), OffsetSpec.latest()).keySet().stream()
             .map(partition -> Progress.of(committed.get(partition)))
             .toList();
+    return of(settings, lag, all, System.currentTimeMillis());
+  }
+
+  static Status of(Settings settings, long lag, List<Progress> all, long now) {
+    List<Progress.Notes> notes = all.stream().map(one -> one.notesAt(now)).toList();
+    boolean otherTopics =
+        settings.rollsUp() && notes.stream().anyMatch(one -> one.areOfOtherTopics(settings));
     return new Status(
         lag,
-        all.stream().mapToLong(Progress::until).min().orElse(0),
+        otherTopics ? 0 : all.stream().mapToLong(Progress::until).min().orElse(0),
         all.stream().map(Progress::counts).reduce(Counts.NONE, Counts::plus),
-        all.stream().mapToLong(Progress::sent).sum());
+        all.stream().mapToLong(Progress::sent).sum(),
+        all.stream().mapToLong(Progress::ahead).max().orElse(0),
+        notes.stream().mapToLong(Progress.Notes::unaccounted).max().orElse(0),
+        notes.stream().mapToLong(Progress.Notes::encodedKeys).sum(),
+        otherTopics);
   }
 
   private static long lagOf(Broker broker, String group, List<String> topics) {
@@ -61,8 +84,10 @@ record Status(long lag, long until, Counts counts, long sent) {
             counts.events(),
             "repeats",
             counts.repeats(),
-            "deadLetters",
+            ProducerProgress.DEAD_LETTERS,
             counts.deadLetters(),
+            ProducerProgress.UNACCOUNTED,
+            Instant.ofEpochMilli(unaccounted),
             "sent",
             sent)
         .toString();
@@ -81,6 +106,30 @@ record Status(long lag, long until, Counts counts, long sent) {
       lines.addAll(List.of("repeats: " + counts.repeats(), "roll-ups: " + sent));
     }
     return lines;
+  }
+
+  /** The {@link #lines}, with what holds the application up after the lag. */
+  List<String> explained(Settings settings, Broker broker, ParleyApi parley) {
+    List<String> lines = lines(settings);
+    Optional<String> reason =
+        broker.hasMembers(settings.application)
+            ? Stall.reported(settings, parley, System.currentTimeMillis())
+            : Optional.of("no instance is running");
+    reason
+        .or(
+            () ->
+                Optional.of("the instances have not flushed with these parley.topics yet")
+                    .filter(text -> otherTopics))
+        .ifPresent(text -> lines.add(2, "held up: " + text));
+    return lines;
+  }
+
+  List<String> warnings() {
+    return encodedKeys == 0
+        ? List.of()
+        : List.of(
+            "entries whose key looks encoded, for example with quotes around it: %s. An erasure finds them only by that spelling. %s"
+                .formatted(encodedKeys, Encodings.KEY_ADVICE));
   }
 
   /** In the text format of Prometheus. */

@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -20,6 +22,8 @@ import org.apache.kafka.common.TopicPartition;
  * partition matters. One thread calls {@link #advance}.
  */
 final class Watermark implements LongSupplier {
+  private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(15);
+
   private final Settings settings;
   private final Broker broker;
   private final KafkaConsumer<byte[], byte[]> probe;
@@ -27,7 +31,9 @@ final class Watermark implements LongSupplier {
   private Map<TopicPartition, Long> previous = Map.of();
   private int stage;
   private long noted;
+  private long moved = System.nanoTime();
   private volatile long reached;
+  private volatile List<String> stalled = List.of();
 
   Watermark(Settings settings, Broker broker) {
     this.settings = settings;
@@ -43,6 +49,11 @@ final class Watermark implements LongSupplier {
     return reached;
   }
 
+  /** The partitions that it waits for, if the group has read none of them for a while. */
+  List<String> stalled() {
+    return stalled;
+  }
+
   void advance() {
     for (; stage < settings.stages().size(); stage++) {
       List<String> topics = settings.stages().get(stage);
@@ -56,6 +67,15 @@ final class Watermark implements LongSupplier {
               end ->
                   hasPassed(
                       end.getKey(), positions.getOrDefault(end.getKey(), 0L), end.getValue()));
+      if (ends.isEmpty()
+          || ends.keySet().stream()
+              .anyMatch(one -> !Objects.equals(positions.get(one), previous.get(one)))) {
+        moved = System.nanoTime();
+      }
+      stalled =
+          System.nanoTime() - moved < STALL_NANOS
+              ? List.of()
+              : ends.keySet().stream().map(TopicPartition::toString).sorted().toList();
       previous = positions;
       if (!ends.isEmpty()) {
         return;

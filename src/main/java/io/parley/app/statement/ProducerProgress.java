@@ -1,8 +1,11 @@
 package io.parley.app.statement;
 
 import io.parley.app.view.EventTime;
+import io.parley.app.view.Period;
+import io.parley.text.Warning;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The register in which a stream's producer may say how far it has come, so that a closing can warn
@@ -15,14 +18,28 @@ public final class ProducerProgress {
   /** After this time the producer counts as behind, and may hold events of any period. */
   public static final String DUE = "nextDue";
 
+  /** The number of records that the producer could not deliver. */
+  public static final String DEAD_LETTERS = "deadLetters";
+
+  /** The time of the latest such record for which the stream has no rejected entry either. */
+  public static final String UNACCOUNTED = "lastUnaccounted";
+
   private ProducerProgress() {}
 
   public static String registerOf(String stream) {
     return "producers/" + stream;
   }
 
-  /** Empty also for a value of another form, because users may have had the name before. */
-  public static Optional<String> warning(String stream, byte[] value, long periodEnd, long now) {
+  /** There are none for a value of another form, because users may have had the name before. */
+  public static Stream<Warning> warnings(String stream, byte[] value, Period period, long now) {
+    return Stream.concat(
+        behind(stream, value, Math.min(now, period.end()), now)
+            .map(text -> new Warning("producer-behind", text))
+            .stream(),
+        deadLetters(stream, value, period.start()).stream());
+  }
+
+  private static Optional<String> behind(String stream, byte[] value, long periodEnd, long now) {
     try {
       return Records.read(
           value,
@@ -42,6 +59,32 @@ public final class ProducerProgress {
                             registerOf(stream)))
                 .filter(text -> behind);
           });
+    } catch (IllegalArgumentException e) {
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * Warns of dead letters that may belong to a period, although its account lacks them. A producer
+   * of 1.1.0 reports only their number, so they may be of any period.
+   */
+  public static Optional<Warning> deadLetters(String stream, byte[] value, long periodStart) {
+    try {
+      boolean concerned =
+          Records.read(
+              value,
+              json ->
+                  json.containsKey(UNTIL)
+                      && (json.containsKey(UNACCOUNTED)
+                          ? EventTime.micros(Instant.parse(Records.name(json, UNACCOUNTED)))
+                              >= Math.max(1, periodStart)
+                          : json.getInt(DEAD_LETTERS, 0) != 0));
+      return Optional.of(
+              new Warning(
+                  "producer-dead-letters",
+                  "the producer of stream \"%s\" has dead letters that may belong to this period, and are in no account. See the register %s, and count them with the producer's command wait PERIOD"
+                      .formatted(stream, registerOf(stream))))
+          .filter(warning -> concerned);
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }

@@ -176,6 +176,7 @@ class DistributionIT {
             "hazelcast",
             "bcprov",
             "bom.json",
+            "kafka/THIRD-PARTY.txt",
             "command/THIRD-PARTY.txt")) {
       assertHas(part, licences);
     }
@@ -187,6 +188,7 @@ class DistributionIT {
     String bom = Files.readString(folder.resolve("read only/bom.json"));
     host.run("cd 'read only'; find * -name '*.[jw]ar'").lines().forEach(jar -> assertHas(jar, bom));
     assertHas("pkg:maven/com.hazelcast/hazelcast@", bom);
+    assertHas("pkg:maven/org.apache.kafka/kafka-streams@", bom);
     assertEquals(2, bom.split("/undertow-core@", -1).length, "only the patched Undertow");
     assertEquals("", host.run("find 'read only' -name 'artemis*.jar' -o -name 'cxf*.jar'"));
     String cli = "'read only/wildfly/bin/jboss-cli.sh' -c --controller=127.0.0.1:" + (hqPort + 1);

@@ -23,6 +23,7 @@ import io.parley.app.view.service.SiteReports;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.RegisterCell;
 import io.parley.replica.StreamPattern;
+import io.parley.text.Warning;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -240,11 +241,9 @@ public final class ClosingNotes {
                     .only(RegisterCell.KIND, ProducerProgress.registerOf(stream))
                     .filter(cell -> !cell.isExpired(now))
                     .map(RegisterCell::value)
-                    .flatMap(
-                        value ->
-                            ProducerProgress.warning(
-                                stream, value, Math.min(now, period.end()), now))
-                    .stream());
+                    .stream()
+                    .flatMap(value -> ProducerProgress.warnings(stream, value, period, now))
+                    .map(Warning::message));
   }
 
   /** For the view's first closing after a restore, and the first of each period that had ended. */

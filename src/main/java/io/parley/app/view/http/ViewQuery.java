@@ -29,6 +29,7 @@ import io.parley.node.state.EventLog;
 import io.parley.node.state.WholeLog;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
+import io.parley.text.Warning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -227,6 +228,9 @@ public final class ViewQuery {
             value.expired(),
             closed != null && closed.includesErased()),
         Stream.of(
+                RollUpWarnings.of(definition(), query, this::newest).stream()
+                    .map(Warning::message)
+                    .toList(),
                 lagWarning(),
                 VersionWarnings.of(definition(), query),
                 QueryWarnings.ofComparison(definition(), query),
@@ -270,6 +274,12 @@ public final class ViewQuery {
     Selection selection = searchSelection();
     EntryOrder order = entryOrder();
     return read(selection, reader -> reader.search(selection, order, after, limit));
+  }
+
+  private Optional<Entry> newest(Selection selection) {
+    List<ViewRow> rows =
+        read(selection, reader -> reader.search(selection, null, 1)).value().items();
+    return rows.stream().findFirst().flatMap(new RowEntries(log, rights, rows)::of);
   }
 
   private EntryOrder entryOrder() {

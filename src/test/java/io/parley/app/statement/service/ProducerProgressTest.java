@@ -27,4 +27,24 @@ class ProducerProgressTest extends SalesFixture {
     found.forEach(one -> assertTrue(one.contains("complete only until " + until), one));
     found.forEach(one -> assertEquals(due.endsWith("01"), one.contains("overdue since " + due)));
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'\"deadLetters\":0', 0",
+    "'\"deadLetters\":2', 1",
+    "'\"deadLetters\":2,\"lastUnaccounted\":\"2026-12-31T23:59:59Z\"', 0",
+    "'\"deadLetters\":0,\"lastUnaccounted\":\"2027-01-01T00:00:00Z\"', 1"
+  })
+  void aClosingWarnsOfDeadLettersThatNoAccountHas(String members, int warnings) {
+    define(DATED);
+    sale("1", "2027-01-05", 1);
+    String json =
+        "{\"completeUntil\":\"2027-03-01T00:00:00Z\",\"nextDue\":\"2027-03-02T00:00:00Z\",%s}"
+            .formatted(members);
+    a.node.local.write(
+        batch -> batch.put("producers/use.a", "application/json", json.getBytes(UTF_8)));
+    var found = a.books().notes().ofTheMoment(a.close(JANUARY, true).statement());
+    assertEquals(warnings, found.size());
+    found.forEach(one -> assertTrue(String.valueOf(one).contains("has dead letters")));
+  }
 }

@@ -1,0 +1,85 @@
+package io.parley.kafka;
+
+import io.parley.api.http.TextBody;
+import io.parley.api.problem.RequestException;
+import io.parley.app.load.option.JsonText;
+import io.parley.app.view.EntryReader;
+import io.parley.app.view.Reading;
+import io.parley.app.view.ViewDefinition;
+import io.parley.crdt.InvalidInputException;
+import io.parley.json.Pointer;
+import io.parley.replica.EntryAttributes;
+import io.parley.replica.NewEntry;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.jspecify.annotations.Nullable;
+
+/** Makes a copy's entry of a record, with the key and the id that the settings name. */
+final class CopyReader {
+  /** It reads nothing but the id. */
+  private static final ViewDefinition EMPTY = RollUpView.parse("{\"streams\":\"any\"}");
+
+  private final RecordReader records;
+  private final EntryReader ids;
+  private final @Nullable Pointer path;
+  private final @Nullable EntryReader keys;
+
+  CopyReader(Settings settings) {
+    this.records = new RecordReader(settings);
+    this.ids = records.readerOf(EMPTY);
+    this.path = settings.key;
+    this.keys =
+        path == null
+            ? null
+            : new EntryReader(
+                RollUpView.parse(JsonText.object("streams", "any", "key", path).toString()));
+  }
+
+  /**
+   * The entry has no identity if the event has no id.
+   *
+   * @throws IllegalArgumentException with the reason why it is a dead letter
+   */
+  NewEntry read(ConsumerRecord<byte[], byte[]> record) {
+    String given = keys == null ? RecordReader.keyOf(record.key()) : null;
+    NewEntry read = records.read(given, record.value(), record.headers());
+    if (read.attributes().identity() != null) {
+      return keys == null || read.attributes().key() != null
+          ? read
+          : records.withKey(read, keyIn(read, keys));
+    }
+    try {
+      var unused = TextBody.payload(RecordReader.JSON, read.payload());
+    } catch (RequestException e) {
+      throw new InvalidInputException(String.valueOf(e.getMessage()), e);
+    }
+    return new NewEntry(
+        read.stream(),
+        RecordReader.JSON,
+        read.payload(),
+        new EntryAttributes(
+            keys == null ? given : keyIn(read, keys),
+            records.identityOf(read, ids.read(RecordReader.stamped(read, 0)).orElseThrow()),
+            null));
+  }
+
+  /** An erasure would miss an entry without a key, so a wrong path must not pass. */
+  private String keyIn(NewEntry entry, EntryReader reader) {
+    Reading reading = reader.read(RecordReader.stamped(entry, 0)).orElseThrow();
+    if (reading.rejection() != null) {
+      throw new InvalidInputException(reading.rejection());
+    }
+    if (reading.key() == null) {
+      throw new InvalidInputException("key at %s: got no value, want one".formatted(path));
+    }
+    return reading.key();
+  }
+
+  boolean isReadable(ConsumerRecord<byte[], byte[]> record) {
+    try {
+      var unused = read(record);
+      return true;
+    } catch (IllegalArgumentException e) {
+      return false;
+    }
+  }
+}

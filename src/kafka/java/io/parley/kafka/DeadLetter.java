@@ -1,0 +1,112 @@
+package io.parley.kafka;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.parley.app.load.option.JsonText;
+import io.parley.app.view.EventTime;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The form of a dead letter, and of its <b>placeholder</b>. That is an entry which views reject, so
+ * that the period's account and its statement count the record. It quotes nothing of the record,
+ * because it has no key by which an erasure could find it.
+ */
+final class DeadLetter {
+  /** The header that says why a record is a dead letter. */
+  static final String REASON = "parley_reason";
+
+  /** The header with the record's place. A mended record keeps it, and so counts once. */
+  static final String RECORD = "parley_record";
+
+  /** The header with the time of the event, if that could be read. */
+  static final String TIME = "parley_time";
+
+  /** Begins the reason of a letter that has a roll-up in place of its record. */
+  static final String CONFLICT = "conflict: ";
+
+  /** So that a dead letter and its headers stay within Kafka's usual limit. */
+  private static final int MAX_VALUE_BYTES = 800_000;
+
+  private static final int MAX_OTHER_BYTES = 50_000;
+
+  private DeadLetter() {}
+
+  /** The record's own headers, and ours in place of those that it has from an earlier letter. */
+  static Headers headers(Headers own, Place place, String reason, @Nullable Instant time) {
+    int bytes =
+        Stream.of(own.toArray())
+            .mapToInt(
+                one -> 16 + 3 * one.key().length() + (one.value() == null ? 0 : one.value().length))
+            .sum();
+    Headers all =
+        new RecordHeaders(bytes > MAX_OTHER_BYTES ? new Header[0] : own.toArray())
+            .remove(REASON)
+            .remove(RECORD)
+            .remove(TIME)
+            .add(REASON, reason.getBytes(UTF_8))
+            .add(RECORD, place.toString().getBytes(UTF_8));
+    return time == null ? all : all.add(TIME, time.toString().getBytes(UTF_8));
+  }
+
+  /** The value of a dead letter. The header leads to one that is too large. */
+  static byte @Nullable [] limited(byte @Nullable [] value) {
+    return value == null || value.length > MAX_VALUE_BYTES ? null : value;
+  }
+
+  static byte @Nullable [] limitedKey(byte @Nullable [] key) {
+    return key == null || key.length > MAX_OTHER_BYTES ? null : key;
+  }
+
+  static Optional<Place> placeIn(Headers headers) {
+    return text(headers, RECORD).flatMap(Place::parse);
+  }
+
+  static Optional<Instant> timeIn(Headers headers) {
+    try {
+      return text(headers, TIME)
+          .map(Instant::parse)
+          .filter(
+              time ->
+                  !time.isBefore(EventTime.instant(EventTime.MIN))
+                      && time.isBefore(EventTime.instant(EventTime.MAX)));
+    } catch (DateTimeException e) {
+      return Optional.empty();
+    }
+  }
+
+  static boolean isConflict(Headers headers) {
+    return text(headers, REASON).orElse("").startsWith(CONFLICT);
+  }
+
+  private static Optional<String> text(Headers headers, String name) {
+    return Optional.ofNullable(headers.lastHeader(name))
+        .map(Header::value)
+        .map(value -> new String(value, UTF_8));
+  }
+
+  /**
+   * The placeholder among roll-ups. A view rejects a key that is an object even if all its values
+   * are optional. Without {@code last}, a closing says that the entry may belong to its period.
+   */
+  static byte[] amongRollUps(Headers letter) {
+    return JsonText.object(
+            "key",
+            JsonText.object("deadLetter", placeIn(letter).orElseThrow()),
+            "last",
+            timeIn(letter).orElse(null))
+        .toString()
+        .getBytes(UTF_8);
+  }
+
+  /** The placeholder in a copy. It is no JSON, because the program does not know the views. */
+  static byte[] amongCopies(Place place) {
+    return ("Kafka's record " + place + " is a dead letter").getBytes(UTF_8);
+  }
+}

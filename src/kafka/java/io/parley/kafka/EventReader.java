@@ -1,0 +1,105 @@
+package io.parley.kafka;
+
+import io.parley.app.view.EntryReader;
+import io.parley.app.view.EventTime;
+import io.parley.app.view.Reading;
+import io.parley.app.view.Remarks;
+import io.parley.app.view.ViewDefinition;
+import io.parley.crdt.InvalidInputException;
+import io.parley.replica.Entry;
+import io.parley.replica.Identity;
+import io.parley.replica.NewEntry;
+import java.time.Instant;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.header.Headers;
+import org.jspecify.annotations.Nullable;
+
+/** Reads a record by the view of its period, for a roll-up. */
+final class EventReader {
+  record Event(ViewDefinition view, Reading reading, @Nullable Identity identity) {}
+
+  private record Version(ViewDefinition view, EntryReader reader) {}
+
+  private final NavigableMap<String, Version> versions = new TreeMap<>();
+  private final RecordReader records;
+  private final boolean readsKeys;
+
+  EventReader(Settings settings) {
+    this.records = new RecordReader(settings);
+    this.readsKeys = settings.views.values().stream().anyMatch(view -> view.key() == null);
+    settings.views.forEach(
+        (from, view) -> versions.put(from, new Version(view, records.readerOf(view))));
+  }
+
+  /**
+   * Empty if the view skips it.
+   *
+   * @param millis the event's time in a view that has none
+   * @throws IllegalArgumentException with the reason why it is a dead letter
+   */
+  Optional<Event> read(
+      byte @Nullable [] key, byte @Nullable [] value, Headers headers, long millis) {
+    NewEntry event = records.read(readsKeys ? RecordReader.keyOf(key) : null, value, headers);
+    Entry entry = RecordReader.stamped(event, millis);
+    Version version = versions.lastEntry().getValue();
+    Remarks remarks = new Remarks();
+    Reading reading = version.reader().read(entry, remarks).orElse(null);
+    if (versions.size() > 1) {
+      long time = reading == null ? remarks.skipped().orElseThrow() : reading.time();
+      Map.Entry<String, Version> ofPeriod =
+          versions.floorEntry(version.view().periodAt(time).name());
+      if (!ofPeriod.getKey().equals(versions.lastKey())) {
+        version = ofPeriod.getValue();
+        reading = version.reader().read(entry, remarks).orElse(null);
+      }
+    }
+    if (reading == null) {
+      Remarks.Lack lack = remarks.lack();
+      if (lack != null) {
+        // A node warns of such entries at a closing, but it never sees this one.
+        throw new InvalidInputException(
+            "it lacks %s, which the view's conditions read".formatted(lack.member()));
+      }
+      return Optional.empty();
+    }
+    return Optional.of(new Event(version.view(), reading, records.identityOf(event, reading)));
+  }
+
+  boolean isReadable(ConsumerRecord<byte[], byte[]> record) {
+    try {
+      var unused = read(record.key(), record.value(), record.headers(), record.timestamp());
+      return true;
+    } catch (IllegalArgumentException e) {
+      return false;
+    }
+  }
+
+  /** The time of a dead letter's event, or null if that is unreadable too. */
+  @Nullable Instant timeOf(byte @Nullable [] value, Headers headers, long millis) {
+    Version version = versions.lastEntry().getValue();
+    if (version.view().time() == null) {
+      return EventTime.instant(RecordReader.micros(millis));
+    }
+    Entry entry;
+    try {
+      entry = RecordReader.stamped(records.read(null, value, headers), millis);
+    } catch (IllegalArgumentException e) {
+      return null;
+    }
+    Remarks remarks = new Remarks();
+    Reading reading = version.reader().read(entry, remarks).orElse(null);
+    if (reading != null) {
+      return EntryReader.isUndated(version.view(), reading)
+          ? null
+          : EventTime.instant(reading.time());
+    }
+    Remarks.Lack lack = remarks.lack();
+    OptionalLong time = lack == null ? remarks.skipped() : lack.time();
+    return time.isPresent() ? EventTime.instant(time.getAsLong()) : null;
+  }
+}

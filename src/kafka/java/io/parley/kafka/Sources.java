@@ -1,0 +1,44 @@
+package io.parley.kafka;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.apache.kafka.common.header.Headers;
+
+/**
+ * Tells records apart although Kafka may use an offset twice. That happens if a topic is made
+ * again, which changes its id, and after a {@link Truncations truncation}.
+ *
+ * @param topicIds by the name of the topic
+ * @param truncations by {@link #partitionOf partition}, the offsets at which its log was cut, in
+ *     the order in which that happened
+ */
+record Sources(Map<String, String> topicIds, Map<String, List<Long>> truncations) {
+  /** No other record has had this id together with this partition and offset. */
+  String idOf(Place place) {
+    String id = Objects.requireNonNull(topicIds.get(place.topic()));
+    if (truncations.isEmpty()) {
+      return id;
+    }
+    List<Long> cuts = truncations.getOrDefault(partitionOf(id, place.partition()), List.of());
+    for (int number = cuts.size(); number > 0; number--) {
+      if (place.offset() >= cuts.get(number - 1)) {
+        return id + "~" + number;
+      }
+    }
+    return id;
+  }
+
+  static String partitionOf(String topicId, int partition) {
+    return topicId + "/" + partition;
+  }
+
+  /**
+   * The place of the dead letter's record that a record mends. It is empty for an ordinary record,
+   * and for a dead letter from topics that this application has never read.
+   */
+  Optional<Place> mendedBy(Headers headers) {
+    return DeadLetter.placeIn(headers).filter(place -> topicIds.containsKey(place.topic()));
+  }
+}

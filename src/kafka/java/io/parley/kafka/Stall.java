@@ -1,0 +1,48 @@
+package io.parley.kafka;
+
+import com.google.gson.Gson;
+import io.parley.app.statement.ProducerProgress;
+import io.parley.cli.support.CommandException;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What holds the application up, as one instance sees it. It is kept in a register, because a
+ * command or another instance may have settings that do not even name the topic.
+ *
+ * @param time when the instance saw it, in milliseconds
+ */
+record Stall(long time, String reason) {
+  private static final Gson GSON = new Gson();
+
+  /** An instance repeats its report every ten seconds while the stall lasts. */
+  private static final long VALID_MILLIS = 30_000;
+
+  void publish(Settings settings, ParleyApi parley) {
+    parley.put(registerOf(settings), GSON.toJson(this));
+  }
+
+  /** Empty if no instance has reported one lately. */
+  static Optional<String> reported(Settings settings, ParleyApi parley, long now) {
+    try {
+      return parley
+          .register(registerOf(settings), null)
+          .map(json -> GSON.fromJson(json, Stall.class))
+          .filter(stall -> now - stall.time() < VALID_MILLIS)
+          .map(Stall::reason);
+    } catch (ParleyApi.UnavailableException | CommandException e) {
+      return Optional.of("unknown, because Parley cannot be asked: " + e.getMessage());
+    }
+  }
+
+  static String reasonFor(List<String> partitions) {
+    return "nothing is being read from %s%s. Check that all instances have the same parley.topics, and see their logs"
+        .formatted(
+            String.join(", ", partitions.subList(0, Math.min(10, partitions.size()))),
+            partitions.size() > 10 ? " and others" : "");
+  }
+
+  private static String registerOf(Settings settings) {
+    return ProducerProgress.registerOf(settings.stream) + "/stall";
+  }
+}
