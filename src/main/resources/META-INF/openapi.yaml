@@ -8822,6 +8822,7 @@ components:
           description: What an administrator should look at although the node is ready, one sentence each. For example, it is alone although other members are configured, or a member speaks another version of the protocol
           items:
             type: string
+        warningCodes: {type: array, items: {type: string}, description: 'The stable code of each warning, in the same order'}
     ArchiveStatus:
       type: object
       description: Absent if this node has no archive
@@ -8862,6 +8863,7 @@ components:
       type: object
       required: [node, self, state, lacks, behind, versions]
       properties:
+        paused: {type: boolean, description: True if its last report says that its gossip is paused; otherwise absent}
         node:
           $ref: '#/components/schemas/NodeId'
         self:
@@ -8924,6 +8926,7 @@ components:
           description: What needs attention although the node that answers is ready, a sentence each; as in /status
           items:
             type: string
+        warningCodes: {type: array, items: {type: string}, description: 'The stable code of each warning, in the same order'}
         nodes:
           type: array
           items:
@@ -9189,6 +9192,8 @@ components:
         id: {type: string, description: Names the token in a revocation. It is no secret}
         token: {type: string, description: The bearer token}
         url: {type: string, description: The customer's page. It is under `parley.http.public-url` if that is set. Only a link has it}
+        warnings: {type: array, items: {type: string}, description: 'What a link reveals, and which of its keys and sites match no entry'}
+        warningCodes: {type: array, items: {type: string}, description: 'The stable code of each warning, in the same order'}
         expires: {$ref: '#/components/schemas/Time'}
     RevokedTokens: {type: object, required: [revoked], properties: {revoked: {type: integer, description: How many items have left the list}}}
     TokenList:
@@ -9218,6 +9223,8 @@ components:
         needsPassword:
           type: boolean
           description: Present if the user came from an import, and cannot log in until a peer or a `PUT` supplies a password
+        warning: {type: string, description: 'After a change that lets the user read more streams, says that its cursors have skipped their entries'}
+        warningCode: {type: string, description: The stable code of the warning}
         scope:
           $ref: '#/components/schemas/UserScope'
         name:
@@ -9536,7 +9543,7 @@ components:
         op:
           type: string
           enum: [replace, void]
-          description: What the request means. It gets 400 if `replace` has no payload, or `void` has one. A node of 1.0.0 refuses this field
+          description: What the request means. It gets 400 if `replace` has no payload, or `void` has one. A stream with `requireOp` needs it if the payload is absent or empty. A node of 1.0.0 refuses this field
         id: {$ref: '#/components/schemas/EntryText'}
         source: {$ref: '#/components/schemas/EntryText'}
         sourceSequence: {type: integer, format: int64, minimum: 1}
@@ -9596,7 +9603,8 @@ components:
             sequence: {type: integer, format: int64}
         detail: {type: string, description: Why it is refused}
         rejections: {type: array, items: {type: string}, description: 'In a dry run of a single correction, which views would reject the new content, and why. It needs the right to read the stream'}
-        warning: {type: string, description: 'In a dry run for an event that is gone, why a view would not count the payload if it were appended again'}
+        warning: {type: string, description: 'What may not have been meant, such as a void without `op`, an empty payload, or one that a view rejects. In a dry run for an event that is gone, why a view would not count the payload if it were appended again'}
+        warningCode: {type: string, description: The stable code of the warning}
     AppendResult:
       oneOf:
       - $ref: '#/components/schemas/Appended'
@@ -9620,6 +9628,7 @@ components:
         warning:
           type: string
           description: Says that `ce-` headers were not stored
+        warningCode: {type: string, description: The stable code of the warning}
       required:
       - origin
       - sequence
@@ -9653,6 +9662,7 @@ components:
         warning:
           type: string
           description: Says that `ce-` headers were not stored
+        warningCode: {type: string, description: The stable code of the warning}
       required:
       - origin
       - first
@@ -9778,12 +9788,14 @@ components:
         archived: {$ref: '#/components/schemas/ArchivedTotals'}
         erasable: {type: boolean}
         correctable: {type: boolean, description: False if it or a pattern forbids corrections; otherwise absent}
+        requireOp: {type: boolean, description: True if it or a pattern demands `op` of a correction without content; otherwise absent}
         heldBy: {type: array, items: {$ref: '#/components/schemas/RetentionHold'}}
         policyFrom: {type: string, description: The pattern whose policy applies; absent if the stream has its own, example: audit.*}
         policyConflict: {type: boolean, description: True if no limits apply because a policy was deleted while another node changed a wider one; otherwise absent}
         lockedBy: {type: string, description: The pattern that forbids erasure}
         inherit: {type: boolean, description: False if the stream is exempt from the limits of all patterns; otherwise absent}
         warnings: {type: array, items: {type: string}, description: 'After a change, says that the hard limit covers a billed, linked or delivered stream'}
+        warningCodes: {type: array, items: {type: string}, description: 'The stable code of each warning, in the same order'}
     ArchivedTotals:
       type: object
       description: The part of a stream's totals that is in the archive; absent if there is none
@@ -9816,6 +9828,7 @@ components:
         archive: {$ref: '#/components/schemas/RetentionLimitsChange'}
         erasable: {type: boolean, description: False is permanent}
         correctable: {type: boolean, description: False forbids corrections. True is refused while a wider pattern forbids them}
+        requireOp: {type: boolean, description: 'True refuses a correction without `op` whose payload is absent or empty. False is refused while a wider pattern demands it'}
         inherit: {type: boolean, description: 'True drops the own limits, so that a pattern applies. False keeps the present limits, whatever the patterns say'}
     RetentionHold:
       type: object
@@ -10030,6 +10043,7 @@ components:
         warning:
           type: string
           description: Says that `ce-` headers were not stored
+        warningCode: {type: string, description: The stable code of the warning}
     EntryPage:
       type: object
       properties:
@@ -10797,6 +10811,7 @@ components:
         lockedStreams: {type: array, items: {$ref: '#/components/schemas/LockedStream'}}
         lockedPatterns: {type: array, items: {$ref: '#/components/schemas/LockedPattern'}}
         warnings: {type: array, items: {type: string}, description: 'The views whose periods now wait for an administrator, and the sinks that deliver'}
+        warningCodes: {type: array, items: {type: string}, description: 'The stable code of each warning, in the same order'}
         unsignedEntries: {type: integer, format: int64, description: New entries that no head by their writer's key covered}
         archivedEntries: {type: integer, format: int64, description: Entries that need the exporting cluster's archive}
         missingStates: {type: integer, format: int64, description: States whose bytes the exporting node did not have}
@@ -10896,6 +10911,7 @@ components:
         checkSeconds: {type: integer, format: int64, description: The time within which the status warns if a file of the continuous backup is damaged now}
         copy: {type: boolean, description: Present if the node was restored as a test copy}
         warnings: {type: array, items: {type: string}, description: 'What is wrong with the backups, as in the status'}
+        warningCodes: {type: array, items: {type: string}, description: 'The stable code of each warning, in the same order'}
         restore: {type: string, description: The warning about a restore that nobody has confirmed}
         folder: {type: string}
         interval: {type: string, description: An ISO 8601 duration; absent without a schedule}
@@ -10989,6 +11005,8 @@ components:
         warning:
           type: string
           description: Only in the response to a removal, if the peer may hold unreplicated writes
+        warningCode: {type: string, description: The stable code of the warning}
+        paused: {type: boolean, description: True if the peer says that its gossip is paused; otherwise absent}
         inSync:
           type: boolean
           description: Whether the peer is known to have the same writes; false while its lag is unknown
@@ -11697,11 +11715,13 @@ components:
         archive: {$ref: '#/components/schemas/RetentionLimits'}
         erasable: {type: boolean}
         correctable: {type: boolean, description: False if it or a pattern forbids corrections; otherwise absent}
+        requireOp: {type: boolean, description: True if it or a pattern demands `op` of a correction without content; otherwise absent}
         policyFrom: {type: string, description: The wider pattern whose limits apply}
         policyConflict: {type: boolean, description: True if no limits apply because a policy was deleted while another node changed a wider one; otherwise absent}
         lockedBy: {type: string, description: The wider pattern that forbids erasure}
         inherit: {type: boolean, description: False if the pattern exempts its streams from all limits; otherwise absent}
         warnings: {type: array, items: {type: string}, description: 'After a change, says that the hard limit covers a billed, linked or delivered stream'}
+        warningCodes: {type: array, items: {type: string}, description: 'The stable code of each warning, in the same order'}
     SinkDefinition:
       type: object
       description: Either `streams` or `view`, and either `webhook` or `sql`. A view goes only with `sql`

@@ -10,7 +10,7 @@ import {jsonOf, membersOf, readContent, treeOf} from './content.js';
 /** @import {Row} from '../entry.js' */
 /** @import {View} from '../view.js' */
 /** @import {Member, Place} from './content.js' */
-/** @typedef {Place & {outcome: string, was?: string, reason?: string, detail?: string, rejections?: string[], corrects?: Place, replaces?: Place}} Outcome */
+/** @typedef {Place & {outcome: string, was?: string, reason?: string, detail?: string, rejections?: string[], warning?: string, corrects?: Place, replaces?: Place}} Outcome */
 
 /** A larger payload is easier to edit as text. */
 const MAX_MEMBERS = 100;
@@ -24,7 +24,7 @@ async function open(view, {stream, origin, sequence}) {
   const where = path('streams', stream, 'corrections');
   // The row may have been corrected since. Editing its own payload would take that correction back.
   /** @type {Outcome} */
-  const state = await send('POST', `${where}?dryRun=true`, {origin, sequence, reason: 'dry run'});
+  const state = await send('POST', `${where}?dryRun=true`, {op: 'void', origin, sequence, reason: 'dry run'});
   if (state.outcome === 'refused' || state.outcome === 'unknown') {
     throw new Error(state.detail ?? 'This node no longer has the event.');
   }
@@ -43,10 +43,10 @@ async function open(view, {stream, origin, sequence}) {
     if (!isVoided && text === content.text && key === current.key) {
       throw new Error('Nothing is changed yet. Edit a value, or press Void.');
     }
-    const replacement = {text, ...(key !== current.key && {key: key || null})};
-    const {rejections = []} = await correct(form, replacement, '?dryRun=true');
-    if (rejections.length > 0) {
-      await view.confirm('Replace anyway', [rejections.map(reason => notice('warning', capitalised(reason))), hint('A rejected entry is in none of the view’s totals. Press Cancel to change it.')]);
+    const replacement = {op: 'replace', text, ...(key !== current.key && {key: key || null})};
+    const {warning, rejections} = await correct(form, replacement, '?dryRun=true');
+    if (warning) {
+      await view.confirm('Replace anyway', [notice('warning', capitalised(warning)), hint(`${rejections ? 'A rejected entry is in none of the view’s totals. ' : ''}Press Cancel to change it.`)]);
     }
     await correct(form, replacement);
     return 'The event is replaced. Totals follow in a moment.';
@@ -54,7 +54,7 @@ async function open(view, {stream, origin, sequence}) {
 
   /** @param {FormData} form */
   async function makeVoid(form) {
-    await correct(form, {});
+    await correct(form, {op: 'void'});
     return 'The event is voided, and no longer counts.';
   }
 

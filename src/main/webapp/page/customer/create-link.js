@@ -1,8 +1,8 @@
 /** The dialog in which staff create a customer link, beside a preview of its page. */
 
-import {get, path, send} from '../client.js';
+import {send} from '../client.js';
 import {el} from '../dom.js';
-import {time} from '../text.js';
+import {capitalised, time} from '../text.js';
 import {button, copyTools, empty, field, hint, input, notice, select, toolbar} from '../ui.js';
 import {messageOf} from '../view.js';
 
@@ -12,7 +12,6 @@ import {messageOf} from '../view.js';
 const TITLE = 'Create link';
 const LIFETIMES = Object.entries({'1h': '1 hour', '1d': '1 day', '7d': '7 days', '30d': '30 days'});
 const KINDS = Object.entries({totals: 'Totals only', fields: 'Totals, and entries with the view’s fields', everything: 'Everything, with payloads and formulas'});
-const EVERYTHING = 'This link shows every column of its entries. Its signed files hold the view’s formulas, with any prices of other customers.';
 const PREVIEW_LIFETIME = '10m';
 
 /** The browser remembers the seller's name. A customer's name would be out of an erasure's reach there. */
@@ -27,23 +26,11 @@ function requestOf(view, form) {
 }
 
 /**
- * A new customer may get a link before the first entry, so an unknown key is no error.
- * @param {LinkRequest} request
+ * Every link shows its view's values, so that is only a note.
+ * @type {(link: {warnings?: string[], warningCodes?: string[]}) => HTMLElement[]}
  */
-async function warningsOf({views: [view], keys = [], sites = [], shows}) {
-  const texts = shows === 'everything' ? [EVERYTHING] : [];
-  try {
-    for (const [name, value] of [...keys.map(key => ['key', key]), ...sites.map(site => ['site', site])]) {
-      const {items} = await get(`${path('views', view, 'totals')}?${new URLSearchParams({partial: 'true', [name]: value})}`);
-      if (items.length === 0) {
-        texts.push(`No entry with the ${name} “${value}” was found in this view. Check its spelling.`);
-      }
-    }
-  } catch (failure) {
-    texts.push(`Could not look for the link’s entries: ${messageOf(failure)}`);
-  }
-  return texts.map(text => notice('warning', text));
-}
+const warningsOf = ({warnings = [], warningCodes = []}) =>
+  warnings.map((text, i) => notice(warningCodes[i] === 'link-shows-values' ? 'info' : 'warning', `${capitalised(text)}.`));
 
 /**
  * The real page, opened by a short-lived link of its own. The link's URL may be one that only customers reach.
@@ -51,8 +38,8 @@ async function warningsOf({views: [view], keys = [], sites = [], shows}) {
  */
 async function previewOf(request) {
   try {
-    const [{token}, warnings] = await Promise.all([send('POST', 'tokens', {...request, expiresIn: PREVIEW_LIFETIME}), warningsOf(request)]);
-    return [...warnings, el('iframe', {name: 'link-preview', title: 'Preview of the customer’s page', src: new URL(`../customer.html#token=${token}`, import.meta.url).href})];
+    const {token, ...link} = await send('POST', 'tokens', {...request, expiresIn: PREVIEW_LIFETIME});
+    return [...warningsOf(link), el('iframe', {name: 'link-preview', title: 'Preview of the customer’s page', src: new URL(`../customer.html#token=${token}`, import.meta.url).href})];
   } catch (failure) {
     return [notice('bad', messageOf(failure))];
   }
@@ -84,7 +71,7 @@ function openDialog(tab, view, query) {
       throw new Error('Enter a key or a site.');
     }
     localStorage.setItem(SELLER, request.sellerName ?? '');
-    showLink(tab, await send('POST', 'tokens', {...request, expiresIn: form.get('expiresIn')}), await warningsOf(request));
+    showLink(tab, await send('POST', 'tokens', {...request, expiresIn: form.get('expiresIn')}));
   }
 
   const choices = el(
@@ -102,8 +89,8 @@ function openDialog(tab, view, query) {
   showPreview();
 }
 
-/** @type {(tab: View, link: {id: string, url: string, expires: string}, warnings: HTMLElement[]) => void} */
-function showLink(tab, {id, url, expires}, warnings) {
+/** @type {(tab: View, link: {id: string, url: string, expires: string, warnings?: string[], warningCodes?: string[]}) => void} */
+function showLink(tab, {id, url, expires, ...link}) {
   const shown = el('code', {class: 'vkey', 'data-key': '/link'}, url);
   const dialog = tab.modal(
     'New link',
@@ -112,7 +99,7 @@ function showLink(tab, {id, url, expires}, warnings) {
       {class: 'form site'},
       el('h2', {}, 'New link'),
       notice('warning', `Anyone who has this link can open it until ${time(expires)}. Copy it now, because it is not shown again.`),
-      warnings,
+      warningsOf(link),
       shown,
       el('p', {class: 'hint'}, 'To revoke it, you need its ID: ', el('code', {class: 'vkey'}, id)),
       toolbar(el('a', {href: url, target: '_blank', class: 'apart'}, 'Open'), copyTools('Copy link', shown), button('Done', () => dialog.close())),

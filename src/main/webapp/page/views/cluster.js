@@ -20,6 +20,7 @@ import {linkPanel, readLink} from './sites/link.js';
  * @property {string} node
  * @property {Member[]} nodes
  * @property {string[]} warnings
+ * @property {string[]} [warningCodes]
  * @property {{origin: string, version: number}[]} origins
  * @property {number} otherOrigins
  * @property {{entries: number, storedBytes: number, maxStoredBytes: number, heapBytes: number, maxHeapBytes: number}} usage
@@ -73,10 +74,12 @@ export function cluster(view) {
 }
 
 /** @type {(cluster: Cluster, problems: string[]) => HTMLElement} */
-function health({nodes}, problems) {
-  // Every new lone node has this warning, although nothing has failed.
-  if (problems.length > 0 && problems.every(text => text.startsWith('Backup: this node has no peer'))) {
-    return badge('warning', 'No backup');
+function health({nodes, warningCodes = []}, problems) {
+  // A new node often has one of these warnings, although nothing has failed.
+  const advice = new Map([['backup-missing', 'No backup'], ['backup-unencrypted', 'Backup not encrypted']]);
+  const labels = warningCodes.flatMap(code => advice.get(code) ?? []);
+  if (labels.length > 0 && labels.length === problems.length) {
+    return badge('warning', labels.join(', '));
   }
   if (problems.length > 0) {
     return badge('bad', 'Degraded');

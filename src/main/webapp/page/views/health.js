@@ -6,7 +6,7 @@ import {badge} from '../ui.js';
 /**
  * A node in `/cluster`. The fields from `ready` on are absent until it has reported.
  * @typedef {{node: string, self: boolean, state: string, heard?: string, lacks: number, behind: string, versions: number[],
- *     ready?: boolean, problem?: string, damaged?: number, writes?: number, queued?: number, started?: string, release?: string}} Member
+ *     ready?: boolean, problem?: string, paused?: boolean, damaged?: number, writes?: number, queued?: number, started?: string, release?: string}} Member
  */
 
 /** Lag is sampled, so a busy, healthy node always appears a second or two behind. */
@@ -49,6 +49,9 @@ export function status(node) {
   }
   if (!node.ready) {
     return badge('bad', 'Not ready', node.problem);
+  }
+  if (node.paused) {
+    return badge('warning', 'Ready, gossip paused');
   }
   return node.damaged ? badge('warning', `Ready, ${count(node.damaged, 'damaged row')}`) : badge('good', 'Ready');
 }

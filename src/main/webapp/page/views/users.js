@@ -91,7 +91,10 @@ export function users(view, accounts, change) {
   /** @param {Account} account */
   function editAccess({name, roles, rights}) {
     view.dialog({title: `Edit access for ${name}`, verb: 'Save', content: [roleFields(roles), rightsFields(rights)]}, async form => {
-      await change(() => send('PUT', path('users', name), {roles: rolesOf(form), rights: rightsOf(form)}));
+      const {warning} = await change(() => send('PUT', path('users', name), {roles: rolesOf(form), rights: rightsOf(form)}));
+      if (warning) {
+        return view.toast('warning', `Changed the access for ${name}. Warning: ${warning}.`);
+      }
       return `Changed the access for ${name}.`;
     });
   }

@@ -3,6 +3,7 @@ package io.parley.app;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.parley.access.Caller;
 import io.parley.access.Rights;
+import io.parley.access.Scope;
 import io.parley.api.guard.ApiPlugin;
 import io.parley.api.tlog.PolicyText;
 import io.parley.app.sink.http.SinkMetrics;
@@ -14,25 +15,33 @@ import io.parley.app.site.service.hub.Sites;
 import io.parley.app.site.service.link.Link;
 import io.parley.app.statement.http.StatementMetrics;
 import io.parley.app.statement.service.Statements;
+import io.parley.app.view.http.LinkWarnings;
 import io.parley.app.view.http.ViewMetrics;
+import io.parley.app.view.http.ViewReads;
 import io.parley.app.view.http.ViewType;
 import io.parley.app.view.service.Views;
+import io.parley.node.DataServices;
 import io.parley.node.NodeStatus;
 import io.parley.node.Service;
+import io.parley.node.state.DefinitionConflict;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.StreamPattern;
+import io.parley.text.Warning;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObjectBuilder;
+import jakarta.servlet.http.HttpServletRequest;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Adds the applications' parts to the responses of the server's own routes. */
 @ApplicationScoped
 public class ApplicationsApi implements ApiPlugin {
   @Inject private NodeStatus node;
+  @Inject private Service<DataServices> data;
+  @Inject private ViewReads reads;
   @Inject private Service<Views> views;
   @Inject private Service<Statements> statements;
   @Inject private Service<RestoreWatch> restores;
@@ -53,6 +62,13 @@ public class ApplicationsApi implements ApiPlugin {
         new ViewType(
             views.get(), statements.get(), EntryFilter.ALL.inStreams(rights.readStreams()));
     visible.requireLinkable(visible.get(view));
+  }
+
+  @Override
+  public List<Warning> linkWarnings(Scope issued, HttpServletRequest request) {
+    return new LinkWarnings(
+            views.get(), statements.get(), data.get().wholeLog(), ViewReads.rights(request))
+        .of(issued, query -> reads.limited(request, query));
   }
 
   @Override
@@ -78,10 +94,15 @@ public class ApplicationsApi implements ApiPlugin {
   }
 
   @Override
-  public List<String> importWarnings() {
-    return Stream.of(statements.get().held(), restores.get().review(), conflicts.get().review())
-        .flatMap(List::stream)
-        .toList();
+  public List<Warning> importWarnings() {
+    List<Warning> all = new ArrayList<>();
+    statements.get().held().forEach(text -> all.add(new Warning("closing-problem", text)));
+    restores.get().review().forEach(text -> all.add(new Warning("sink-after-restore", text)));
+    conflicts
+        .get()
+        .review()
+        .forEach(text -> all.add(new Warning(DefinitionConflict.WARNING_CODE, text)));
+    return all;
   }
 
   @Override

@@ -46,7 +46,7 @@ public final class ConflictWatch {
     return new Component("the watch for conflicts")
         .metrics(this::register)
         .tick(task::ask)
-        .warnings(() -> reviewed.warnings())
+        .warnings(DefinitionConflict.WARNING_CODE, () -> reviewed.warnings())
         .stop(task::stop);
   }
 

@@ -1,5 +1,6 @@
 package io.parley.app;
 
+import io.parley.api.log.RetentionWrites;
 import io.parley.concurrent.SerialTask;
 import io.parley.node.Component;
 import io.parley.node.Platform;
@@ -58,7 +59,7 @@ public final class HardLimitWarnings {
     return new Component("the review of hard limits")
         .committed(this::committed)
         .tick(this::tick)
-        .warnings(() -> warnings)
+        .warnings(RetentionWrites.HARD_LIMIT_WARNING, () -> warnings)
         .stop(task::stop);
   }
 

@@ -20,6 +20,8 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.RunLast;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -68,9 +70,31 @@ public final class Main implements Terminal.Owner {
         .setErr(new PrintWriter(terminal.err(), true, Charset.defaultCharset()))
         .setExpandAtFiles(false)
         .registerConverter(Duration.class, Main::duration)
+        .setExecutionStrategy(Main::execute)
         .setExecutionExceptionHandler((e, command, parsed) -> report(e, terminal).code)
         .setParameterExceptionHandler((e, given) -> reportUsage(e, terminal).code)
         .execute(args);
+  }
+
+  /**
+   * Picocli takes {@code -high} for {@code -h} with more letters, and ignores all mistakes once
+   * help is wanted. A script would take the exit code 0 for a change that was never made.
+   */
+  private static int execute(ParseResult parsed) {
+    List<String> options =
+        parsed.originalArgs().stream().takeWhile(one -> !one.equals("--")).toList();
+    for (CommandLine command : parsed.asCommandLineList()) {
+      if ((command.isUsageHelpRequested() || command.isVersionHelpRequested())
+          && options.stream().noneMatch(one -> one.matches("-[hV]+|--(help|version)(=.*)?"))) {
+        List<String> taken =
+            options.stream().filter(one -> one.matches("(?s)-\\w*[hV].*")).toList();
+        throw new ParameterException(
+            command,
+            "Unknown option: '%s'; put -- before a name or value that begins with a minus sign"
+                .formatted(String.join("', '", taken).replaceFirst("(?s)=.*", "")));
+      }
+    }
+    return new RunLast().execute(parsed);
   }
 
   private static void listExitCodes(CommandLine command, Predicate<Exit> applies) {

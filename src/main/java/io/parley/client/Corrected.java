@@ -1,5 +1,7 @@
 package io.parley.client;
 
+import java.util.Optional;
+
 /** The result of correcting a {@link LoggedEvent}. Immutable. */
 public final class Corrected {
   private final JsonObject result;
@@ -25,6 +27,16 @@ public final class Corrected {
     return Appended.of(result, false);
   }
 
+  /** What may not have been meant, such as a replacement that a view rejects. */
+  public Optional<String> warning() {
+    return result.findText("warning");
+  }
+
+  /** The stable code of the {@link #warning}, such as {@code replacement-rejected}. */
+  public Optional<String> warningCode() {
+    return result.findText("warningCode");
+  }
+
   @Override
   public String toString() {
     return "Corrected[outcome=%s, was=%s]".formatted(result.text("outcome"), was());
@@ -43,5 +55,15 @@ public final class Corrected {
   /** For JSON-B. */
   public Appended getId() {
     return id();
+  }
+
+  /** For JSON-B. */
+  public Optional<String> getWarning() {
+    return warning();
+  }
+
+  /** For JSON-B. */
+  public Optional<String> getWarningCode() {
+    return warningCode();
   }
 }

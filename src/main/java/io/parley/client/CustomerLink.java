@@ -3,6 +3,7 @@ package io.parley.client;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
@@ -48,6 +49,16 @@ public final class CustomerLink {
     return Instant.parse(json.text("expires"));
   }
 
+  /** What it reveals, and whether its key or site matches no entry. An older node gives none. */
+  public List<String> warnings() {
+    return json.texts("warnings");
+  }
+
+  /** The stable code of each of the {@link #warnings}, such as {@code link-unknown-key}. */
+  public List<String> warningCodes() {
+    return json.texts("warningCodes");
+  }
+
   /** Leaves out the secret. */
   @Override
   public String toString() {
@@ -72,5 +83,15 @@ public final class CustomerLink {
   /** For JSON-B. */
   public Instant getExpires() {
     return expires();
+  }
+
+  /** For JSON-B. */
+  public List<String> getWarnings() {
+    return warnings();
+  }
+
+  /** For JSON-B. */
+  public List<String> getWarningCodes() {
+    return warningCodes();
   }
 }

@@ -1,5 +1,6 @@
 package io.parley.client;
 
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -7,6 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Names an event of a stream in order to correct it, which needs the role {@code parley-corrector}.
@@ -82,21 +84,52 @@ public final class LoggedEvent {
 
   /** As {@link #markVoid}, without waiting. */
   public CompletableFuture<Corrected> markVoidAsync(String reason) {
-    return post(request(reason));
+    return post(voiding(reason));
   }
 
-  Map<String, String> request(String reason) {
+  /** With {@code op}, the node neither warns of the void nor refuses it as a possible mistake. */
+  Map<String, String> voiding(String reason) {
+    Map<String, String> request = request(reason);
+    request.put("op", Json.quoted("void"));
+    return request;
+  }
+
+  private Map<String, String> request(String reason) {
     Map<String, String> request = new LinkedHashMap<>(name);
     request.put("reason", Json.quoted(Arguments.attribute("reason", reason)));
     return request;
   }
 
   private CompletableFuture<Corrected> post(Map<String, String> request) {
-
+    String body = Json.object(request);
     return Feature.CORRECTIONS
-        .explained(nodes.call(MemberCalls.request("POST", path(), Json.object(request))))
+        .explained(
+            send(body)
+                .exceptionallyCompose(
+                    failure ->
+                        Calls.cause(failure) instanceof RefusedException refusal
+                                && refusesOp(refusal)
+                            ? send(withoutOp(body))
+                            : CompletableFuture.failedFuture(failure)))
         .thenApply(Calls::object)
         .thenApply(Corrected::new);
+  }
+
+  private CompletableFuture<HttpResponse<byte[]>> send(String body) {
+    return nodes.call(MemberCalls.request("POST", path(), body));
+  }
+
+  /** A node of 1.0.0 does, and takes the same request {@link #withoutOp} as a void. */
+  static boolean refusesOp(@Nullable RefusedException refusal) {
+    return refusal != null && refusal.detail().matches("field \"?op\"?: unknown.*");
+  }
+
+  static String withoutOp(String request) {
+    JsonObject members = Json.members(request);
+    Map<String, String> rest = new LinkedHashMap<>();
+    members.names().forEach(member -> rest.put(member, members.json(member)));
+    rest.remove("op");
+    return Json.object(rest);
   }
 
   OrderedWrite forOutbox(Map<String, String> request) {

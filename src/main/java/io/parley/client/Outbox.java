@@ -166,7 +166,7 @@ public final class Outbox implements Runnable, AutoCloseable {
 
   /** As {@link #markVoid(LoggedEvent, String)}, in this connection's transaction. */
   public void markVoid(Connection connection, LoggedEvent event, String reason) {
-    insert(connection, event.forOutbox(event.request(reason)));
+    insert(connection, event.forOutbox(event.voiding(reason)));
   }
 
   /**

@@ -105,6 +105,13 @@ final class OutboxRoutes {
         return send(route, origin, write, key);
       }
     }
+    if (write.isCorrection()
+        && LoggedEvent.refusesOp(read.refusal())
+        && Json.members(write.body()).has("op")) {
+      String body = LoggedEvent.withoutOp(write.body());
+      return send(
+          route, origin, new OrderedWrite(write.path(), write.level(), write.event(), body), key);
+    }
     behind = read.isBehind() ? behind + 1 : 0;
     if (behind >= nodes.choice().size()) {
       nodes.calls().forget();

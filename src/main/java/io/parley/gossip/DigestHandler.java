@@ -166,7 +166,10 @@ final class DigestHandler {
           LossRecovery.vector(replica.state()).covers(theirs)
               ? Want.NOTHING
               : want(from, message.want());
-      if (want != Want.NOTHING || isProbe(from, message.want(), message.answer())) {
+      // A paused node begins no exchange, so its peers hear from it only by such responses.
+      if (want != Want.NOTHING
+          || isProbe(from, message.want(), message.answer())
+          || group.isPaused()) {
         answer(from, message.exchange(), want, Answer.NEVER);
       }
     }

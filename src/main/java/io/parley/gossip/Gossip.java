@@ -451,7 +451,8 @@ public final class Gossip {
         compatibility.maxOrigins(),
         group.stability.stable(),
         compatibility.highest(),
-        group.isImporting());
+        group.isImporting(),
+        settings.paused());
   }
 
   /** The statistics so far. */

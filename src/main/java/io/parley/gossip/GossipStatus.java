@@ -21,6 +21,7 @@ import java.util.Set;
  *     peer is not a member, because it may have lost its database
  * @param protocol the highest version whose kinds of writes the peers allow
  * @param importing whether a file is partly imported
+ * @param paused whether this node's rounds and pushes are off
  */
 public record GossipStatus(
     boolean writable,
@@ -33,7 +34,36 @@ public record GossipStatus(
     int maxOrigins,
     VersionVector stable,
     int protocol,
-    boolean importing) {
+    boolean importing,
+    boolean paused) {
+  /** The status of a node that is not paused. */
+  public GossipStatus(
+      boolean writable,
+      GossipStatistics statistics,
+      List<Peer> peers,
+      List<Incompatible> incompatible,
+      Map<String, List<Fork>> forks,
+      Set<Origin> contradicted,
+      ClockStatus clock,
+      int maxOrigins,
+      VersionVector stable,
+      int protocol,
+      boolean importing) {
+    this(
+        writable,
+        statistics,
+        peers,
+        incompatible,
+        forks,
+        contradicted,
+        clock,
+        maxOrigins,
+        stable,
+        protocol,
+        importing,
+        false);
+  }
+
   /** A status in which nothing is stable, and all nodes speak the newest protocol. */
   public GossipStatus(
       boolean writable,

@@ -155,4 +155,8 @@ final class Group {
   boolean isImporting() {
     return importingUntil > 0 && clocks.time() < importingUntil;
   }
+
+  boolean isPaused() {
+    return settings.get().paused();
+  }
 }

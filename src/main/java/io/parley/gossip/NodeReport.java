@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param damaged rows of its database that are damaged and not repaired yet
  * @param peers how many it expects. A node that knows fewer must not drop what those may need
  * @param erasures null from an older release
+ * @param paused whether its rounds and pushes are off
  */
 public record NodeReport(
     String release,
@@ -27,7 +28,8 @@ public record NodeReport(
     Hash state,
     long damaged,
     long peers,
-    @Nullable ErasureReport erasures) {
+    @Nullable ErasureReport erasures,
+    boolean paused) {
   /** The longest name of a release. */
   public static final int MAX_RELEASE_CHARS = 64;
 
@@ -46,6 +48,20 @@ public record NodeReport(
     atLeastNone("damaged", damaged);
     atLeastNone("peers", peers);
     Objects.requireNonNull(state, "state");
+  }
+
+  /** The report of a node that is not paused. */
+  public NodeReport(
+      String release,
+      long started,
+      String problem,
+      long writes,
+      long queued,
+      Hash state,
+      long damaged,
+      long peers,
+      @Nullable ErasureReport erasures) {
+    this(release, started, problem, writes, queued, state, damaged, peers, erasures, false);
   }
 
   /** The report of a node that says nothing about erasures. */

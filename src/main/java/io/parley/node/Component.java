@@ -6,6 +6,7 @@ import io.parley.node.erasure.ErasureStep;
 import io.parley.replica.Changes;
 import io.parley.replica.WriteBatch;
 import io.parley.retention.internal.StatementHolds;
+import io.parley.text.Warning;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +29,7 @@ public final class Component {
   Runnable start = () -> {};
   Runnable tick = () -> {};
   Supplier<List<String>> problems = List::of;
-  Supplier<List<String>> warnings = List::of;
+  Supplier<List<Warning>> warnings = List::of;
   ToLongFunction<VersionVector> unread = version -> 0;
   Consumer<Duration> stop = unused -> {};
   @Nullable BooleanSupplier work;
@@ -126,9 +127,14 @@ public final class Component {
   }
 
   /** Says what is wrong although the node stays ready. Any thread may ask. */
-  public Component warnings(Supplier<List<String>> step) {
+  public Component warnings(Supplier<List<Warning>> step) {
     warnings = step;
     return this;
+  }
+
+  /** The same for warnings that all have one code. */
+  public Component warnings(String code, Supplier<List<String>> messages) {
+    return warnings(() -> messages.get().stream().map(one -> new Warning(code, one)).toList());
   }
 
   /**

@@ -6,6 +6,7 @@ import io.parley.node.erasure.ErasureStep;
 import io.parley.replica.Changes;
 import io.parley.replica.WriteBatch;
 import io.parley.retention.internal.StatementHolds;
+import io.parley.text.Warning;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -100,7 +101,7 @@ public final class Components {
     return all.stream().flatMap(one -> one.problems.get().stream()).toList();
   }
 
-  List<String> warnings() {
+  List<Warning> warnings() {
     return all.stream().flatMap(one -> one.warnings.get().stream()).toList();
   }
 

@@ -50,7 +50,8 @@ final class HttpsCertificate {
     Path chain = settings.get(HttpsSettings.CERTIFICATE).orElse(null);
     if (file == null) {
       String unused = "parley.https.certificate is ignored without parley-server --address";
-      return component.warnings(() -> chain == null ? List.of() : List.of(unused));
+      return component.warnings(
+          "https-certificate", () -> chain == null ? List.of() : List.of(unused));
     }
     ServerKeyStore store =
         chain == null
@@ -67,7 +68,7 @@ final class HttpsCertificate {
             })
         .tick(task::ask)
         .problems(() -> https.served == null ? List.of("HTTPS is starting") : List.of())
-        .warnings(() -> https.warnings(clock.instant()))
+        .warnings("https-certificate", () -> https.warnings(clock.instant()))
         .stop(task::stop);
   }
 

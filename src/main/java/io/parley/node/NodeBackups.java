@@ -11,8 +11,10 @@ import io.parley.node.backup.Restorer;
 import io.parley.node.config.BackupSettings;
 import io.parley.node.config.RestoreSettings;
 import io.parley.node.config.Settings;
+import io.parley.node.config.SigningSettings;
 import io.parley.node.writer.NodeClock;
 import io.parley.persistence.chunk.JpaChunkStore;
+import io.parley.text.Warning;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,6 +25,9 @@ import java.util.concurrent.ThreadFactory;
 
 /** Connects backups and restores to a node. Thread-safe. */
 public final class NodeBackups {
+  private static final String PROBLEM = "backup-problem";
+  private static final String UNENCRYPTED = "backup-unencrypted";
+
   private final Backups full;
   private final Optional<ContinuousBackup> continuous;
   private final RestoreWarning restore;
@@ -165,13 +170,55 @@ public final class NodeBackups {
             .allMatch(peer -> peer.state() == Peer.State.REMOVED);
   }
 
-  private List<String> warnings() {
-    List<String> all = new ArrayList<>(full.warnings());
-    restore.get().ifPresent(text -> all.add(RestoreWarning.PREFIX + text));
-    replaced().forEach(text -> all.add("backup: " + text));
+  /** What is wrong with the backups that this node takes. */
+  public List<Warning> warningsOfFiles() {
+    List<Warning> all = new ArrayList<>();
+    full.warnings().forEach(text -> all.add(new Warning(PROBLEM, text)));
+    exposedKeys()
+        .ifPresent(
+            text ->
+                all.add(
+                    new Warning(
+                        UNENCRYPTED,
+                        "backup: %s. If you protect the folder yourself, set %s=true"
+                            .formatted(text, BackupSettings.UNENCRYPTED.name()))));
+    return all;
+  }
+
+  private Optional<String> exposedKeys() {
+    Settings settings = node.settings;
+    if (settings.get(BackupSettings.FOLDER).isEmpty() || settings.get(BackupSettings.UNENCRYPTED)) {
+      return Optional.empty();
+    }
+    if (continuous.isPresent()) {
+      return Optional.of(
+              "it is not encrypted and has the node's keys, so whoever can read it can act as an administrator. Give parley-server --passphrase-file FILE, or set parley.backup.passphrase-file")
+          .filter(text -> settings.get(BackupSettings.PASSPHRASE_FILE).isEmpty());
+    }
+    return Optional.of(
+            "a copy of the database is not encrypted and has the signing key, so whoever can read it can sign as this node. Set parley.tlog.key-file, and save that file elsewhere")
+        .filter(
+            text ->
+                node.database.file().isPresent()
+                    && settings.get(SigningSettings.KEY_FILE).isEmpty());
+  }
+
+  private List<Warning> warnings() {
+    List<Warning> all = new ArrayList<>(warningsOfFiles());
+    if (continuous.isEmpty() && full.options().interval().isEmpty()) {
+      // The node may never take a backup, and whoever asks for one sees this warning then.
+      all.removeIf(one -> one.code().equals(UNENCRYPTED));
+    }
+    restore
+        .get()
+        .ifPresent(
+            text -> all.add(new Warning("restore-unconfirmed", RestoreWarning.PREFIX + text)));
+    replaced().forEach(text -> all.add(new Warning(PROBLEM, "backup: " + text)));
     if (isMissing()) {
       all.add(
-          "backup: this node has no peer and no continuous backup, so a lost disk loses its data and keys. Give parley-server --backup FOLDER, or set parley.backup.continuous");
+          new Warning(
+              "backup-missing",
+              "backup: this node has no peer and no continuous backup, so a lost disk loses its data and keys. Give parley-server --backup FOLDER, or set parley.backup.continuous"));
     }
     return all;
   }

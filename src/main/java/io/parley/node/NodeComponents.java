@@ -47,7 +47,7 @@ final class NodeComponents {
             .metrics(all -> NodeGauges.registerDatabase(all, node.database))
             .start(Segments::prepareClose)
             .problems(node.database::problems)
-            .warnings(node.database::warnings)
+            .warnings("database-problem", node.database::warnings)
             .stop(deadline -> node.database.close()),
         new Component("the waiting writes").stop(deadline -> node.replication.stop()),
         new Component("the writer")
@@ -87,7 +87,7 @@ final class NodeComponents {
         new Component("signing")
             .metrics(all -> NodeGauges.registerHeads(all, node.heads, node.writer))
             .tick(node.heads::tick)
-            .warnings(() -> node.heads.warnings(node.clock.time()))
+            .warnings("signing-problem", () -> node.heads.warnings(node.clock.time()))
             .stop(node.heads::stop),
         new Component("tokens")
             .metrics(all -> NodeGauges.registerTokens(all, node.tokens.tokens()))
@@ -103,12 +103,12 @@ final class NodeComponents {
                 all -> NodeGauges.registerErasures(all, node.erasures::status, node.clock::time))
             .start(node.erasures::tick)
             .tick(node.erasures::tick)
-            .warnings(node.erasures::warnings)
+            .warnings("erasure-overdue", node.erasures::warnings)
             .stop(node.erasures::stop),
         new Component("the archive")
             .metrics(all -> NodeGauges.registerArchive(all, node.archive::view))
             .tick(node.archive::tick)
-            .warnings(node.archive::warnings)
+            .warnings("archive-problem", node.archive::warnings)
             .stop(node.archive::stop),
         new Component("counters")
             .tick(() -> node.floors.tick(node.writer))
@@ -116,6 +116,7 @@ final class NodeComponents {
         new Component("the cleaner")
             .tick(node.cleaner::tick)
             .warnings(
+                "retention-uncut",
                 () ->
                     CutWarnings.of(
                         node.cleaner.status(),
@@ -128,6 +129,7 @@ final class NodeComponents {
             .stop(node.checkpoints::stop),
         new Component("draining").tick(node.administration.drain()::tick),
         new Component("forks").tick(node.forks::tick).problems(node.forks::problems),
-        new Component("exports").warnings(() -> NodeExports.warnings(node.writer.status())));
+        new Component("exports")
+            .warnings("import-unfinished", () -> NodeExports.warnings(node.writer.status())));
   }
 }

@@ -64,6 +64,7 @@ import io.parley.replica.Stamp;
 import io.parley.replica.UserCell;
 import io.parley.replica.internal.IdentityPolicy;
 import io.parley.retention.Cleaner;
+import io.parley.text.Warning;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.transaction.UserTransaction;
 import java.security.SecureRandom;
@@ -387,7 +388,7 @@ final class RunningNode implements AutoCloseable {
     return components.problems();
   }
 
-  private List<String> warnings() {
+  private List<Warning> warnings() {
     return components.warnings();
   }
 

@@ -153,7 +153,8 @@ final class Decoding {
         report.hasErasures()
             ? new ErasureReport(
                 report.getErasures().getFinished(), report.getErasures().getHeldByList())
-            : null);
+            : null,
+        report.getPaused());
   }
 
   private BriefMessage brief(BriefBody body) {

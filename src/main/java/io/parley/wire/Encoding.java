@@ -191,6 +191,7 @@ final class Encoding {
         .setQueued(report.queued())
         .setDamaged(report.damaged())
         .setPeers(report.peers())
+        .setPaused(report.paused())
         .setState(hash(report.state()))
         .build();
   }

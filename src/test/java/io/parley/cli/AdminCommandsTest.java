@@ -241,22 +241,11 @@ class AdminCommandsTest extends CommandFixture {
   }
 
   @Test
-  void onlyWiderRightsWarnOfSkippedEntries() {
-    String user = "{'name':'ann','rights':{'readStreams':['%s']}}";
-    Map.of("a.b", false, "a.*", false, "a.**", true, "b", true)
-        .forEach(
-            (pattern, warns) -> {
-              cluster.next(
-                  "/users/ann",
-                  json(200, user.formatted("a.*")),
-                  json(200, user.formatted(pattern)));
-              assertEquals(
-                  warns,
-                  parley("users set ann --read-streams", pattern)
-                      .expect(0)
-                      .err()
-                      .contains("skipped"),
-                  pattern);
-            });
+  void theNodesWarningAboutAUserIsPrinted() {
+    cluster.next(
+        "/users/ann",
+        json(200, "{'name':'ann'}"),
+        json(200, "{'name':'ann','warning':'cursors have skipped'}"));
+    parley("users set ann --read-streams a").expect(0, "warning: cursors have skipped");
   }
 }

@@ -106,6 +106,14 @@ class AppendCorrectionsTest extends ExportsFixture {
   }
 
   @Test
+  void aStreamThatRequiresOpTakesTheCorrectionsOfLoads() throws IOException {
+    parley("streams set s --require-op").expect(0);
+    parley("append s", IDS, export("wrong.csv")).expect(0);
+    parley("append s --replace", IDS, export("corrected.csv")).expect(0, "replaced 1");
+    parley("append s --undo wrong.csv").expect(0, "Voided");
+  }
+
+  @Test
   void anUndoThatCannotBeRecordedVoidsNothing() throws IOException {
     parley("append s", IDS, export("wrong.csv")).expect(0);
     cluster.next("/batch", problem(403, "forbidden", "writeNames"));

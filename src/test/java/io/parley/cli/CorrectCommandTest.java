@@ -1,5 +1,6 @@
 package io.parley.cli;
 
+import static io.parley.client.testing.LoopbackCluster.problem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -213,5 +214,24 @@ class CorrectCommandTest extends CommandFixture {
     parley("correct s --id 999 --void --reason r").expect(6, "finds no event");
     parley("correct s --id 999 --set Total=1 --reason r").expect(6, "finds no event");
     assertEquals(List.of("acme 101.00", "birch 5.00"), totals());
+  }
+
+  @Test
+  void theCommandSaysThatItMeansAVoid() {
+    parley("streams set s --require-op").expect(0, "requires op");
+    assertEquals("", parley("correct s --id 100-03 --void --reason r").expect(0).err());
+    assertEquals("", parley("correct s --id 100-02 --set Total=1 --reason r").expect(0).err());
+    piped("null", "correct s --id 100-01 --reason r").expect(2, "requires op");
+    parley("streams set s --no-require-op").expect(0);
+    piped("null", "correct s --id 100-01 --reason r").expect(0, "warning: the new payload is null");
+  }
+
+  @Test
+  void aNodeThatKnowsNoOpGetsTheVoidWithoutIt() {
+    cluster.next(
+        "/streams/s/corrections",
+        problem(400, "invalid-request", "field op: unknown, want only [id]"));
+    // Only a request without op gets this warning from the newer node behind the script.
+    parley("correct s --id 100-03 --void --reason r").expect(0, "Voided", "has no payload");
   }
 }

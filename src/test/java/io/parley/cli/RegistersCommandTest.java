@@ -140,4 +140,29 @@ class RegistersCommandTest extends ScriptedFixture {
         .map(row -> row.replaceFirst("[0-9-]{10}T[0-9:]{8}Z", "TIME"))
         .toList();
   }
+
+  @Test
+  void anArgumentThatOnlyBeginsLikeHelpOrVersionIsAMistake() {
+    for (String command :
+        List.of(
+            "registers delete -Vx9",
+            "registers set mode -high",
+            "registers set -Vx9 -- -h",
+            "counters add -hits 1",
+            "sets add s -Vip",
+            "streams remove -yh",
+            "registers -hx delete a",
+            "status -V1",
+            "-high")) {
+      assertEquals("", parley(command).expect(2).out(), command);
+    }
+    parley("registers set mode -high").expect(2, "'-high'; put -- before");
+    for (String help : List.of("-h", "--help", "-hV", "mode --help", "--unknown -h")) {
+      parley("registers set " + help).expect(0, "Usage: parley registers set");
+    }
+    parley("registers delete -V").expect(0, "Parley ");
+    cluster.next("/registers/mode", recorded(json(200, "{'stamp':'s'}")));
+    parley("registers set mode -- -high").expect(0);
+    assertEquals(List.of("PUT /registers/mode -high"), requests);
+  }
 }

@@ -4,6 +4,7 @@ import static io.parley.client.testing.LoopbackCluster.json;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.parley.cli.remote.Fields;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,15 +20,13 @@ class TokensCommandTest extends ScriptedFixture {
   @Test
   void onlyTheSecretGoesToStandardOutput() {
     cluster.next("/tokens", recorded(json(201, ISSUED)), recorded(json(201, ISSUED)));
-    cluster.next("/views/a/totals", json(200, "{'items':[{}]}"));
-    cluster.next("/views/b/totals", json(400, "{'detail':'unreadable'}"));
     Run created = parley("tokens create gateway --role writer --append-streams usage.*");
     assertEquals("parley_a.b\n", created.expect(0, "Issued t1", "2027-01-01T00:00:00Z").out());
     assertEquals(List.of("usage.*"), lastBody().object("rights").texts("appendStreams"));
     assertEquals(
         "https://a/#token=parley_a.b\n",
         parley("tokens link --view a,b --key acme,inc --expires-in 7d")
-            .expect(0, "shows whole payloads", "could not look")
+            .expect(0, "release does not check links", "whole payloads")
             .out());
     assertEquals(fields("{'views':['a','b'],'keys':['acme,inc'],'expiresIn':'7d'}"), lastBody());
   }
@@ -67,14 +66,11 @@ class TokensCommandTest extends ScriptedFixture {
   }
 
   @Test
-  void aNarrowLinkHasNamesAndWarnsOfAnUnknownKey() {
+  void aNarrowLinkHasNames() {
     cluster.next("/tokens", recorded(json(201, ISSUED)));
-    cluster.next("/views/a/totals", json(200, "{'items':[{}]}"), json(200, "{'items':[]}"));
-    Run run =
-        parley(
-            "tokens link --view a --key acme --key acne --shows totals --seller-name N --customer-name A");
-    run.expect(0, "no entry with the key \"acne\"");
-    assertFalse(run.err().contains("acme") || run.err().contains("payloads"), run.err());
+    parley(
+            "tokens link --view a --key acme --key acne --shows totals --seller-name N --customer-name A")
+        .expect(0);
     assertEquals(
         fields(
             "{'views':['a'],'keys':['acme','acne'],'expiresIn':'1h','shows':'totals','sellerName':'N','customerName':'A'}"),
@@ -82,16 +78,25 @@ class TokensCommandTest extends ScriptedFixture {
   }
 
   @Test
-  void theIssuerIsToldWhatALinkShows() {
-    cluster.next("/tokens", json(201, ISSUED), json(201, ISSUED));
-    cluster.next(
-        "/views/a",
-        json(
-            200,
-            "{'definition':{'values':{'amount':{}},'fields':{'item':'/i'}},'earlier':[{'definition':{'values':{'amount':{},'margin':{}}}}]}"));
-    parley("tokens link --view a --key k --shows totals").expect(0, "(amount, item, margin)");
-    parley("tokens link --view a --key k --shows everything")
-        .expect(0, "prices of other customers");
+  void theNodeTellsTheIssuerWhatALinkShowsAndWhichKeysAreUnknown() {
+    piped("{\"n\":1}\n", "append s --key acme").expect(0);
+    piped(
+            "{\"streams\":\"s\",\"fields\":{\"item\":\"/i\"},\"values\":{\"margin\":{\"sum\":\"/n\"}}}",
+            "views define a")
+        .expect(0);
+    Run narrow = parley("tokens link --view a --key acme --key acne --shows totals");
+    narrow.expect(
+        0,
+        "note: the link shows all values and fields of view a (margin, item)",
+        "warning: found no entry with the key \"acne\"");
+    assertFalse(narrow.err().contains("acme") || narrow.err().contains("payloads"), narrow.err());
+    Run wide =
+        parley("tokens link --view a --site york --json").expect(0, "prices of other customers");
+    assertEquals(
+        List.of("link-shows-payloads", "link-shows-values", "link-unknown-site"),
+        Fields.parse(wide.out()).orElseThrow().texts("warningCodes"));
+    parley("tokens link --view a --key acne -o", folder.resolve("link"))
+        .expect(0, "check its spelling");
   }
 
   @Test

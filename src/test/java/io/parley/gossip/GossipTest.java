@@ -396,6 +396,21 @@ class GossipTest {
   }
 
   @Test
+  void aPausedNodeStaysLiveWithoutWritesAndReportsItsPause() {
+    GossipSettings s = GossipSettings.DEFAULT;
+    a.gossip.change(new GossipSettings(s.fanout(), s.staleRounds(), true, s.maxMessageBytes()));
+    assertTrue(a.gossip.status().paused());
+    a.gossip.report(new NodeReport("", 0, "", 0, 0, a.replica.digest().root(), 0, 2, null, true));
+    for (int i = 0; i < 3 * s.staleRounds(); i++) {
+      group.forEach(Server::round);
+      Server.settle(group);
+      Peer paused = b.gossip.peers().get(0);
+      assertEquals(Peer.State.LIVE, paused.state());
+      assertTrue(paused.report().orElseThrow().paused());
+    }
+  }
+
+  @Test
   void aPausedNodeNeitherPushesNorBeginsButAnswers() {
     GossipSettings s = GossipSettings.DEFAULT;
     a.gossip.change(new GossipSettings(s.fanout(), s.staleRounds(), true, s.maxMessageBytes()));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.text.Warning;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,13 +81,17 @@ class ComponentsTest {
     List<String> first = new ArrayList<>();
     Components components =
         new Components(
-            new Component("a").problems(() -> first).warnings(() -> List.of("slow", "old")),
+            new Component("a").problems(() -> first).warnings("a", () -> List.of("slow", "old")),
             new Component("idle"),
-            new Component("b").problems(() -> List.of("forked")).warnings(() -> List.of("late")));
+            new Component("b")
+                .problems(() -> List.of("forked"))
+                .warnings(() -> List.of(new Warning("b", "late"))));
     assertEquals(List.of("forked"), components.problems());
     first.add("full");
     assertEquals(List.of("full", "forked"), components.problems());
-    assertEquals(List.of("slow", "old", "late"), components.warnings());
+    assertEquals(
+        List.of(new Warning("a", "slow"), new Warning("a", "old"), new Warning("b", "late")),
+        components.warnings());
   }
 
   @Test

@@ -134,7 +134,8 @@ public final class RandomMessages {
         random.nextBoolean()
             ? null
             : new ErasureReport(
-                random.nextLong(), Collections.nCopies(random.nextInt(17), "x".repeat(24))));
+                random.nextLong(), Collections.nCopies(random.nextInt(17), "x".repeat(24))),
+        random.nextBoolean());
   }
 
   private HeadMessage heads(Origin sender) {

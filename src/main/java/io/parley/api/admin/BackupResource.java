@@ -6,6 +6,7 @@ import io.parley.api.problem.RequestException;
 import io.parley.api.response.Responses;
 import io.parley.api.text.Json;
 import io.parley.api.text.Times;
+import io.parley.api.text.WarningJson;
 import io.parley.node.NodeBackups;
 import io.parley.node.Service;
 import io.parley.node.admin.Backup;
@@ -68,7 +69,7 @@ public class BackupResource {
     all.options().interval().ifPresent(interval -> json.add("interval", interval.toString()));
     all.next().ifPresent(next -> json.add("next", time(next)));
     backups.get().restoreWarning().ifPresent(text -> json.add("restore", text));
-    json.add("warnings", Json.strings(all.warnings()));
+    WarningJson.addAlways(json, backups.get().warningsOfFiles());
     JsonArrayBuilder items = Json.array();
     listing.items().forEach(one -> items.add(json(one)));
     return Responses.json(

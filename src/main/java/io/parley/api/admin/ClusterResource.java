@@ -5,6 +5,7 @@ import io.parley.api.response.Responses;
 import io.parley.api.route.RequestContext;
 import io.parley.api.text.Json;
 import io.parley.api.text.Times;
+import io.parley.api.text.WarningJson;
 import io.parley.gossip.NodeReport;
 import io.parley.node.Service;
 import io.parley.node.config.LimitSettings;
@@ -64,7 +65,9 @@ public class ClusterResource {
     return Responses.json(
         Json.object()
             .add("node", state.current().node())
-            .add("warnings", Json.strings(StatusWarnings.visible(monitor.get().warnings(), caller)))
+            .addAll(
+                WarningJson.addAlways(
+                    Json.object(), StatusWarnings.visible(monitor.get().warnings(), caller)))
             .add("nodes", Json.array(cluster.nodes(), one -> json(one, origins)))
             .add("origins", rows)
             .add("otherOrigins", state.states().size() - origins.size())
@@ -99,6 +102,9 @@ public class ClusterResource {
     json.add("ready", report.problem().isEmpty());
     if (!report.problem().isEmpty()) {
       json.add("problem", report.problem());
+    }
+    if (report.paused()) {
+      json.add("paused", true);
     }
     json.add("release", report.release())
         .add("started", Times.rfc3339(report.started()))

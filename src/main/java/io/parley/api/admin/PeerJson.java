@@ -3,6 +3,7 @@ package io.parley.api.admin;
 import io.parley.api.text.Json;
 import io.parley.api.text.Times;
 import io.parley.gossip.Fork;
+import io.parley.gossip.NodeReport;
 import io.parley.gossip.Peer;
 import io.parley.gossip.PeerClock;
 import io.parley.node.admin.PeerView;
@@ -36,6 +37,9 @@ final class PeerJson {
                 json.add(
                     "behindFor",
                     (view.behind() == 0 ? Duration.ZERO : one.lag().behind()).toString()));
+    if (peer.state() == Peer.State.LIVE && peer.report().filter(NodeReport::paused).isPresent()) {
+      json.add("paused", true);
+    }
     if (!peer.address().isEmpty()) {
       json.add("address", peer.address());
     }

@@ -5,11 +5,13 @@ import io.parley.api.http.Paging;
 import io.parley.api.http.RequestBody;
 import io.parley.api.response.AsyncResponses;
 import io.parley.api.response.Responses;
+import io.parley.api.text.WarningJson;
 import io.parley.crdt.Origin;
 import io.parley.node.Service;
 import io.parley.node.admin.Administration;
 import io.parley.node.admin.PeerView;
 import io.parley.node.monitor.NodeMonitor;
+import io.parley.text.Warning;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObjectBuilder;
@@ -89,7 +91,9 @@ public class PeerResource {
         uri,
         removal -> {
           JsonObjectBuilder json = json(removal.peer());
-          removal.warning().ifPresent(warning -> json.add("warning", warning));
+          removal
+              .warning()
+              .ifPresent(text -> WarningJson.add(json, new Warning("peer-not-drained", text)));
           return Responses.json(json);
         });
   }

@@ -8,6 +8,7 @@ import io.parley.api.log.RetentionJson;
 import io.parley.api.response.Responses;
 import io.parley.api.route.RequestContext;
 import io.parley.api.text.Json;
+import io.parley.api.text.WarningJson;
 import io.parley.node.NodeBackups;
 import io.parley.node.NodeStatus;
 import io.parley.node.Service;
@@ -61,7 +62,7 @@ public class StatusResource {
     if (!unmanaged.isEmpty()) {
       progress.add("otherBackups", Json.strings(unmanaged));
     }
-    return Responses.json(
+    JsonObjectBuilder json =
         Json.object()
             .add("node", node.state().current().node())
             .add("origin", node.state().current().toString())
@@ -75,10 +76,9 @@ public class StatusResource {
             .addAll(caller.may(Role.ADMIN) ? setup().addAll(conflicts()) : Json.object())
             .add("erasures", progress)
             .add("backup", BackupResource.summary(backups.get()))
-            .add("problems", Json.strings(problems))
-            .add(
-                "warnings",
-                Json.strings(StatusWarnings.visible(monitor.get().warnings(), caller))));
+            .add("problems", Json.strings(problems));
+    return Responses.json(
+        WarningJson.addAlways(json, StatusWarnings.visible(monitor.get().warnings(), caller)));
   }
 
   private JsonObjectBuilder conflicts() {

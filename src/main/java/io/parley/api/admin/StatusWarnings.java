@@ -1,26 +1,50 @@
 package io.parley.api.admin;
 
 import io.parley.access.Caller;
+import io.parley.access.Rights;
 import io.parley.access.Role;
+import io.parley.archive.format.Layout;
 import io.parley.node.state.DefinitionConflict;
+import io.parley.text.Warning;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The node's warnings as one caller may see them. */
 final class StatusWarnings {
-  private static final String SOME_CONFLICT =
-      DefinitionConflict.WARNING
-          + "a definition or a user was changed at two nodes at once, and one change is lost. An administrator sees which in parley status";
+  private static final Warning SOME_CONFLICT =
+      new Warning(
+          DefinitionConflict.WARNING_CODE,
+          DefinitionConflict.WARNING
+              + "a definition or a user was changed at two nodes at once, and one change is lost. An administrator sees which in parley status");
 
   private StatusWarnings() {}
 
-  /** A conflict tells of users, sites and prices, so others learn only that there is one. */
-  static List<String> visible(List<String> warnings, Caller caller) {
-    List<String> visible = ArchiveJson.visible(warnings, caller.rights());
-    return caller.may(Role.ADMIN)
-        ? visible
-        : visible.stream()
-            .map(one -> one.startsWith(DefinitionConflict.WARNING) ? SOME_CONFLICT : one)
-            .distinct()
-            .toList();
+  /**
+   * A warning about the archive names an object, and thereby its stream. A conflict tells of users,
+   * sites and prices, so all but administrators learn only that there is one.
+   */
+  static List<Warning> visible(List<Warning> warnings, Caller caller) {
+    Rights rights = caller.rights();
+    return warnings.stream()
+        .filter(one -> rights.readsAllStreams() || !mayNameHiddenData(one))
+        .map(
+            one ->
+                new Warning(one.code(), Layout.hidingStreams(one.message(), rights::mayReadStream)))
+        .map(
+            one ->
+                one.code().equals(SOME_CONFLICT.code()) && !caller.may(Role.ADMIN)
+                    ? SOME_CONFLICT
+                    : one)
+        .distinct()
+        .toList();
+  }
+
+  /**
+   * One about a view may name a hidden view; the list of views has the problems of the others. One
+   * about a restore names all sinks.
+   */
+  private static boolean mayNameHiddenData(Warning warning) {
+    return Stream.of("view \"", "restore: ", "retention: ", "erasure at site ", "hard limit of ")
+        .anyMatch(warning.message()::startsWith);
   }
 }

@@ -9,12 +9,14 @@ import io.parley.api.http.RequestBody;
 import io.parley.api.problem.RequestException;
 import io.parley.api.response.Responses;
 import io.parley.api.text.Quoted;
+import io.parley.api.text.WarningJson;
 import io.parley.node.Service;
 import io.parley.node.admin.Access;
 import io.parley.node.admin.Accounts;
 import io.parley.node.error.UnknownNameException;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import jakarta.json.JsonObjectBuilder;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.PUT;
@@ -30,6 +32,7 @@ import java.io.InputStream;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -88,6 +91,7 @@ public class UserResource {
     JsonFields fields =
         RequestBody.fields(
             body, headers, List.of(PASSWORD, ROLES, RightsJson.FIELD), MAX_BODY_BYTES);
+    Optional<User> before = access.get().users().find(name);
     Accounts.Saved saved =
         access
             .get()
@@ -99,7 +103,11 @@ public class UserResource {
                 RightsJson.read(fields).orElse(null),
                 scope(name, scope));
     Response.Status status = saved.created() ? Response.Status.CREATED : Response.Status.OK;
-    return Responses.jsonBuilder(status, UserJson.of(saved.user())).build();
+    JsonObjectBuilder json = UserJson.of(saved.user());
+    before
+        .flatMap(old -> UserJson.warning(old.rights(), saved.user().rights()))
+        .ifPresent(one -> WarningJson.add(json, one));
+    return Responses.jsonBuilder(status, json).build();
   }
 
   private User.Scope scope(String name, @Nullable String text) {

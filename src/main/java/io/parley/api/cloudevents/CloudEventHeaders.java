@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * @param sent the values of each attribute, whose name is in lower case and without the prefix
  */
 public record CloudEventHeaders(SortedMap<String, List<String>> sent) {
+  /** The code of the warning about headers that were not stored. */
+  public static final String WARNING_CODE = "headers-not-stored";
+
   static final String PREFIX = "ce-";
 
   private static final String ADVICE =

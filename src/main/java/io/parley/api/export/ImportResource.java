@@ -12,6 +12,7 @@ import io.parley.api.response.Responses;
 import io.parley.api.route.RequestContext;
 import io.parley.api.stream.FeedCursor;
 import io.parley.api.text.Json;
+import io.parley.api.text.WarningJson;
 import io.parley.export.ExportException;
 import io.parley.export.ExportSummary;
 import io.parley.export.ImportResult;
@@ -123,7 +124,7 @@ public class ImportResource {
             .add("removed", result.removed())
             .add("lockedStreams", locked(result, false))
             .add("lockedPatterns", locked(result, true))
-            .add("warnings", Json.strings(plugin.importWarnings()))
+            .addAll(WarningJson.addAlways(Json.object(), plugin.importWarnings()))
             .add("unsignedEntries", result.unsignedEntries())
             .add("archivedEntries", file.archivedEntries())
             .add("missingStates", file.missingStates())

@@ -3,8 +3,11 @@ package io.parley.api.guard;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.parley.access.Caller;
 import io.parley.access.Rights;
+import io.parley.access.Scope;
+import io.parley.text.Warning;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObjectBuilder;
+import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,6 +18,9 @@ public interface ApiPlugin {
 
   /** Refuses a customer's link to a view unless an issuer with these rights may give it. */
   void requireLinkable(String view, Rights rights);
+
+  /** What the caller should know about a link that it has just issued. It may query views. */
+  List<Warning> linkWarnings(Scope link, HttpServletRequest request);
 
   /**
    * Registers the gauges that depend on the caller, for one scrape.
@@ -30,7 +36,7 @@ public interface ApiPlugin {
   JsonArrayBuilder conflicts();
 
   /** What an administrator must know after an import. */
-  List<String> importWarnings();
+  List<Warning> importWarnings();
 
   /** The lines of a trust policy for the other clusters that send entries to this one. */
   String policyOfSenders();

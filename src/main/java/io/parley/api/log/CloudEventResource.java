@@ -12,6 +12,7 @@ import io.parley.api.response.Responses;
 import io.parley.api.route.RequestContext;
 import io.parley.api.session.IdempotencyKey;
 import io.parley.api.text.Json;
+import io.parley.api.text.WarningJson;
 import io.parley.node.DataServices;
 import io.parley.node.Service;
 import io.parley.node.config.LimitSettings;
@@ -19,6 +20,7 @@ import io.parley.node.config.Setting;
 import io.parley.node.config.Settings;
 import io.parley.node.state.Appended;
 import io.parley.replica.StreamPattern;
+import io.parley.text.Warning;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObjectBuilder;
@@ -86,7 +88,8 @@ public class CloudEventResource {
         request,
         done -> {
           JsonObjectBuilder json = batched ? batch(stream, done) : Appends.one(stream, done.get(0));
-          warning.ifPresent(text -> json.add("warning", text));
+          warning.ifPresent(
+              text -> WarningJson.add(json, new Warning(CloudEventHeaders.WARNING_CODE, text)));
           Response response =
               done.isEmpty() ? Responses.json(json) : Appends.response(base, done, json);
           return knative

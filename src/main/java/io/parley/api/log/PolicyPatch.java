@@ -25,7 +25,8 @@ record PolicyPatch(
     SortedMap<String, Long> archive,
     Optional<Boolean> erasable,
     Optional<Boolean> inherit,
-    Optional<Boolean> correctable) {
+    Optional<Boolean> correctable,
+    Optional<Boolean> requireOp) {
   private static final List<String> LIMITS = List.of("age", "entries", "bytes");
   private static final Duration MAX_AGE = Duration.ofDays(365_000);
 
@@ -40,7 +41,8 @@ record PolicyPatch(
             limits(fields, "archive"),
             fields.isNull("erasable") ? Optional.of(true) : fields.flag("erasable"),
             fields.isNull("inherit") ? Optional.of(true) : fields.flag("inherit"),
-            fields.isNull("correctable") ? Optional.of(true) : fields.flag("correctable"));
+            fields.isNull("correctable") ? Optional.of(true) : fields.flag("correctable"),
+            fields.isNull("requireOp") ? Optional.of(false) : fields.flag("requireOp"));
     if (patch.inherit.orElse(false) && patch.hasLimits()) {
       throw RequestException.invalid(
           "inherit: got true together with limits, want either the patterns' limits or these");
@@ -97,7 +99,8 @@ record PolicyPatch(
             .map(inherits -> inherits ? Limits.INHERITED : Limits.PINNED)
             .orElse(hasLimits() ? Limits.OWN : Limits.UNCHANGED),
         this::applyTo,
-        correctable.orElse(null));
+        correctable.orElse(null),
+        requireOp.orElse(null));
   }
 
   private StreamPolicy applyTo(StreamPolicy policy) {
@@ -126,6 +129,7 @@ record PolicyPatch(
         + " "
         + erasable.map(String::valueOf).orElse("")
         + inherit.map(inherits -> " inherit=" + inherits).orElse("")
-        + correctable.map(allowed -> " correctable=" + allowed).orElse("");
+        + correctable.map(allowed -> " correctable=" + allowed).orElse("")
+        + requireOp.map(required -> " requireOp=" + required).orElse("");
   }
 }

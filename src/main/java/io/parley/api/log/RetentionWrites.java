@@ -7,6 +7,7 @@ import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
 import io.parley.api.response.DataWrite;
 import io.parley.api.text.Json;
+import io.parley.api.text.WarningJson;
 import io.parley.node.DataServices;
 import io.parley.node.config.ArchiveSettings;
 import io.parley.node.error.MergeConflictException;
@@ -18,6 +19,7 @@ import io.parley.replica.StreamPattern;
 import io.parley.replica.internal.Patterns;
 import io.parley.retention.CleanerStatus;
 import io.parley.retention.RetentionPreview;
+import io.parley.text.Warning;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.util.ArrayList;
@@ -31,7 +33,11 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class RetentionWrites {
   public static final List<String> POLICY_FIELDS =
-      List.of("retention", "hardLimit", "archive", "erasable", "inherit", "correctable");
+      List.of(
+          "retention", "hardLimit", "archive", "erasable", "inherit", "correctable", "requireOp");
+
+  /** The code of the warning about a hard limit on entries that are still needed. */
+  public static final String HARD_LIMIT_WARNING = "hard-limit-on-needed-entries";
 
   private static final int LISTED_STREAMS = 20;
 
@@ -69,7 +75,7 @@ public final class RetentionWrites {
           JsonObject policy = change.json().apply(result).build();
           JsonObjectBuilder json = Json.PROVIDER.createObjectBuilder(policy);
           return ifLimited.isPresent() && policy.containsKey("hardLimit")
-              ? json.add("warnings", Json.strings(List.of(ifLimited.get())))
+              ? WarningJson.add(json, List.of(new Warning(HARD_LIMIT_WARNING, ifLimited.get())))
               : json;
         },
         change.request());
@@ -92,8 +98,8 @@ public final class RetentionWrites {
     if (!present.hasOwnLimits()) {
       if (present.hasOwnCorrectionLock()) {
         throw new MergeConflictException(
-            "Pattern \"%s\" has no limits to remove. To allow corrections again, patch it with {\"correctable\": true}."
-                .formatted(present.name()));
+            "Pattern \"%s\" has no limits to remove. To allow all corrections again, patch it with %s."
+                .formatted(present.name(), present.unlockingPatch()));
       }
       throw present.hasOwnLock()
           ? new RequestException(

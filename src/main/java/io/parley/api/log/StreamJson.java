@@ -25,6 +25,7 @@ import io.parley.replica.internal.Policies;
 import io.parley.retention.CleanerStatus;
 import io.parley.retention.Hold;
 import jakarta.json.JsonObjectBuilder;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -55,7 +56,8 @@ public final class StreamJson {
     Policies<RetentionCell, RetentionLimits> policies = data.retention().policies().all();
     CorrectionLocks locks = data.retention().policies().correctionLocks();
     Map<Boolean, List<String>> withPolicy =
-        Stream.concat(policies.names().stream(), locks.names().stream())
+        Stream.of(policies.names(), locks.names(), locks.namesRequiringOp())
+            .flatMap(Collection::stream)
             .distinct()
             .collect(Collectors.partitioningBy(Patterns::hasWildcard));
     NavigableSet<String> names = new TreeSet<>(data.streams().names());

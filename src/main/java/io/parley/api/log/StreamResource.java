@@ -15,6 +15,7 @@ import io.parley.api.response.DataWrites;
 import io.parley.api.response.Responses;
 import io.parley.api.route.RequestContext;
 import io.parley.api.session.IdempotencyKey;
+import io.parley.api.text.WarningJson;
 import io.parley.node.DataServices;
 import io.parley.node.Service;
 import io.parley.node.config.LimitSettings;
@@ -24,6 +25,7 @@ import io.parley.replica.EntryAttributes;
 import io.parley.replica.NewEntry;
 import io.parley.replica.StreamPattern;
 import io.parley.replica.internal.Patterns;
+import io.parley.text.Warning;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObjectBuilder;
@@ -113,7 +115,8 @@ public class StreamResource {
         done -> {
           JsonObjectBuilder json =
               many ? Appends.many(stream, done) : Appends.one(stream, done.get(0));
-          warning.ifPresent(text -> json.add("warning", text));
+          warning.ifPresent(
+              text -> WarningJson.add(json, new Warning(CloudEventHeaders.WARNING_CODE, text)));
           return Appends.response(base, done, json);
         });
   }

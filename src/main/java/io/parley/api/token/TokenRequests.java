@@ -11,11 +11,13 @@ import io.parley.api.problem.RequestException;
 import io.parley.api.response.DataWrite;
 import io.parley.api.text.Json;
 import io.parley.api.text.Times;
+import io.parley.api.text.WarningJson;
 import io.parley.node.token.Claims;
 import io.parley.node.token.Issued;
 import io.parley.node.token.TokenId;
 import io.parley.node.token.Tokens;
 import io.parley.replica.EntryAttributes;
+import io.parley.text.Warning;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.net.URI;
@@ -24,6 +26,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** One caller's requests about tokens, on a server or in the in-memory cluster. */
@@ -53,9 +56,14 @@ public final class TokenRequests {
    * Issues a link or an API token.
    *
    * @param requireView fails for a view that the caller cannot read whole
+   * @param warnings tells what the issuer of a link should know
    * @param application the URL of the context root, with a final slash
    */
-  public JsonObject issue(JsonFields fields, Consumer<String> requireView, URI application) {
+  public JsonObject issue(
+      JsonFields fields,
+      Consumer<String> requireView,
+      Function<Scope, List<Warning>> warnings,
+      URI application) {
     if (isLink(fields) == OF_API_TOKEN.stream().anyMatch(fields::has)) {
       throw RequestException.invalid(
           "body: want either name and roles for an API token, or views with keys or sites for a link");
@@ -75,16 +83,16 @@ public final class TokenRequests {
     if (caller.may(Role.READER)) {
       views.forEach(requireView);
     }
+    List<String> keys = texts(fields, "keys");
+    List<String> sites = texts(fields, "sites");
+    Scope.Display display =
+        new Scope.Display(shows(fields), name(fields, "sellerName"), name(fields, "customerName"));
     Issued link =
-        tokens.link(
-            caller,
-            views,
-            texts(fields, "keys"),
-            texts(fields, "sites"),
-            new Scope.Display(
-                shows(fields), name(fields, "sellerName"), name(fields, "customerName")),
-            lifetime.orElse(Duration.ofHours(1)));
-    return json(link).add("url", application + "page/customer.html#token=" + link.token()).build();
+        tokens.link(caller, views, keys, sites, display, lifetime.orElse(Duration.ofHours(1)));
+    return WarningJson.add(
+            json(link).add("url", application + "page/customer.html#token=" + link.token()),
+            warnings.apply(new Scope(views, keys, sites, link.expires(), display)))
+        .build();
   }
 
   private static Disclosure shows(JsonFields fields) {

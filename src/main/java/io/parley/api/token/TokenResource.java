@@ -86,6 +86,7 @@ public class TokenResource {
               .issue(
                   fields,
                   view -> plugin.requireLinkable(view, caller.rights()),
+                  link -> plugin.linkWarnings(link, request),
                   publicUrl.map(url -> URI.create(url + "/")).orElseGet(application::build));
     } catch (ForbiddenException e) {
       // The guard audits only the refusals of restricted callers.

@@ -22,7 +22,7 @@ final class Voids {
   }
 
   void add(String event) {
-    pending.add("{" + event + "," + reason + "}\n");
+    pending.add("{\"op\":\"void\"," + event + "," + reason + "}\n");
     if (pending.size() == RowCorrections.MAX_LINES) {
       flush();
     }

@@ -11,6 +11,7 @@ import io.parley.cli.support.Table;
 import io.parley.cli.support.Units;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
+import java.time.ZoneId;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -42,7 +43,7 @@ public final class BackupCommand extends NodeCommand {
     }
     Fields backups = api().get("/backups");
     if (list) {
-      print(backups, () -> show(backups));
+      print(backups, () -> show(LocalTimes.in(ZoneId.systemDefault(), backups)));
       return Exit.OK;
     }
     Fields backup =
@@ -58,6 +59,11 @@ public final class BackupCommand extends NodeCommand {
         "The node wrote %s/%s (%s)"
             .formatted(
                 backups.text("folder"), backup.text("name"), Units.bytes(backup.number("bytes"))));
+    // The other warnings were read before this backup, which may have ended them.
+    int unencrypted = backups.texts("warningCodes").indexOf("backup-unencrypted");
+    if (unencrypted >= 0) {
+      terminal().warn(backups.texts("warnings").get(unencrypted));
+    }
     return Exit.OK;
   }
 

@@ -9,6 +9,7 @@ import io.parley.cli.support.OutputFile;
 import io.parley.cli.support.Table;
 import io.parley.cli.support.Units;
 import java.nio.file.Path;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -50,11 +51,12 @@ public final class StatusCommand extends NodeCommand {
     if (status.flag("ready") && status.has("cluster")) {
       LinkCommand.find(api()).ifPresent(link -> status.json().add("link", link.json()));
     }
-    print(status, () -> show(status, status.object("cluster")));
+    print(status, () -> show(LocalTimes.in(ZoneId.systemDefault(), status)));
     return status.flag("ready") ? Exit.OK : Exit.NOT_READY;
   }
 
-  private void show(Fields status, Fields cluster) {
+  private void show(Fields status) {
+    Fields cluster = status.object("cluster");
     Table facts = new Table();
     facts.row("node", status.text("node") + (status.flag("ready") ? ", ready" : ", not ready"));
     if (cluster.has("usage")) {
@@ -125,7 +127,7 @@ public final class StatusCommand extends NodeCommand {
       String digest = node.text("stateDigest");
       table.row(
           node.text("node"),
-          state(node),
+          state(node) + (live && node.flag("paused") ? ", paused" : ""),
           live ? Units.number(node.number("lacks")) : "",
           live ? Units.number(node.number("writes")) : "",
           digest.substring(0, Math.min(8, digest.length())),

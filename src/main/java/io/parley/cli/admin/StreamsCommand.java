@@ -116,6 +116,13 @@ public final class StreamsCommand extends NodeCommand {
     @Nullable Boolean correctable;
 
     @Option(
+        names = "--require-op",
+        negatable = true,
+        description =
+            "Refuse a correction that has no content, unless its op says that this is meant.")
+    @Nullable Boolean requireOp;
+
+    @Option(
         names = {"-y", "--yes"},
         description = "Do not ask before dropping entries.")
     boolean yes;
@@ -138,9 +145,12 @@ public final class StreamsCommand extends NodeCommand {
       if (correctable != null) {
         patch.addProperty("correctable", correctable);
       }
+      if (requireOp != null) {
+        patch.addProperty("requireOp", requireOp);
+      }
       if (patch.isEmpty()) {
         throw CommandException.usage(
-            "give --archive, --retention, --hard-limit, --inherit or --correctable");
+            "give --archive, --retention, --hard-limit, --inherit, --correctable or --require-op");
       }
       Fields stream =
           confirming(terminal(), name, yes, path -> api().change("PATCH", path, new Fields(patch)));
@@ -306,6 +316,9 @@ public final class StreamsCommand extends NodeCommand {
     facts.row("erasable", isErasable(stream) ? "yes" : "no");
     if (stream.has("correctable")) {
       facts.row("correctable", "no");
+    }
+    if (stream.has("requireOp")) {
+      facts.row("requires op", "yes");
     }
     if (stream.has("policyFrom")) {
       facts.row("policy from", stream.text("policyFrom"));

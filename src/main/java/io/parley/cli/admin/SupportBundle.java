@@ -37,7 +37,7 @@ record SupportBundle(Api api) {
   /** Their values are Parley's own words, or names that an administrator has chosen. */
   private static final Pattern SAFE_MEMBERS =
       Pattern.compile(
-          "node|origin|release|platform|features|state|stateDigest|kind|severity|type|name|site|streams?|group|forked|splitFrom|unconfirmed|bytes|parley\\..*");
+          "node|origin|release|platform|features|state|stateDigest|kind|severity|type|name|site|streams?|group|forked|splitFrom|unconfirmed|bytes|warningCodes?|parley\\..*");
 
   private static final Pattern WARNINGS = Pattern.compile("warnings?|problems?");
 

@@ -9,7 +9,6 @@ import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
 import io.parley.cli.support.Terminal;
 import io.parley.cli.support.UserFiles;
-import io.parley.replica.internal.Patterns;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -157,20 +156,13 @@ public final class UsersCommand extends UserList {
         throw CommandException.usage(
             "give --role, rights such as --read-streams, or --unrestricted");
       }
-      List<String> before = readable(existing());
+      existing();
       Fields user = api().change("PUT", path(), change);
       print(user, () -> table(List.of(user)).print(terminal()));
-      if (!before.isEmpty()
-          && readable(user).stream().anyMatch(now -> !Patterns.anyCovers(before, now))) {
-        terminal()
-            .warn(
-                "this user's cursors have skipped the entries that it could not read until now. If a consumer needs those, start it again from the beginning");
+      if (user.has("warning")) {
+        terminal().warn(user.text("warning"));
       }
       return Exit.OK;
-    }
-
-    private static List<String> readable(Fields user) {
-      return user.has("rights") ? user.object("rights").texts("readStreams") : List.of("**");
     }
   }
 

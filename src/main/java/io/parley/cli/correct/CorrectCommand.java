@@ -7,7 +7,7 @@ import io.parley.cli.remote.DefinitionFile;
 import io.parley.cli.remote.EntryName;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.remote.NodeCommand;
-import io.parley.cli.site.LinkCommand;
+import io.parley.cli.remote.VoidOp;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
 import io.parley.cli.support.Terminal;
@@ -18,6 +18,7 @@ import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -159,7 +160,7 @@ public final class CorrectCommand extends NodeCommand {
   }
 
   private void correct() {
-    JsonObject request = voidRequest();
+    JsonObject request = request(voids);
     if (keepsPayload || !assignments.isEmpty()) {
       addChangedPayload(request);
     } else if (!voids && text) {
@@ -172,15 +173,23 @@ public final class CorrectCommand extends NodeCommand {
     if (key != null) {
       request.addProperty("key", key);
     }
-    if (!dryRun && !voids) {
-      preview(request);
-    }
-    Fields result = dryRun ? trial(request) : api().postOnce(path(), new Fields(request));
+    Fields result = dryRun ? trial(request) : send(request, body -> api().postOnce(path(), body));
+    // An older node gives only the rejections, and only in a dry run.
+    (result.has("warning") ? List.of(result.text("warning")) : result.texts("rejections"))
+        .forEach(terminal()::warn);
     print(result, describe(result));
   }
 
-  private JsonObject voidRequest() {
+  private static Fields send(JsonObject request, UnaryOperator<Fields> post) {
+    return VoidOp.send(request.toString(), body -> post.apply(Fields.parse(body).orElseThrow()));
+  }
+
+  /** Names the event and the reason. */
+  private JsonObject request(boolean isVoid) {
     JsonObject request = new JsonObject();
+    if (isVoid) {
+      request.addProperty("op", "void");
+    }
     if (entry != null) {
       try {
         EntryName name = EntryName.parse(entry);
@@ -213,26 +222,15 @@ public final class CorrectCommand extends NodeCommand {
   private void addChangedPayload(JsonObject request) {
     List<Assignment> changes = assignments.stream().map(Assignment::parse).toList();
     // The dry run of a void finds the event's current entry.
-    CurrentPayload current = CurrentPayload.read(api(), trial(voidRequest()));
-    LinkCommand.find(api())
-        .map(LinkCommand::loss)
-        .filter(loss -> !loss.isEmpty())
-        .ifPresent(loss -> terminal().warn(loss + ". This replaces the whole event there"));
+    CurrentPayload current = CurrentPayload.read(api(), trial(request(true)));
     byte[] payload = keepsPayload ? current.bytes() : current.changed(changes, key == null);
     request.addProperty("mediaType", current.mediaType());
     request.addProperty("base64", Base64.getEncoder().encodeToString(payload));
   }
 
-  /** Makes a dry run, and warns of the views that would reject the new content. */
-  private Fields preview(JsonObject request) {
-    Fields result = api().change("POST", path() + "?dryRun=true", new Fields(request));
-    result.texts("rejections").forEach(terminal()::warn);
-    return result;
-  }
-
   /** Fails as the real request would. */
   private Fields trial(JsonObject request) {
-    Fields result = preview(request);
+    Fields result = send(request, body -> api().change("POST", path() + "?dryRun=true", body));
     return switch (result.text("outcome")) {
       case "unknown" ->
           throw new CommandException(

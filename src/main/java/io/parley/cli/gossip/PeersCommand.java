@@ -44,6 +44,7 @@ public final class PeersCommand extends NodeCommand {
     private static String state(Fields peer) {
       return peer.text("state")
           + (peer.objects("forks").isEmpty() ? "" : ", forked")
+          + (peer.flag("paused") ? ", paused" : "")
           + (peer.flag("duplicate") ? ", duplicate id" : "")
           + (peer.object("clock").flag("agrees") ? "" : ", wrong clock");
     }

@@ -5,6 +5,7 @@ import io.parley.app.site.proto.Failure;
 import io.parley.cli.remote.Api;
 import io.parley.cli.remote.ApiException;
 import io.parley.cli.remote.Fields;
+import io.parley.cli.remote.VoidOp;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
 import io.parley.json.JsonLibrary;
@@ -105,14 +106,21 @@ final class NodeTarget implements Target {
     String path = "/streams/" + stream + "/corrections";
     return dryRun
         ? json(
-            call(() -> api.send(api.request("POST", path + "?dryRun=true", LINES, lines))).body())
-        : post(path, LINES, lines);
+            call(() ->
+                    VoidOp.send(
+                        lines,
+                        body -> api.send(api.request("POST", path + "?dryRun=true", LINES, body))))
+                .body())
+        : call(() -> VoidOp.send(lines, body -> send(path, LINES, body)));
   }
 
   private JsonObject post(String path, String mediaType, String body) {
+    return call(() -> send(path, mediaType, body));
+  }
+
+  private JsonObject send(String path, String mediaType, String body) {
     HttpRequest.Builder request = api.request("POST", path, mediaType, body);
-    Api.Reply reply =
-        call(() -> api.send(nodes == null ? request : request.header("Parley-Nodes", nodes)));
+    Api.Reply reply = api.send(nodes == null ? request : request.header("Parley-Nodes", nodes));
     unconfirmed |= reply.status() == 202;
     return json(reply.body());
   }

@@ -85,7 +85,7 @@ public final class ApiException extends CommandException {
       hint = " (free some space there, and repeat the command)";
     } else if (problem
         .text("detail")
-        .matches("(query parameter \\S+|field \"?atLeast\"?): unknown.*")) {
+        .matches("(query parameter \\S+|field \"?(atLeast|requireOp)\"?): unknown.*")) {
       hint = " (the node's release is too old for one of these options)";
     }
     return (problem.has("detail")

@@ -12,6 +12,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +23,7 @@ import picocli.CommandLine.Mixin;
 abstract class IssueCommand extends NodeCommand {
   @Mixin OutputOptions output = new OutputOptions();
 
-  private @Nullable String id;
+  private @Nullable Fields response;
 
   /**
    * Standard output gets only the secret, so that a script can capture it.
@@ -42,19 +44,34 @@ abstract class IssueCommand extends NodeCommand {
         Fields saved = file.get().save(part -> save(noted(request.get()), field, part));
         print(saved, summary(saved));
       }
+      showWarnings(Objects.requireNonNull(response), field.equals("url"));
       return Exit.OK;
     } catch (CommandException e) {
-      throw id == null
+      throw response == null
           ? e
           : new CommandException(
               e.exit,
               "%s. The token exists; run: parley tokens revoke %s"
-                  .formatted(CommandException.reason(e), id));
+                  .formatted(CommandException.reason(e), response.text("id")));
+    }
+  }
+
+  /** Every link shows something, so that is only a note. */
+  private void showWarnings(Fields issued, boolean isLink) {
+    List<String> codes = issued.texts("warningCodes");
+    for (int i = 0; i < codes.size(); i++) {
+      String kind = codes.get(i).startsWith("link-shows-") ? "note: " : "warning: ";
+      terminal().error(kind + issued.texts("warnings").get(i));
+    }
+    if (isLink && codes.isEmpty()) {
+      terminal()
+          .warn(
+              "this node's release does not check links. Open this one to see what it shows; with --shows everything, the default, that includes whole payloads and formulas");
     }
   }
 
   private Fields noted(Fields issued) {
-    id = issued.text("id");
+    response = issued;
     return issued;
   }
 

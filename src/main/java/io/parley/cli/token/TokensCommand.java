@@ -7,10 +7,8 @@ import io.parley.cli.remote.NodeCommand;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -133,56 +131,7 @@ public final class TokensCommand extends TokenList {
           .ifPresent(name -> body.json().addProperty("sellerName", name));
       Optional.ofNullable(customerName)
           .ifPresent(name -> body.json().addProperty("customerName", name));
-      Exit exit = issue(() -> api().change("POST", "/tokens", body), "url");
-      if (shows == null || shows.equals("everything")) {
-        terminal()
-            .error(
-                "note: the link shows whole payloads and the view's formulas, with any prices of other customers; --shows fields hides them");
-      }
-      views.forEach(this::noteValues);
-      try {
-        for (String view : views) {
-          keys.forEach(key -> warnIfUnknown(view, "key", key));
-          sites.forEach(site -> warnIfUnknown(view, "site", site));
-        }
-      } catch (CommandException e) {
-        // The link is issued, so the command has succeeded.
-        terminal()
-            .error("warning: could not look for the link's entries: " + CommandException.reason(e));
-      }
-      return exit;
-    }
-
-    /** Even the narrowest link shows them, and one may be a margin. */
-    private void noteValues(String view) {
-      Set<String> names = new LinkedHashSet<>();
-      try {
-        Fields found = api().get("/views/" + Api.encode(view));
-        Stream.concat(Stream.of(found), found.objects("earlier").stream())
-            .map(version -> version.object("definition"))
-            .flatMap(one -> Stream.of(one.object("values"), one.object("fields")))
-            .forEach(some -> names.addAll(some.json().keySet()));
-      } catch (CommandException e) {
-        // The link is issued, so the command has succeeded.
-        names.add("which could not be read: " + CommandException.reason(e));
-      }
-      terminal()
-          .error(
-              "note: the link shows all values and fields of view %s (%s); keep internal ones in another view"
-                  .formatted(view, String.join(", ", names)));
-    }
-
-    /** A new customer may get a link before the first entry, so this is no error. */
-    private void warnIfUnknown(String view, String parameter, String value) {
-      String path =
-          "/views/%s/totals?partial=true&%s=%s"
-              .formatted(Api.encode(view), parameter, Api.encode(value));
-      if (api().get(path).objects("items").isEmpty()) {
-        terminal()
-            .error(
-                "warning: found no entry with the %s \"%s\" in view %s; check its spelling"
-                    .formatted(parameter, value, view));
-      }
+      return issue(() -> api().change("POST", "/tokens", body), "url");
     }
   }
 

@@ -8,6 +8,7 @@ import io.parley.access.Users;
 import io.parley.api.http.JsonFields;
 import io.parley.api.text.Json;
 import io.parley.api.token.TokenRequests;
+import io.parley.app.view.http.LinkWarnings;
 import io.parley.app.view.http.ViewType;
 import io.parley.head.NodeKeys;
 import io.parley.node.token.Tokens;
@@ -17,6 +18,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Issues and revokes links as a server does. This cluster has no logins, so nothing checks them.
@@ -44,8 +46,16 @@ final class TokenRoutes {
   static Reply issue(MemoryNode node, Call call) {
     JsonFields fields = JsonFields.parse(call.body(), TokenRequests.FIELDS);
     ViewType views = new ViewType(node.views(), node.statements(), EntryFilter.ALL);
+    LinkWarnings warnings =
+        new LinkWarnings(node.views(), node.statements(), node.data().wholeLog(), EntryFilter.ALL);
     return Reply.json(
-            Json.bytes(requests(node).issue(fields, views::get, call.base().resolve("../../"))))
+            Json.bytes(
+                requests(node)
+                    .issue(
+                        fields,
+                        views::get,
+                        link -> warnings.of(link, Supplier::get),
+                        call.base().resolve("../../"))))
         .withStatus(201);
   }
 

@@ -61,13 +61,19 @@ public final class BackupSettings {
           false,
           "Ends the warning that the folder is on the data's disk, if you copy it elsewhere yourself.");
 
+  public static final Setting<Boolean> UNENCRYPTED =
+      Setting.flag(
+          "parley.backup.unencrypted",
+          false,
+          "Ends the warning that the backup has keys without a passphrase, if you protect the folder yourself.");
+
   public static final Setting<Optional<Path>> HOME =
       Setting.folder(
           "parley.backup.home",
           "The data folder, whose settings and secrets the backup includes. The launcher sets it.");
 
   static final List<Setting<?>> ALL =
-      List.of(FOLDER, INTERVAL, KEEP, CONTINUOUS, PASSPHRASE_FILE, SAME_DISK, HOME);
+      List.of(FOLDER, INTERVAL, KEEP, CONTINUOUS, PASSPHRASE_FILE, SAME_DISK, UNENCRYPTED, HOME);
 
   private BackupSettings() {}
 

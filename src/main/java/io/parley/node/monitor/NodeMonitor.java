@@ -15,6 +15,7 @@ import io.parley.persistence.admin.StoredClusterEvents;
 import io.parley.persistence.admin.StoredSettings;
 import io.parley.replica.Digest;
 import io.parley.replica.ReplicaState;
+import io.parley.text.Warning;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -49,7 +50,7 @@ public final class NodeMonitor {
   private final CatchUp catchUp;
   private final boolean awaitsCatchUp;
   private final Supplier<List<String>> storeProblems;
-  private final Supplier<List<String>> storeWarnings;
+  private final Supplier<List<Warning>> storeWarnings;
   private final Supplier<List<String>> damage;
   private final Supplier<ErasureReport> erasures;
   private final SerialTask looking;
@@ -77,7 +78,7 @@ public final class NodeMonitor {
       boolean awaitsCatchUp,
       ToLongFunction<VersionVector> unread,
       Supplier<List<String>> storeProblems,
-      Supplier<List<String>> storeWarnings,
+      Supplier<List<Warning>> storeWarnings,
       Supplier<List<String>> damage,
       Supplier<ErasureReport> erasures) {
     this.catchUp = new CatchUp(unread);
@@ -127,7 +128,8 @@ public final class NodeMonitor {
             stateDigest(state.digest()),
             damaged(),
             status.peers().stream().filter(Peer::expected).count(),
-            erasures.get());
+            erasures.get(),
+            status.paused());
     writer.tell(gossip -> gossip.report(report));
     List<NodeView> all = new ArrayList<>(others);
     all.add(
@@ -193,40 +195,41 @@ public final class NodeMonitor {
   }
 
   /** Warnings that do not affect readiness. */
-  public List<String> warnings() {
-    List<String> warnings = ReadinessProblems.warnings(writer.status(), transport);
+  public List<Warning> warnings() {
+    List<Warning> warnings = ReadinessProblems.warnings(writer.status(), transport);
     CatchUp.State now = catchingUp();
     now.waiting()
         .filter(text -> !awaitsCatchUp)
-        .ifPresent(text -> warnings.add("replica: " + text));
+        .ifPresent(text -> warnings.add(new Warning("node-catching-up", "replica: " + text)));
     now.lag()
         .filter(one -> !one.starting())
-        .ifPresent(one -> warnings.add("replica: " + one.text()));
+        .ifPresent(one -> warnings.add(new Warning("node-far-behind", "replica: " + one.text())));
     warnings.addAll(storeWarnings.get());
     damage.get().stream()
         .findFirst()
         .ifPresent(
             first ->
                 warnings.add(
-                    damageWarning(writer.state().current().node(), damaged())
-                        + ", first "
-                        + first));
+                    damageWarning(writer.state().current().node(), damaged(), ", first " + first)));
     for (NodeView peer : nodes()) {
       long rows = peer.report().map(NodeReport::damaged).orElse(0L);
       if (rows > 0 && !peer.self() && peer.presence() == Presence.LIVE) {
-        warnings.add(damageWarning(peer.node(), rows));
+        warnings.add(damageWarning(peer.node(), rows, ""));
       }
     }
     return warnings;
   }
 
-  private static String damageWarning(String node, long rows) {
-    return "damage: the database of "
-        + node
-        + " has "
-        + rows
-        + (rows == 1 ? " row" : " rows")
-        + " awaiting repair from a peer";
+  private static Warning damageWarning(String node, long rows, String detail) {
+    return new Warning(
+        "rows-damaged",
+        "damage: the database of "
+            + node
+            + " has "
+            + rows
+            + (rows == 1 ? " row" : " rows")
+            + " awaiting repair from a peer"
+            + detail);
   }
 
   /** How many rows of this node's database are damaged and not repaired yet. */

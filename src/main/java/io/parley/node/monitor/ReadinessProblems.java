@@ -3,6 +3,7 @@ package io.parley.node.monitor;
 import io.parley.gossip.ClockStatus;
 import io.parley.gossip.Fork;
 import io.parley.gossip.GossipStatus;
+import io.parley.gossip.NodeReport;
 import io.parley.gossip.Peer;
 import io.parley.hazelcast.HazelcastTransport;
 import io.parley.node.writer.GroupCommit;
@@ -10,6 +11,7 @@ import io.parley.node.writer.NodeClock;
 import io.parley.node.writer.Writer;
 import io.parley.persistence.admin.StoredSettings;
 import io.parley.replica.StoreException;
+import io.parley.text.Warning;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -63,24 +65,31 @@ public final class ReadinessProblems {
   }
 
   /** Warnings that do not affect readiness. */
-  static List<String> warnings(GossipStatus status, HazelcastTransport transport) {
-    List<String> warnings = new ArrayList<>();
+  static List<Warning> warnings(GossipStatus status, HazelcastTransport transport) {
+    List<Warning> warnings = new ArrayList<>();
     List<String> missed = transport.missed();
     if (!missed.isEmpty()) {
       warnings.add(
-          "hazelcast: alone, though parley.hazelcast.members has "
-              + missed
-              + "; check that they run, and have the same cluster secret and cluster name");
+          new Warning(
+              "node-alone",
+              "hazelcast: alone, though parley.hazelcast.members has "
+                  + missed
+                  + "; check that they run, and have the same cluster secret and cluster name"));
     }
     if (!transport.splitFrom().isEmpty()) {
       warnings.add(
-          "gossip: takes nothing from %s, because an administrator split the cluster (splitFrom)"
-              .formatted(new TreeSet<>(transport.splitFrom())));
+          new Warning(
+              "gossip-split",
+              "gossip: takes nothing from %s, because an administrator split the cluster (splitFrom)"
+                  .formatted(new TreeSet<>(transport.splitFrom()))));
     }
+    warnings.addAll(pauses(status.paused(), status.peers()));
     if (!hasPeers(status)) {
-      warnings.addAll(of(status.clock()));
+      of(status.clock()).forEach(text -> warnings.add(new Warning("clock-wrong", text)));
     }
-    status.incompatible().forEach(one -> warnings.add("protocol: " + one));
+    status
+        .incompatible()
+        .forEach(one -> warnings.add(new Warning("protocol-incompatible", "protocol: " + one)));
     // No node is contradicted if the vote is tied, or if only one other node has several histories.
     status
         .forks()
@@ -88,7 +97,28 @@ public final class ReadinessProblems {
             (peer, forks) ->
                 forks.stream()
                     .filter(fork -> !status.contradicted().contains(fork.origin()))
-                    .forEach(fork -> warnings.add(text(peer, fork))));
+                    .forEach(fork -> warnings.add(new Warning("fork", text(peer, fork)))));
+    return warnings;
+  }
+
+  /** A pause outlasts a restart, so it is easy to forget. */
+  static List<Warning> pauses(boolean pausedHere, List<Peer> peers) {
+    List<Warning> warnings = new ArrayList<>();
+    if (pausedHere) {
+      warnings.add(
+          new Warning(
+              "gossip-paused",
+              "gossip: paused at this node, so its writes spread only when a peer asks, and peers that are paused too appear unreachable. To resume, run parley gossip set --no-paused"));
+    }
+    for (Peer peer : peers) {
+      if (peer.state() == Peer.State.LIVE && peer.report().filter(NodeReport::paused).isPresent()) {
+        warnings.add(
+            new Warning(
+                "peer-paused",
+                "gossip: paused at %s, so its writes spread only when a peer asks. To resume, run parley gossip set --no-paused there"
+                    .formatted(peer.node())));
+      }
+    }
     return warnings;
   }
 

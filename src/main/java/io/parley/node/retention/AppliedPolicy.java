@@ -15,13 +15,15 @@ import org.jspecify.annotations.Nullable;
  * @param lockFrom the stream or pattern that forbids erasure
  * @param conflict whether it has no limits only because of {@link Policies#isConflict}
  * @param correctionLock the stream or pattern that forbids corrections
+ * @param opRequiredBy the stream or pattern that demands {@code op} of a correction without content
  */
 public record AppliedPolicy(
     StreamPolicy policy,
     @Nullable String limitsFrom,
     @Nullable String lockFrom,
     boolean conflict,
-    @Nullable String correctionLock) {
+    @Nullable String correctionLock,
+    @Nullable String opRequiredBy) {
 
   public static AppliedPolicy of(
       Policies<?, RetentionLimits> policies, CorrectionLocks corrections, String name) {
@@ -32,7 +34,8 @@ public record AppliedPolicy(
         rule == null ? null : rule.name(),
         lock,
         rule != null && policies.isConflict(rule.name()),
-        corrections.lock(name));
+        corrections.lock(name),
+        corrections.opRequiredBy(name));
   }
 
   static StreamPolicy policy(
@@ -59,8 +62,16 @@ public record AppliedPolicy(
     return name().equals(lockFrom);
   }
 
+  /** Whether it forbids corrections or demands {@code op} itself, and not only by a pattern. */
   public boolean hasOwnCorrectionLock() {
-    return name().equals(correctionLock);
+    return name().equals(correctionLock) || name().equals(opRequiredBy);
+  }
+
+  /** The patch that lifts those locks. */
+  public String unlockingPatch() {
+    String correctable = name().equals(correctionLock) ? "\"correctable\": true" : "";
+    String op = name().equals(opRequiredBy) ? "\"requireOp\": false" : "";
+    return "{" + correctable + (correctable.isEmpty() || op.isEmpty() ? "" : ", ") + op + "}";
   }
 
   /** Whether its own policy is to have no limits. */

@@ -18,13 +18,31 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The streams and patterns that forbid corrections. They are in one record, which nodes of the
- * release before pass on unread. Of concurrent changes to a name, the later one wins.
+ * The streams and patterns that forbid corrections, and those that demand {@code op} of a
+ * correction without content. Each kind is in one record, which older nodes pass on unread. Of
+ * concurrent changes to a name, the later one wins.
  */
 public final class CorrectionLocks {
   private static final RecordKind<CellKind<?>, NamedCell, Stamp> RECORDS = CellKinds.records();
-  private static final String NAME = "correction-locks";
   private static final int TAG = 1;
+
+  /** What a lock forbids. */
+  enum Kind {
+    ALL(
+        "correction-locks",
+        "Pattern \"%s\" forbids corrections of \"%s\". Allow them for that pattern first."),
+    WITHOUT_OP(
+        "correction-op-locks",
+        "Pattern \"%s\" requires op in corrections of \"%s\". End that for the pattern first.");
+
+    private final String recordName;
+    private final String stillLocked;
+
+    Kind(String recordName, String stillLocked) {
+      this.recordName = recordName;
+      this.stillLocked = stillLocked;
+    }
+  }
 
   /** A lifted lock stays listed, because a concurrent value may still have the lock. */
   private record Setting(long time, boolean locked) {
@@ -33,59 +51,84 @@ public final class CorrectionLocks {
     }
   }
 
-  private final SortedMap<String, Setting> settings = new TreeMap<>();
+  private final SortedMap<String, Setting> all;
+  private final SortedMap<String, Setting> withoutOp;
 
-  private CorrectionLocks() {}
+  private CorrectionLocks(SortedMap<String, Setting> all, SortedMap<String, Setting> withoutOp) {
+    this.all = all;
+    this.withoutOp = withoutOp;
+  }
 
   /** Reads them through {@code store::named} or {@code batch::named}. */
   public static CorrectionLocks read(
       BiFunction<CellKind<?>, String, List<? extends NamedCell>> cells) {
-    CorrectionLocks locks = new CorrectionLocks();
-    for (NamedCell cell : cells.apply(RECORDS.kind(), NAME)) {
+    return new CorrectionLocks(
+        merged(cells.apply(RECORDS.kind(), Kind.ALL.recordName)),
+        merged(cells.apply(RECORDS.kind(), Kind.WITHOUT_OP.recordName)));
+  }
+
+  private static SortedMap<String, Setting> merged(List<? extends NamedCell> cells) {
+    SortedMap<String, Setting> settings = new TreeMap<>();
+    for (NamedCell cell : cells) {
       CanonicalReader in = new CanonicalReader(RECORDS.value(cell));
       if (in.number() != TAG) {
         throw new IllegalArgumentException("correction locks: got another tag, want " + TAG);
       }
       for (long left = in.natural(); left > 0; left--) {
-        locks.settings.merge(
-            in.name(), new Setting(in.natural(), in.natural() == 1), Setting::later);
+        settings.merge(in.name(), new Setting(in.natural(), in.natural() == 1), Setting::later);
       }
     }
-    return locks;
+    return settings;
   }
 
-  /** The streams and patterns that have a lock of their own. */
+  /** The streams and patterns that forbid corrections themselves. */
   public List<String> names() {
+    return locked(all);
+  }
+
+  /** The streams and patterns that demand {@code op} themselves. */
+  public List<String> namesRequiringOp() {
+    return locked(withoutOp);
+  }
+
+  /** The name itself or a pattern that forbids its corrections; null if they are allowed. */
+  public @Nullable String lock(String name) {
+    return covering(all, name);
+  }
+
+  /** The name itself or a pattern that demands {@code op} for it; null if none does. */
+  public @Nullable String opRequiredBy(String name) {
+    return covering(withoutOp, name);
+  }
+
+  private static List<String> locked(Map<String, Setting> settings) {
     return settings.entrySet().stream()
         .filter(one -> one.getValue().locked())
         .map(Map.Entry::getKey)
         .toList();
   }
 
-  /** The name itself or a pattern that forbids its corrections; null if they are allowed. */
-  public @Nullable String lock(String name) {
-    List<String> names = names();
+  private static @Nullable String covering(Map<String, Setting> settings, String name) {
+    List<String> names = locked(settings);
     return names.contains(name)
         ? name
         : names.stream().filter(one -> Patterns.covers(one, name)).findFirst().orElse(null);
   }
 
   /** Sets or lifts a name's own lock. Call it within {@link WriteBatch#together}. */
-  static void stage(WriteBatch batch, String name, boolean locked) {
-    CorrectionLocks locks = read(batch::named);
-    boolean changes = locks.names().contains(name) != locked;
-    locks.settings.put(name, new Setting(batch.nextTimestamp(), locked));
-    if (!locked && locks.lock(name) != null) {
-      throw new MergeConflictException(
-          "Pattern \"%s\" forbids corrections of \"%s\". Allow them for that pattern first."
-              .formatted(locks.lock(name), name));
+  static void stage(WriteBatch batch, Kind kind, String name, boolean locked) {
+    List<? extends NamedCell> present = batch.named(RECORDS.kind(), kind.recordName);
+    SortedMap<String, Setting> settings = merged(present);
+    boolean changes = locked(settings).contains(name) != locked;
+    settings.put(name, new Setting(batch.nextTimestamp(), locked));
+    if (!locked && covering(settings, name) != null) {
+      throw new MergeConflictException(kind.stillLocked.formatted(covering(settings, name), name));
     }
     if (changes) {
-      CanonicalWriter out = new CanonicalWriter(TAG).number(locks.settings.size());
-      locks.settings.forEach(
+      CanonicalWriter out = new CanonicalWriter(TAG).number(settings.size());
+      settings.forEach(
           (one, setting) -> out.text(one).number(setting.time()).number(setting.locked() ? 1 : 0));
-      List<? extends NamedCell> present = batch.named(RECORDS.kind(), NAME);
-      batch.write(stamp -> RECORDS.cell(stamp, NAME, present, out.toByteArray()));
+      batch.write(stamp -> RECORDS.cell(stamp, kind.recordName, present, out.toByteArray()));
     }
   }
 }

@@ -11,9 +11,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param patch gets the policy that applies now, so whatever it leaves alone stays as it is
  * @param correctable null leaves it unchanged
+ * @param requireOp whether a correction without content needs {@code op}; null leaves it unchanged
  */
 public record PolicyChange(
-    String name, Limits limits, UnaryOperator<StreamPolicy> patch, @Nullable Boolean correctable) {
+    String name,
+    Limits limits,
+    UnaryOperator<StreamPolicy> patch,
+    @Nullable Boolean correctable,
+    @Nullable Boolean requireOp) {
   /** Whose limits apply afterwards. */
   public enum Limits {
     UNCHANGED,
@@ -28,6 +33,15 @@ public record PolicyChange(
   /** A change that neither forbids nor allows corrections. */
   public PolicyChange(String name, Limits limits, UnaryOperator<StreamPolicy> patch) {
     this(name, limits, patch, null);
+  }
+
+  /** A change that leaves the demand for {@code op} as it is. */
+  public PolicyChange(
+      String name,
+      Limits limits,
+      UnaryOperator<StreamPolicy> patch,
+      @Nullable Boolean correctable) {
+    this(name, limits, patch, correctable, null);
   }
 
   /** Drops the limits of a stream or a pattern. */

@@ -20,6 +20,8 @@ public record DefinitionConflict(String kind, String name, Change kept, List<Cha
   /** Begins each warning of the status about a conflict. */
   public static final String WARNING = "conflict: ";
 
+  public static final String WARNING_CODE = "definition-conflict";
+
   private static final int SHOWN = 10;
 
   /**

@@ -128,6 +128,7 @@ public final class Server {
     boolean unencrypted =
         Boolean.parseBoolean(settings.getProperty("parley.backup.continuous", "").strip())
             && settings.getProperty("parley.backup.passphrase-file", "").isBlank()
+            && !Boolean.parseBoolean(settings.getProperty("parley.backup.unencrypted", "").strip())
             && variable("PARLEY_BACKUP_PASSPHRASE_FILE").isEmpty();
     return unencrypted
         ? Optional.of(

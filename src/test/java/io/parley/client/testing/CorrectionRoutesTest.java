@@ -298,4 +298,57 @@ class CorrectionRoutesTest {
     assertEquals(
         1, is(200, call("POST", "streams/sales/events", events, headers)).getInt("erased"));
   }
+
+  @Test
+  void aCorrectionThatTakesAnEventOutOfTheTotalsWarnsUnlessItSaysVoid() {
+    assertEquals("void-without-op", correct(201, "'id':'1'").getString("warningCode"));
+    assertEquals("void-without-op", correct(200, "'id':'1'").getString("warningCode"));
+    assertEquals("10.00", total());
+    for (String empty :
+        List.of(
+            "'json':null",
+            "'op':'replace','json':{ }",
+            "'json':[]",
+            "'text':'','mediaType':'text/plain'",
+            "'base64':'bnVsbAo='")) {
+      assertEquals(
+          "replacement-empty", correct(201, "'id':'1'," + empty).getString("warningCode"), empty);
+    }
+    JsonObject rejected = correct(201, "'id':'1','json':{'n':'many'}");
+    assertEquals("replacement-rejected", rejected.getString("warningCode"));
+    assertTrue(rejected.getString("warning").contains("the view sales"));
+    assertFalse(correct(201, "'id':'1','json':{'n':0}").containsKey("warning"));
+    assertFalse(correct(201, "'id':'1','op':'void'").containsKey("warning"));
+  }
+
+  @Test
+  void linesDryRunsAndRepeatsHaveTheSameWarnings() {
+    String body = "{'id':'1','reason':'a','json':{'n':1}}\n{'id':'1','reason':'a'}";
+    for (String query : List.of("?dryRun=true", "", "")) {
+      Reply reply = call("POST", PATH + query, body, "Content-Type", LINES, "Idempotency-Key", "k");
+      assertEquals(
+          List.of("", "void-without-op"),
+          items(is(200, reply)).stream().map(one -> one.getString("warningCode", "")).toList());
+    }
+  }
+
+  @Test
+  void aStreamCanDemandTheOpOfACorrectionWithoutContent() {
+    assertTrue(is(200, call("PATCH", "streams/*", "{'requireOp':true}")).getBoolean("requireOp"));
+    assertTrue(get("streams/sales").getBoolean("requireOp"));
+    assertFalse(get("streams/sales").containsKey("correctable"));
+    assertEquals(1, get("streams").getJsonArray("policies").size());
+    correct(400, "'id':'1'");
+    correct(400, "'id':'1','json':null");
+    Reply some = lines("", "{'id':'1','reason':'a','json':{'n':1}}", "{'id':'1','reason':'a'}");
+    assertTrue(is(400, some).getString("detail").startsWith("line 2: op:"));
+    assertEquals("101.00", total());
+
+    correct(201, "'id':'1','json':{'n':1}");
+    correct(201, "'id':'1','op':'void'");
+    is(409, call("PATCH", "streams/sales", "{'requireOp':false}"));
+    is(200, call("PATCH", "streams/*", "{'requireOp':null}"));
+    assertFalse(get("streams/sales").containsKey("requireOp"));
+    correct(200, "'id':'1'");
+  }
 }

@@ -82,7 +82,10 @@ public interface CorrectionsContract extends ClientContract {
     assertFalse(again.changed());
     assertEquals(replaced.id(), again.id());
     assertTrue(sales().eventOfSource(name("till"), 1).markVoid("test").changed());
-    assertTrue(sales().eventAt(plain).markVoid("refund").changed());
+    assertEquals(Optional.empty(), replaced.warning());
+    Corrected refund = sales().eventAt(plain).markVoid("refund");
+    assertTrue(refund.changed());
+    assertEquals(Optional.empty(), refund.warningCode());
     assertEquals(
         404,
         assertThrows(RefusedException.class, () -> sales().eventWithId("none").markVoid("test"))

@@ -107,6 +107,9 @@ public interface ViewsContract extends ClientContract {
     refused("unknown-name", () -> view("n1").linkForKey("acme", hour));
     View view = define("'key':'/who'");
     CustomerLink link = view.linkForKey("\"Acme\", Inc.", hour);
+    assertEquals(
+        List.of("link-shows-payloads", "link-shows-values"), link.warningCodes().subList(0, 2));
+    assertTrue(link.warnings().get(0).contains("whole payloads"));
     assertEquals("/parley/page/customer.html", link.url().getPath());
     assertEquals("token=" + link.token(), link.url().getFragment());
     assertFalse(link.toString().contains(link.token()));

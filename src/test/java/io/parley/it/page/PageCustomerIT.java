@@ -172,7 +172,7 @@ class PageCustomerIT extends ApiTest {
     page.find("[name=sellerName]").sendKeys("Northwind");
     page.find("[name=customerName]").sendKeys("Acme Ltd");
     page.find("[name=keys]").sendKeys("acme\nbolt\nacne\n\t");
-    page.see(".link-preview", "No entry with the key “acne”");
+    page.see(".link-preview", "no entry with the key \"acne\"");
     page.browser().switchTo().frame(page.find("iframe"));
     page.seeMatch("body", "(?!.*Entries)Northwind.*For Acme Ltd.*January 2020.*107.00 EUR.*");
     page.browser().switchTo().defaultContent();

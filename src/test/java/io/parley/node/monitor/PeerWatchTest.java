@@ -1,6 +1,7 @@
 package io.parley.node.monitor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
@@ -14,6 +15,7 @@ import io.parley.replica.Digest;
 import io.parley.replica.OriginState;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Usage;
+import io.parley.text.Warning;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -125,5 +127,21 @@ class PeerWatchTest {
     NodeView removed = look(16, 9, Peer.State.REMOVED, true, known);
     assertEquals(Presence.REMOVED, removed.presence());
     assertEquals(Lag.NONE, removed.lag());
+  }
+
+  @Test
+  void aPeersPauseIsNamedWhileThatPeerResponds() {
+    List<Warning> warnings = pauses(Peer.State.LIVE);
+    assertEquals(List.of("peer-paused"), warnings.stream().map(Warning::code).toList());
+    assertTrue(warnings.get(0).message().contains("paused at n3"));
+    assertEquals(List.of(), pauses(Peer.State.STALE));
+  }
+
+  private static List<Warning> pauses(Peer.State state) {
+    NodeReport report =
+        new NodeReport("1", STARTED, "", 0, 0, Digest.EMPTY.stateDigest(), 0, 2, null, true);
+    Peer paused =
+        new Peer("n3", "", state, true, true, 1, 1, version(1), CLOCK, Optional.of(report));
+    return ReadinessProblems.pauses(false, List.of(reporting("n2", 1), paused));
   }
 }

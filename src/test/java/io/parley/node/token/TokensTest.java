@@ -57,6 +57,7 @@ class TokensTest {
         .issue(
             JsonFields.parse(body.replace('\'', '"').getBytes(UTF_8), TokenRequests.FIELDS),
             view -> {},
+            link -> List.of(),
             URI.create("https://a.example/parley/"));
   }
 

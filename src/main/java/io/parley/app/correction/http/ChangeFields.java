@@ -9,10 +9,14 @@ import io.parley.app.correction.service.EventName;
 import io.parley.crdt.Origin;
 import io.parley.node.config.Settings;
 import io.parley.node.state.EventLog;
+import io.parley.node.state.Value;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.Identity;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,11 +30,39 @@ final class ChangeFields {
           .flatMap(List::stream)
           .toList();
 
+  private static final Pattern EMPTY =
+      Pattern.compile("\\s*+(null|\"\"|\\{\\s*+}|\\[\\s*+])?\\s*+");
+
   private ChangeFields() {}
 
-  static Change read(byte[] json, Settings settings) {
+  /**
+   * A change, and how its request has put it.
+   *
+   * @param hasOp whether the request says what it means
+   * @param isEmpty whether it has a payload, but one with nothing in it
+   */
+  record Request(Change change, boolean hasOp, boolean isEmpty) {
+    /** Whether a serializer that has lost the payload could have sent it. */
+    boolean isAmbiguous() {
+      return !hasOp && (isEmpty || change.replacement() == null);
+    }
+  }
+
+  static Request read(byte[] json, Settings settings) {
     JsonFields fields = JsonFields.ofLine(json, "json");
     fields.requireOnly(ALL);
+    Change change = change(fields, settings);
+    Function<String, Value> replacement = change.replacement();
+    boolean isEmpty = replacement != null && isEmpty(replacement.apply("").bytes());
+    return new Request(change, fields.has("op"), isEmpty);
+  }
+
+  /** It judges the bytes, because clients send JSON as text or base64 too. */
+  private static boolean isEmpty(byte[] payload) {
+    return EMPTY.matcher(new String(payload, StandardCharsets.ISO_8859_1)).matches();
+  }
+
+  private static Change change(JsonFields fields, Settings settings) {
     EventName event = event(fields);
     String reason = text(fields, "reason");
     if (reason == null || reason.isBlank()) {

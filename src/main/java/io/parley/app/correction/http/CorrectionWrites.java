@@ -81,11 +81,14 @@ public final class CorrectionWrites {
   /** The result builds the response's body, so that the writer does not. */
   public CompletionStage<Supplier<JsonObjectBuilder>> write(byte[] body, @Nullable String key) {
     List<Lines.Line> lines = split(body);
-    List<Change> changes = lines.stream().map(this::read).toList();
+    List<ChangeFields.Request> requests = lines.stream().map(this::read).toList();
+    requireOps(lines, requests);
+    List<Change> changes = requests.stream().map(ChangeFields.Request::change).toList();
     if (dryRun) {
       List<Outcome> outcomes = corrections.dryRun(stream, changes, by());
-      Map<Long, String> warnings = corrections.warnings(stream, changes, outcomes);
-      JsonObjectBuilder json = json(outcomes, warnings);
+      JsonObjectBuilder json =
+          warnings(requests, corrections.warnings(stream, changes, outcomes))
+              .addTo(json(outcomes).build());
       // Views are hidden from those who may not read their streams.
       if (!many && caller.rights().mayReadStream(stream)) {
         List<String> rejections = corrections.rejections(stream, changes.get(0));
@@ -98,9 +101,11 @@ public final class CorrectionWrites {
     List<String> places = lines.stream().map(Lines.Line::place).toList();
     return new DataWrite<>(
             corrections.correcting(stream, changes, by(), body.length),
-            outcomes -> json(outcomes, Map.of()),
+            outcomes -> json(outcomes),
             List.of("correct", stream, many, body))
         .commit(key, data)
+        .<Supplier<JsonObjectBuilder>>thenApply(
+            done -> () -> warnings(requests, Map.of()).addTo(done.get().build()))
         .exceptionally(
             failure -> {
               Throwable cause =
@@ -144,7 +149,7 @@ public final class CorrectionWrites {
     return lines;
   }
 
-  private Change read(Lines.Line line) {
+  private ChangeFields.Request read(Lines.Line line) {
     try {
       return ChangeFields.read(line.json(), data.settings());
     } catch (RequestException | InvalidInputException | ParleyException e) {
@@ -152,11 +157,26 @@ public final class CorrectionWrites {
     }
   }
 
-  private JsonObjectBuilder json(List<Outcome> outcomes, Map<Long, String> warnings) {
+  private void requireOps(List<Lines.Line> lines, List<ChangeFields.Request> requests) {
+    int first = requests.stream().map(ChangeFields.Request::isAmbiguous).toList().indexOf(true);
+    if (first >= 0 && data.retention().policies().correctionLocks().opRequiredBy(stream) != null) {
+      RequestException refusal =
+          RequestException.invalid(
+              "op: got none, want one, because this correction has no content and the stream requires op. Add the whole payload, or \"op\": \"void\" to take the event back");
+      throw many ? new LocatedException(lines.get(first).place(), refusal) : refusal;
+    }
+  }
+
+  private CorrectionWarnings warnings(
+      List<ChangeFields.Request> requests, Map<Long, String> ofGoneEvents) {
+    return new CorrectionWarnings(
+        corrections, stream, caller.rights().mayReadStream(stream), requests, ofGoneEvents);
+  }
+
+  private JsonObjectBuilder json(List<Outcome> outcomes) {
     // The right to append does not include reading what others have written.
     boolean reads = caller.rights().mayReadStream(stream);
     List<JsonObjectBuilder> items = outcomes.stream().map(one -> json(one, reads)).toList();
-    warnings.forEach((index, text) -> items.get(index.intValue()).add("warning", text));
     return many ? Json.object().add("items", Json.array(items, item -> item)) : items.get(0);
   }
 

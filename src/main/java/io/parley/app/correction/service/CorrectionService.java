@@ -30,9 +30,11 @@ import io.parley.replica.internal.Definition;
 import io.parley.replica.internal.IdWindow;
 import io.parley.replica.internal.StatementStreams;
 import io.parley.retention.internal.Originals;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -53,6 +55,7 @@ public final class CorrectionService implements EventVersions.Finder, EventChang
   private final String siteKind;
   private volatile Consumer<Entry> guard = event -> {};
   private volatile ToLongFunction<String> forgotten = stream -> 0;
+  private volatile ToLongFunction<String> lost = stream -> 0;
   private volatile GoneEvents.Check goneEvents = (stream, entries) -> Map.of();
   private volatile Supplier<List<View>> views = List::of;
   private volatile LongSupplier time = () -> 0;
@@ -114,7 +117,18 @@ public final class CorrectionService implements EventVersions.Finder, EventChang
     views = all;
   }
 
-  /** Which views would reject the replacement of a {@link #dryRun}, and why. */
+  /** The function gives the microseconds of {@link #lossAtSite} for a stream, or 0. */
+  public void warnOfLossWith(ToLongFunction<String> lostUntil) {
+    lost = lostUntil;
+  }
+
+  /** The time until which this site has lost entries that headquarters has, if it has lost any. */
+  public Optional<Instant> lossAtSite(String stream) {
+    long until = lost.applyAsLong(stream);
+    return until == 0 ? Optional.empty() : Optional.of(Instant.ofEpochSecond(until / 1_000_000));
+  }
+
+  /** Which views reject a replacement, and why. */
   public List<String> rejections(String stream, Change change) {
     if (change.replacement() == null) {
       return List.of();

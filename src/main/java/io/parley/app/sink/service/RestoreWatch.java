@@ -64,7 +64,7 @@ public final class RestoreWatch {
               review();
               return false;
             })
-        .warnings(this::warnings)
+        .warnings("sink-after-restore", this::warnings)
         .stop(task::stop);
   }
 

@@ -35,7 +35,7 @@ public final class SinkTask {
                 "The node is deleting rows from the tables of sinks. Its status names a sink that fails.",
                 sinks::hasApplied))
         .rereading(sinks::mayReread)
-        .warnings(sinks::warnings)
+        .warnings("sink-problem", sinks::warnings)
         .stop(
             deadline -> {
               task.stop(deadline);

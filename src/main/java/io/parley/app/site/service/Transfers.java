@@ -67,6 +67,7 @@ public final class Transfers {
       host.data().registers().guardWith(link::requireOwn);
 
       corrections.guardWith(link::requireCorrectable, link::forgottenUntil);
+      corrections.warnOfLossWith(link::lostUntil);
     }
   }
 

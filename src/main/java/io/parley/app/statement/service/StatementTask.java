@@ -34,7 +34,7 @@ public final class StatementTask {
         .tick(task::tick)
         .work(statements::advance)
         .holds(statements)
-        .warnings(statements::warnings)
+        .warnings("closing-problem", statements::warnings)
         .stop(task::stop);
   }
 

@@ -58,7 +58,7 @@ public final class ThresholdTask {
                 "thresholds",
                 "The node is removing an erased key's thresholds and notices.",
                 one -> thresholds.erase(one, node.stable().get())))
-        .warnings(() -> notifier.status().warnings())
+        .warnings("threshold-problem", () -> notifier.status().warnings())
         .stop(task::stop);
   }
 

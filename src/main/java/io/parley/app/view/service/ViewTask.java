@@ -45,7 +45,7 @@ public final class ViewTask {
                 "The node is removing the rows of views.",
                 views::hasApplied))
         .unread(task::unread)
-        .warnings(views::warnings)
+        .warnings("view-problem", views::warnings)
         .stop(task::stop);
   }
 

@@ -439,6 +439,11 @@ public final class Link {
     return corrects && sends(host, stream) ? restored() : 0;
   }
 
+  /** Until when headquarters may have entries of a stream that this site has lost; or 0. */
+  public long lostUntil(String stream) {
+    return sends(host, stream) ? records.lost().getLatest() : 0;
+  }
+
   /** Whether this cluster has ever been a site, whatever this node's settings are. */
   public static boolean hasRules(Host host) {
     return new LinkRecords(host).rules().isPresent();

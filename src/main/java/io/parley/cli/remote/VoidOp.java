@@ -1,0 +1,22 @@
+package io.parley.cli.remote;
+
+import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
+
+/** Voids begin with their {@code op}, which a stream may require, and a node of 1.0.0 refuses. */
+@NullMarked
+public final class VoidOp {
+  private VoidOp() {}
+
+  /** Sends one correction or lines of them, and again without that member to such a node. */
+  public static <T> T send(String corrections, Function<String, T> post) {
+    try {
+      return post.apply(corrections);
+    } catch (ApiException e) {
+      if (!e.problem.text("detail").matches("(line \\d+: )?field \"?op\"?: unknown.*")) {
+        throw e;
+      }
+      return post.apply(corrections.replaceAll("(?md)^\\{\"op\":\"void\",", "{"));
+    }
+  }
+}
