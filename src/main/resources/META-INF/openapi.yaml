@@ -11367,14 +11367,15 @@ components:
         rejected: {type: integer, format: int64}
         voided: {type: integer, format: int64, description: 'The entries that corrections have voided or replaced'}
         bytes: {type: integer, format: int64, description: 'The size of its index at this node, if the caller may read all streams'}
-        rules: {type: integer, description: 'How it reads payloads. Rules 2 add JSON in texts, `*`, `NULL` and long texts to rules 1. Rules 3 give equal numbers one text, and formulas time zones and fractions of seconds'}
+        rules: {type: integer, description: 'How it reads payloads. Rules 2 add JSON in texts, `*`, `NULL` and long texts to rules 1. Rules 3 give equal numbers one text, and formulas time zones and fractions of seconds. Under rules 4, formulas compare times as times'}
         earlier: {type: array, items: {$ref: '#/components/schemas/EarlierDefinition'}, description: 'What it was before each change from a period on, the oldest first'}
         problem: {type: string, description: Why it is failing}
         definitionConflict: {type: string, description: 'What a concurrent change of its definition has lost, until the conflict is settled'}
         warnings: {type: array, items: {type: string}, description: 'The definitions of some periods that its last change has dropped, and the formulas that may not do what was meant'}
+        warningCodes: {type: array, items: {type: string}, description: 'The stable code of each warning, in the same order'}
     ViewOrDryRun:
       type: object
-      description: The fields of a View; after a dry run, only `items`, `warnings` and `dropped`
+      description: The fields of a View; after a dry run, only `items`, and `warnings` and `dropped` with their codes
       properties:
         name: {type: string}
         definition: {$ref: '#/components/schemas/ViewDefinition'}
@@ -11390,13 +11391,15 @@ components:
         rejected: {type: integer, format: int64}
         voided: {type: integer, format: int64, description: 'The entries that corrections have voided or replaced'}
         bytes: {type: integer, format: int64, description: 'The size of its index at this node, if the caller may read all streams'}
-        rules: {type: integer, description: 'How it reads payloads. Rules 2 add JSON in texts, `*`, `NULL` and long texts to rules 1. Rules 3 give equal numbers one text, and formulas time zones and fractions of seconds'}
+        rules: {type: integer, description: 'How it reads payloads. Rules 2 add JSON in texts, `*`, `NULL` and long texts to rules 1. Rules 3 give equal numbers one text, and formulas time zones and fractions of seconds. Under rules 4, formulas compare times as times'}
         earlier: {type: array, items: {$ref: '#/components/schemas/EarlierDefinition'}, description: 'What it was before each change from a period on, the oldest first'}
         problem: {type: string, description: Why it is failing}
         definitionConflict: {type: string, description: 'What a concurrent change of its definition has lost, until the conflict is settled'}
         items: {type: array, items: {$ref: '#/components/schemas/ViewEntry'}, description: 'The latest entries of its streams, newest first'}
-        warnings: {type: array, items: {type: string}, description: 'As in a View. After a dry run, the paths and conditions that match none of the latest entries'}
+        warnings: {type: array, items: {type: string}, description: 'As in a View, and those of this change. After a dry run, also the paths and conditions that match none of the latest entries'}
+        warningCodes: {type: array, items: {type: string}, description: 'The stable code of each warning, in the same order'}
         dropped: {type: array, items: {type: string}, description: 'After a dry run, the definitions of some periods that the change would drop'}
+        droppedCodes: {type: array, items: {type: string}, description: 'The stable code of each sentence in `dropped`'}
     ViewList:
       type: object
       required: [items]
@@ -11432,6 +11435,7 @@ components:
             expired: {type: boolean, description: True if entries of the selection may have expired or been lost}
         includesErased: {type: boolean, description: 'True if figures from a statement may include entries that were erased. Otherwise absent'}
         warnings: {type: array, items: {type: string}, description: Why the result may not be what was meant}
+        warningCodes: {type: array, items: {type: string}, description: 'The stable code of each warning, in the same order'}
     ViewEntry:
       allOf:
       - $ref: '#/components/schemas/Entry'
@@ -11455,6 +11459,7 @@ components:
         more: {type: boolean}
         partial: {type: boolean, description: True if the view has not reached the end of the log}
         warnings: {type: array, items: {type: string}, description: Why the result may not be what was meant}
+        warningCodes: {type: array, items: {type: string}, description: 'The stable code of each warning, in the same order'}
     Fates:
       type: object
       description: What has become of entries. Each is in exactly one count. A count that is unknown is null

@@ -1,11 +1,12 @@
 /** Comparisons and three-valued logic. An array meets a test if one of its elements does. */
 
 import {asDecimal, parseDecimal} from '../statement/decimal.js';
+import {timeOrder} from './dates.js';
 import {order} from './exact.js';
 import {codePointOrder} from './texts.js';
 import {booleanOf, commonType, demand, isNumeric, mayBeNumber, textOf} from './types.js';
 
-/** @import {Term, Type} from './types.js' */
+/** @import {Scope, Term, Type} from './types.js' */
 /** @typedef {boolean | null} Truth */
 /** @typedef {'=' | '<' | '<=' | '>' | '>='} Operator */
 
@@ -55,7 +56,7 @@ export function orderOf(type) {
   return {number: order, fraction: order, text: codePointOrder, boolean: (/** @type {boolean} */ one, /** @type {boolean} */ other) => Number(one) - Number(other)}[type];
 }
 
-/** @type {(operator: Operator, left: Term, right: Term) => (one: unknown, other: unknown) => Truth} compares what the two terms give */
+/** @type {(operator: Operator, left: Term, right: Term) => (one: unknown, other: unknown, scope: Scope) => Truth} compares what the two terms give */
 export function comparer(operator, left, right) {
   const type = commonType([left, right]);
   const ordered = orderOf(type);
@@ -78,17 +79,18 @@ export function comparer(operator, left, right) {
 
   const converters = [left, right].map(converter);
 
-  /** @type {(...values: unknown[]) => Truth} */
-  function compare(...values) {
+  /** @type {(scope: Scope, ...values: unknown[]) => Truth} */
+  function compare(scope, ...values) {
     const [one, other] = values.map((value, i) => (value === null ? null : converters[i](value)));
     if (one === null || other === null) {
       return null;
     }
-    return one !== undefined && other !== undefined && OPERATORS[operator](ordered(one, other));
+    const asTimes = typeof one === 'string' && typeof other === 'string' ? timeOrder(scope, [left, right], [one, other], operator !== '=') : undefined;
+    return one !== undefined && other !== undefined && OPERATORS[operator](asTimes ?? ordered(one, other));
   }
 
-  return (one, other) => {
+  return (one, other, scope) => {
     requireOneArray(one, other);
-    return anyElement(one, first => anyElement(other, second => compare(first, second)));
+    return anyElement(one, first => anyElement(other, second => compare(scope, first, second)));
   };
 }

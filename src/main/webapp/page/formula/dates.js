@@ -1,12 +1,18 @@
-/** The fields that `extract` takes from a date as it is written, and the conversion between zones. */
+/** The fields that `extract` takes from a time as it is written, the conversion between zones, and the order of times. */
 
 import {Mismatch, Unsupported} from '../proof.js';
 import {shown, stripped} from '../statement/json.js';
-import {wallTime, zoneOf} from '../statement/time.js';
+import {zoneOf} from '../statement/time.js';
+import {writtenTime} from './spellings.js';
+
+/** @import {WrittenTime} from './spellings.js' */
+/** @import {Scope, Term} from './types.js' */
 
 const DAY = 86_400_000;
-const MAX_OFFSET_MINUTES = 18 * 60;
-const FORM = /^(\d{4})[-/](\d\d?)[-/](\d\d?)(?:[T ](\d\d?):(\d\d)(?::(\d\d)(?:\.(\d+))?)?(?: ?(Z|UTC|([+-])(\d\d)(?::?([0-5]\d))?))?)?$/;
+
+/** The only spellings that the rules before 4 read. */
+const EARLIER_FORM = /^\d{4}[-/]\d\d?[-/]\d\d?(?:[T ]\d\d?:\d\d(?::[0-5]\d(?:\.\d+)?)?(?: ?(?:Z|UTC|[+-]\d\d(?::?\d\d)?))?)?$/;
+const YEAR_OR_MONTH = /^\d{4}(-\d\d)?$/;
 
 /** @type {Map<string | undefined, (wall: Date, offsetSeconds: number) => number>} */
 export const DATE_FIELDS = new Map([
@@ -21,25 +27,67 @@ export const DATE_FIELDS = new Map([
   ['epoch', (wall, offsetSeconds) => wall.getTime() / 1000 - offsetSeconds],
 ]);
 
-/** @type {(text: string) => {wall: Date, offset?: number, fraction: string}} the offset is in seconds */
-export function parseDate(text) {
-  const [, year = '0000', month = '', day = '', hour = '0', minute = '0', second = '0', digits = '', zone, sign, hours = 0, minutes = 0] = FORM.exec(stripped(text)) ?? [];
-  const wall = year === '0000' ? undefined : wallTime(year, month, day, hour, minute, second);
-  const offset = 60 * Number(hours) + Number(minutes);
-  if (wall === undefined || offset > MAX_OFFSET_MINUTES) {
+/** @type {(text: string, reading: number) => WrittenTime} */
+export function parseDate(text, reading) {
+  const time = writtenTime(text);
+  if (!time || !(reading >= 4 || EARLIER_FORM.test(stripped(text)))) {
     throw new Mismatch('extract', shown(text), 'a date such as 2027-01-31 09:30');
   }
-  return {wall: new Date(wall), offset: zone ? (sign === '-' ? -60 : 60) * offset : undefined, fraction: digits.slice(0, 9).replace(/0+$/, '')};
+  return time;
 }
 
-/** @type {(name: string) => (text: string) => string} gives the zone's local time for a time with an offset, and the time in UTC for a local one */
-export function atZone(name) {
+/** @param {Term} term */
+export function mayBeTime({type, literal}) {
+  // A number in quotes is more likely an id.
+  return literal === undefined ? type === 'text' || type === 'any' : writtenTime(literal)?.unix === false;
+}
+
+/** @type {(scope: Scope, terms: Term[], texts: string[], orders: boolean) => number | undefined} undefined unless both texts are compared as times */
+export function timeOrder({zoneOf: zoneOfName}, terms, texts, orders) {
+  if (!zoneOfName || texts[0] === texts[1] || !terms.every(mayBeTime)) {
+    return undefined;
+  }
+  const times = texts.map(writtenTime);
+  const [first, second] = times;
+  if (times.every(time => !time || time.unix)) {
+    return undefined;
+  }
+  if (!first || !second) {
+    const other = texts[first ? 1 : 0];
+    if (orders && !YEAR_OR_MONTH.test(other)) {
+      throw new Mismatch('operand', shown(other), 'a time');
+    }
+    return undefined;
+  }
+  const local = terms[times.findIndex(time => time?.offset === undefined)];
+  const zone = knownZone(local ? (local.zone ?? zoneOfName(local.name)) : 'UTC');
+  const [one, other] = [first, second].map(({wall, offset, fraction}) => {
+    const instant = wall.getTime() - 1000 * (offset ?? 0);
+    return BigInt(offset === undefined ? instant : instant + zone(instant)) * 1_000_000n + BigInt(fraction.padEnd(9, '0'));
+  });
+  return Math.sign(Number(one - other));
+}
+
+/** @param {string} name */
+function knownZone(name) {
+  const zone = zoneOf(name);
+  if (!zone) {
+    throw unknownZone(name);
+  }
+  return zone;
+}
+
+/** @param {string} name */
+const unknownZone = name => new Unsupported(`This browser does not know the time zone ${shown(name)}, which a formula of the statement needs.`);
+
+/** @type {(name: string, reading: number) => (text: string) => string} gives the zone's local time for a time with an offset, and the time in UTC for a local one */
+export function atZone(name, reading) {
   const zone = /^(UTC|GMT|.+\/.+)$/i.test(name) && zoneOf(name);
   if (!zone) {
-    throw new Unsupported(`This browser does not know the time zone ${shown(name)}, which a formula of the statement names.`);
+    throw unknownZone(name);
   }
   return text => {
-    const {wall, offset, fraction} = parseDate(text);
+    const {wall, offset, fraction} = parseDate(text, reading);
     const time = wall.getTime() - 1000 * (offset ?? 0);
     // A repeated local time has the offset from after the change, and a skipped one that from before it.
     const later = zone(time + DAY);

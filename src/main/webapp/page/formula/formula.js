@@ -15,16 +15,20 @@ import {applied, asBoolean, asNumber, asText, demand, fromJson} from './types.js
 /** @import {Decimal} from '../statement/decimal.js' */
 /** @import {Node} from './parser.js' */
 /** @import {Scope, Term, Type} from './types.js' */
-/** @typedef {{names: string[], run: (scope: Scope) => unknown}} Formula `names` begin the paths that it asks its scope for */
+/** @typedef {{names: string[], zone?: string, run: (scope: Scope) => unknown}} Formula `names` begin the paths that it asks its scope for */
 
 /** @type {(text: string, reading: number, numbers?: (plain: string) => unknown) => Formula} it gives null, a boolean, a string or a number, or an array or object of the payload */
 export function valueFormula(text, reading, numbers = String) {
   const tree = parse(text, reading);
   const term = termOf(tree);
   demand(term.type !== 'fraction');
-  const {run} = term.type === 'number' ? applied('text', [term], number => numbers(plain(withinLimits('result', number)))) : term;
-  return {names: namesIn(tree), run};
+  const spelled = reading >= 4 && endsInRound(tree) ? String : numbers;
+  const {run} = term.type === 'number' ? applied('text', [term], number => spelled(plain(withinLimits('result', number)))) : term;
+  return {names: namesIn(tree), zone: term.zone, run};
 }
+
+/** @type {(node: Node) => boolean} */
+const endsInRound = ({op, args}) => (op === 'sign +' ? endsInRound(args[0]) : op === 'round()' && args.length === 2);
 
 /** @type {(text: string, reading: number) => Formula} it gives null or a boolean */
 export function filterFormula(text, reading) {
@@ -40,7 +44,7 @@ const constant = (type, value) => ({type, run: () => value});
 
 /** @type {(node: Node) => Term} */
 function termOf(node) {
-  const {op, args, text = '', path = []} = node;
+  const {op, args, text = '', path = [], reading = 0} = node;
   switch (op) {
     case 'null':
       return constant('any', null);
@@ -52,7 +56,7 @@ function termOf(node) {
     case 'text':
       return {...constant('text', text), literal: text};
     case 'path':
-      return {type: 'any', run: scope => fromJson(scope(path))};
+      return {type: 'any', name: path[0], run: scope => fromJson(scope(path))};
     case '/':
       return division(args);
     case 'round()':
@@ -62,13 +66,13 @@ function termOf(node) {
     case 'extract()': {
       const field = known(DATE_FIELDS.get(text));
       return applied('number', [asText(termOf(args[0]))], date => {
-        const {wall, offset = 0, fraction} = parseDate(date);
+        const {wall, offset = 0, fraction} = parseDate(date, reading);
         const whole = integer(field(wall, offset));
         return node.fractions ? plus(whole, {units: BigInt(fraction), scale: fraction.length}) : whole;
       });
     }
     case 'at':
-      return applied('text', [asText(termOf(args[0]))], atZone(text));
+      return {...applied('text', [asText(termOf(args[0]))], atZone(text, reading)), zone: text};
     default:
       return known(OPERATIONS.get(op))(...args.map(termOf));
   }
@@ -113,7 +117,8 @@ function summation([array, summand = {op: 'path', args: [], path: []}, ...more])
     type: 'number',
     run(scope) {
       const elements = [decoded(scope(path))].flat().filter(element => !isBlank(element));
-      const numbers = elements.map(element => term.run(rest => follow(element, rest))).filter(number => number !== null);
+      const zoneOf = scope.zoneOf && (() => String(scope.zoneOf?.()));
+      const numbers = elements.map(element => term.run(Object.assign((/** @type {string[]} */ rest) => follow(element, rest), {zoneOf}))).filter(number => number !== null);
       return numbers.length === 0 ? null : numbers.reduce(plus);
     },
   };

@@ -1,6 +1,7 @@
 /** What each operator and function of a formula does with its operands. */
 
 import {anyElement, comparer, decided, isNull, orderOf, requireOneArray} from './comparison.js';
+import {timeOrder} from './dates.js';
 import {absolute, integer, minus, negated, plus, remainder, rounded, times} from './exact.js';
 import {joined, left, likeMatcher, lower, replace, right, splitPart, substring, trim, upper} from './texts.js';
 import {applied, asBoolean, asNumber, asText, asWhole, commonType, converted, demand, numberType, textOf} from './types.js';
@@ -39,7 +40,7 @@ const logical =
 /** @type {(operator: Operator) => Operation} */
 const comparison = operator => (one, other) => {
   const compare = comparer(operator, one, other);
-  return test(scope => compare(one.run(scope), other.run(scope)));
+  return test(scope => compare(one.run(scope), other.run(scope), scope));
 };
 
 /** @type {Operation} */
@@ -48,14 +49,14 @@ function between(subject, low, high) {
   return test(scope => {
     const [value, from, to] = [subject, low, high].map(term => term.run(scope));
     [from, to].forEach(bound => requireOneArray(value, bound));
-    return anyElement(value, element => decided(false, [above(element, from), below(element, to)], truth => truth));
+    return anyElement(value, element => decided(false, [above(element, from, scope), below(element, to, scope)], truth => truth));
   });
 }
 
 /** @type {(subject: Term, item: Term) => (value: unknown, scope: Scope) => boolean | null} whether a value of the subject equals the item */
 function equalTo(subject, item) {
   const equal = comparer('=', subject, item);
-  return (value, scope) => equal(value, item.run(scope));
+  return (value, scope) => equal(value, item.run(scope), scope);
 }
 
 /** @type {Operation} */
@@ -80,7 +81,7 @@ function distinct(one, other) {
   const equal = comparer('=', one, other);
   return test(scope => {
     const [first, second] = [one.run(scope), other.run(scope)];
-    return isNull(first) || isNull(second) ? isNull(first) !== isNull(second) : equal(first, second) !== true;
+    return isNull(first) || isNull(second) ? isNull(first) !== isNull(second) : equal(first, second, scope) !== true;
   });
 }
 
@@ -132,9 +133,20 @@ const extreme =
     const common = commonType(operands);
     const type = common === 'any' ? 'number' : common;
     const [terms, ordered] = [operands.map(operand => converted(type, operand)), orderOf(type)];
-    /** @type {(best: unknown, value: unknown) => unknown} */
-    const better = (best, value) => (value !== null && (best === null || sign * ordered(value, best) > 0) ? value : best);
-    return {type, run: scope => terms.map(term => term.run(scope)).reduce(better)};
+    return {
+      type,
+      run(scope) {
+        let [best, chosen] = [null, 0];
+        for (const [i, term] of terms.entries()) {
+          const value = term.run(scope);
+          const asTimes = type === 'text' && value !== null && best !== null ? timeOrder(scope, [operands[i], operands[chosen]], [value, best], true) : undefined;
+          if (value !== null && (best === null || sign * (asTimes ?? ordered(value, best)) > 0)) {
+            [best, chosen] = [value, i];
+          }
+        }
+        return best;
+      },
+    };
   };
 
 /** @type {(mode: 'ceil' | 'floor') => Operation} */

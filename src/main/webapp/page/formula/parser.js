@@ -10,6 +10,7 @@ import {tokensOf, unknownFormula} from './tokens.js';
  * @property {Node[]} args
  * @property {string} [text] of a literal, the field of `extract`, or the zone of `at`
  * @property {boolean} [fractions] whether `extract` keeps those of a second
+ * @property {number} [reading] the rules by which `extract` or `at` reads a time
  * @property {string[]} [path]
  */
 
@@ -119,7 +120,7 @@ export function parse(formula, reading) {
     while (take('at')) {
       expect('time');
       expect('zone');
-      time = {...node('at', time), text: next('text').text};
+      time = {...node('at', time), text: next('text').text, reading};
     }
     return time;
   }
@@ -175,7 +176,7 @@ export function parse(formula, reading) {
     expect('from');
     const date = expression();
     expect(')');
-    return {...node('extract()', date), text: field, fractions: field === 'second' || (field === 'epoch' && reading >= 3)};
+    return {...node('extract()', date), text: field, reading, fractions: field === 'second' || (field === 'epoch' && reading >= 3)};
   }
 
   /** @param {string} first */

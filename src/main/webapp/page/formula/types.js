@@ -8,7 +8,11 @@ import {unknownFormula} from './tokens.js';
 
 /** @import {Exact} from './exact.js' */
 /** @typedef {'number' | 'fraction' | 'text' | 'boolean' | 'any'} Type a fraction is a number that may not end */
-/** @typedef {(path: string[]) => unknown} Scope gives the JSON at a path */
+
+/**
+ * Gives the JSON at a path. From rules 4 on, `zoneOf` gives the zone of a time without an offset, by the name that has it, if any.
+ * @typedef {((path: string[]) => unknown) & {zoneOf?: (name?: string) => string}} Scope
+ */
 
 /**
  * A part of a formula. It gives null, or else an Exact, a string or a boolean as its type says. One of type `any` gives JSON.
@@ -16,6 +20,8 @@ import {unknownFormula} from './tokens.js';
  * @property {Type} type
  * @property {(scope: Scope) => any} run
  * @property {string} [literal] the text of a text literal
+ * @property {string} [name] the first step of a path
+ * @property {string} [zone] of an `at time zone`
  */
 
 const MAX_WHOLE = 1_000_000_000n;

@@ -47,7 +47,7 @@ const MEMBERS = [...TOTALS_MEMBERS, 'start', 'end', RULES, ...LISTS, CORRECTIONS
 const LATER_RULES = [2, 3, 4];
 
 /** The rules of reading that an opening may name. */
-const READINGS = [2, 3];
+const READINGS = [2, 3, 4];
 
 /** @type {(text: string, policy: Policy, progress: Progress) => Promise<Checked>} */
 export async function checkStatement(text, policy, progress) {

@@ -18,7 +18,7 @@ export const STATEMENT_WRITER = 'parley:statements';
 
 /**
  * @param {Signed} definition
- * @param {number} version of the rules of reading: 1 to 3
+ * @param {number} version of the rules of reading: 1 to 4
  * @returns {(entry: ProvedEntry) => Reading} the reader fails for an entry that the view does not count
  */
 export function readerOf(definition, version) {

@@ -2,11 +2,13 @@
 
 import {filterFormula, valueFormula} from '../formula/formula.js';
 import {unknownFormula} from '../formula/tokens.js';
+import {Unsupported} from '../proof.js';
 import {canonicalNumeral} from './decimal.js';
 import {memberOf, parseJson} from './json.js';
 import {follow} from './path.js';
 
 /** @import {Formula} from '../formula/formula.js' */
+/** @import {Scope} from '../formula/types.js' */
 /** @import {Signed} from './definition.js' */
 
 /**
@@ -26,7 +28,7 @@ const tokensOf = pointer =>
     .map(token => token.replaceAll('~1', '/').replaceAll('~0', '~'));
 
 /** @type {(definition: Signed, reading: number) => (payload: string | Uint8Array) => Source} */
-export function sourceOf({computed = {}, filter = 'true'}, reading) {
+export function sourceOf({computed = {}, filter = 'true', zone = 'UTC'}, reading) {
   const numbers = reading >= 3 ? canonicalNumeral : undefined;
   const formulas = new Map(Object.entries(computed).map(([name, text]) => [name, valueFormula(text, reading, numbers)]));
   const condition = filterFormula(filter, reading);
@@ -40,10 +42,13 @@ export function sourceOf({computed = {}, filter = 'true'}, reading) {
 
     /** @type {(what: string, formula: Formula | undefined, own?: string) => unknown} within its own formula, a name means the payload's member */
     function evaluate(what, formula, own) {
+      /** @type {Scope} */
+      const scope = ([name, ...rest]) => (name !== own && formulas.has(name) ? follow(resultOf(name), rest, numbers) : follow(root(), [name, ...rest], numbers));
+      scope.zoneOf = reading >= 4 ? name => (name === undefined || name === own ? zone : (formulas.get(name)?.zone ?? zone)) : undefined;
       try {
-        return formula?.run(([name, ...rest]) => (name !== own && formulas.has(name) ? follow(resultOf(name), rest, numbers) : follow(root(), [name, ...rest], numbers)));
+        return formula?.run(scope);
       } catch (failure) {
-        throw new Error(`${what}: ${/** @type {Error} */ (failure).message}`, {cause: failure});
+        throw failure instanceof Unsupported ? failure : new Error(`${what}: ${/** @type {Error} */ (failure).message}`, {cause: failure});
       }
     }
 

@@ -4,14 +4,14 @@ import {Mismatch} from '../proof.js';
 import {parseDecimal, unitsAt} from './decimal.js';
 import {shown, stripped} from './json.js';
 
-const MAX_CHARS = 80;
+export const MAX_CHARS = 80;
 const DAY = 86_400_000;
 const OFFSET = String.raw`(?: ?(Z|UTC|GMT|[+-]\d\d(?::?\d\d)?)(?: UTC|\[[\w/+-]+\])?)?`;
-const YEAR_FIRST = [
+export const YEAR_FIRST = [
   String.raw`(\d{4})[-/](\d\d?)[-/](\d\d?)(?:[T ](\d\d?):(\d\d)(?::(\d\d)(?:[.,](\d+))?)?${OFFSET})?`,
   String.raw`(\d{4})(\d\d)(\d\d)T(\d\d)(\d\d)(?:(\d\d)(?:[.,](\d+))?)?${OFFSET}`,
 ].map(form => new RegExp(`^${form}$`, 'i'));
-const UNIX = /^\d+(?:\.\d+)?(?:[eE]\+?\d\d?)?$/;
+export const UNIX = /^\d+(?:\.\d+)?(?:[eE]\+?\d\d?)?$/;
 const MONTH_NAME = /jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec/i;
 const FIXED_ZONE = /^(?:Z|UTC?|GMT)?(?:([+-])(\d\d):?(\d\d)?:?(\d\d)?)?$/i;
 

@@ -2,8 +2,10 @@ package io.parley.kafka;
 
 import io.parley.app.load.option.JsonText;
 import io.parley.app.view.Measure;
+import io.parley.app.view.TimeRules;
 import io.parley.app.view.ViewDefinition;
 import io.parley.crdt.InvalidInputException;
+import io.parley.text.Warning;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.util.HashSet;
@@ -105,6 +107,7 @@ final class RollUpView {
                         .formatted(value.name()));
     Stream<String> texts =
         view.texts().stream().limit(1).map(any -> "Roll-ups have no text to search.");
-    return Stream.of(averages, ties, texts).flatMap(some -> some).toList();
+    Stream<String> rules = TimeRules.warnings(view).stream().map(Warning::message);
+    return Stream.of(averages, ties, texts, rules).flatMap(some -> some).toList();
   }
 }

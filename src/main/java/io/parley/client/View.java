@@ -111,6 +111,13 @@ public final class View extends ViewQuery {
         .toList();
   }
 
+  /** The stable codes of the {@link #dryRunWarnings}, in the same order. */
+  public List<String> dryRunWarningCodes(String definition) {
+    JsonObject trial = Outcome.of(trial(definition));
+    return Stream.concat(trial.texts("droppedCodes").stream(), trial.texts("warningCodes").stream())
+        .toList();
+  }
+
   private CompletableFuture<JsonObject> trial(String definition) {
     return RepeatableCall.readView(
         nodes, MemberCalls.request("PUT", path + "?dryRun=true", definition));

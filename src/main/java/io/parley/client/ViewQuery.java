@@ -275,8 +275,16 @@ public class ViewQuery {
    * #where}. They are sentences for people.
    */
   public List<String> warnings() {
-    String query = selection.addTo(path + "/entries?limit=1");
-    return Outcome.of(RepeatableCall.readView(nodes, query)).texts("warnings");
+    return firstEntry().texts("warnings");
+  }
+
+  /** The stable codes of the {@link #warnings}, in the same order. */
+  public List<String> warningCodes() {
+    return firstEntry().texts("warningCodes");
+  }
+
+  private JsonObject firstEntry() {
+    return Outcome.of(RepeatableCall.readView(nodes, selection.addTo(path + "/entries?limit=1")));
   }
 
   /** What the totals of these entries lack, even if there are no totals. */
@@ -292,8 +300,8 @@ public class ViewQuery {
         .pages((int) Math.min(shape.limit, ViewPages.PAGE))
         .flatMap(
             page -> {
-              ViewOmissions omissions = new ViewOmissions(page);
-              return page.objects("items", total -> new ViewTotal(total, this, omissions)).stream();
+              ViewTotal.Notes notes = ViewTotal.Notes.of(page);
+              return page.objects("items", total -> new ViewTotal(total, this, notes)).stream();
             })
         .limit(shape.limit);
   }

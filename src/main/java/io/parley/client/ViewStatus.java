@@ -19,8 +19,11 @@ import java.util.Optional;
  * @param rejected how many have a time or a value that it cannot read
  * @param problem why it is failing
  * @param voided how many a correction has voided or replaced
- * @param warnings name the definitions of some periods that its last change has dropped, and a
- *     concurrent change that has lost
+ * @param warnings sentences for people about doubtful formulas, the definitions that its last
+ *     change has dropped, and a concurrent change that has lost. The result of a change also has
+ *     that change's own
+ * @param warningCodes the stable code of each warning, in the same order. A node before 1.2.0 gives
+ *     none
  */
 public record ViewStatus(
     String name,
@@ -35,7 +38,40 @@ public record ViewStatus(
     long rejected,
     Optional<String> problem,
     long voided,
-    List<String> warnings) {
+    List<String> warnings,
+    List<String> warningCodes) {
+  /** Without the codes of its warnings. */
+  public ViewStatus(
+      String name,
+      String definition,
+      Instant defined,
+      String state,
+      long lag,
+      double progress,
+      long entries,
+      long duplicates,
+      long conflicts,
+      long rejected,
+      Optional<String> problem,
+      long voided,
+      List<String> warnings) {
+    this(
+        name,
+        definition,
+        defined,
+        state,
+        lag,
+        progress,
+        entries,
+        duplicates,
+        conflicts,
+        rejected,
+        problem,
+        voided,
+        warnings,
+        List.of());
+  }
+
   /** Without warnings. */
   public ViewStatus(
       String name,
@@ -108,6 +144,7 @@ public record ViewStatus(
         view.number("rejected"),
         view.find("problem"),
         view.findNumber("voided").orElse(0),
-        view.texts("warnings"));
+        view.texts("warnings"),
+        view.texts("warningCodes"));
   }
 }

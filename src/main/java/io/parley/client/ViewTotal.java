@@ -14,14 +14,21 @@ import org.jspecify.annotations.Nullable;
  * groups and values are, whichever nodes computed them. Immutable.
  */
 public final class ViewTotal {
+  /** What a page says about all its totals. */
+  record Notes(ViewOmissions omissions, List<String> warnings, List<String> warningCodes) {
+    static Notes of(JsonObject page) {
+      return new Notes(new ViewOmissions(page), page.texts("warnings"), page.texts("warningCodes"));
+    }
+  }
+
   private final JsonObject total;
   private final ViewQuery query;
-  private final ViewOmissions omissions;
+  private final Notes notes;
 
-  ViewTotal(JsonObject total, ViewQuery query, ViewOmissions omissions) {
+  ViewTotal(JsonObject total, ViewQuery query, Notes notes) {
     this.total = total;
     this.query = query;
-    this.omissions = omissions;
+    this.notes = notes;
   }
 
   /** The start of its window, even if the query begins later; empty without a window. */
@@ -71,7 +78,17 @@ public final class ViewTotal {
 
   /** What the whole result that it belongs to lacks. */
   public ViewOmissions omissions() {
-    return omissions;
+    return notes.omissions();
+  }
+
+  /** Sentences for people about why the totals of its query may not be what was meant. */
+  public List<String> warnings() {
+    return notes.warnings();
+  }
+
+  /** The stable codes of the {@link #warnings}, in the same order. */
+  public List<String> warningCodes() {
+    return notes.warningCodes();
   }
 
   /** The entries behind it, newest first, as the view has them now. */

@@ -6,7 +6,7 @@ import {badge, hint, keyed, notice} from '../../ui.js';
 
 /** @import {Definition} from './draft.js' */
 /** @typedef {{entries: number, duplicates: number, conflicts: number, rejected: number, voided?: number}} Counts */
-/** @typedef {Counts & {name: string, definition: Definition, defined: string, state: string, lag: number, progress: number, rebuilding?: number, formulas?: import('./derived.js').StoredFormula[], rules?: number, bytes?: number, problem?: string, definitionConflict?: string, earlier?: {until: string, definition: Definition}[]}} Status */
+/** @typedef {Counts & {name: string, definition: Definition, defined: string, state: string, lag: number, progress: number, rebuilding?: number, formulas?: import('./derived.js').StoredFormula[], rules?: number, bytes?: number, problem?: string, definitionConflict?: string, warnings?: string[], earlier?: {until: string, definition: Definition}[]}} Status */
 
 /**
  * Rounded down, so that an unfinished view never shows 100%.
@@ -34,6 +34,7 @@ export function stateOf(status) {
 export function warnings(status, rejectedAddress) {
   const {state, problem, rejected, conflicts, definitionConflict} = status;
   const left = [rejected > 0 && count(rejected, 'rejected entry', 'rejected entries'), conflicts > 0 && count(conflicts, 'conflict')].filter(Boolean);
+  const doubts = (status.warnings ?? []).filter(text => text !== definitionConflict);
   const meanwhile =
     status.rebuilding === undefined
       ? 'Results are partial, and CSV is not available, until it has read the whole log.'
@@ -42,6 +43,7 @@ export function warnings(status, rejectedAddress) {
     state === 'filling' && keyed('/filling', notice('info', el('strong', {}, 'The view is filling'), el('p', {}, meanwhile))),
     state === 'failing' && keyed('/failing', notice('bad', el('strong', {}, 'The view does not advance'), el('p', {}, problem))),
     definitionConflict && keyed('/conflict', notice('warning', el('strong', {}, 'A concurrent change is lost'), el('p', {}, `${capitalised(definitionConflict)}.`))),
+    doubts.length > 0 && keyed('/doubts', notice('warning', el('strong', {}, 'Check the definition'), doubts.map(text => el('p', {}, text)))),
     left.length > 0 &&
       rejectedAddress &&
       keyed('/rejected', notice('warning', `Totals and searches leave out ${left.join(' and ')}. `, el('a', {href: rejectedAddress}, 'See the reasons'))),

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 @NullMarked
 class SiteTotalsTest {
   private static ViewTotal total(String json, View view) {
-    return new ViewTotal(Json.members(json), view, new ViewOmissions(Json.members("{}")));
+    return new ViewTotal(Json.members(json), view, ViewTotal.Notes.of(Json.members("{}")));
   }
 
   @Test

@@ -123,7 +123,7 @@ public record Heading(
         || rules > CORRECTION_RULES
         || reading < ViewDefinition.STRICT_RULES
         || reading > own
-        || own > ViewDefinition.CANONICAL_RULES) {
+        || own > ViewDefinition.TIME_RULES) {
       throw new IllegalArgumentException("the statement follows the rules of a later release");
     }
     ViewDefinition definition =

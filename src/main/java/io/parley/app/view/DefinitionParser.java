@@ -130,24 +130,24 @@ public final class DefinitionParser {
   }
 
   private static int rules(@Nullable Object value, ViewDefinition view, int otherwise) {
+    int least = ViewDefinition.STRICT_RULES;
+    String want = "1, 2, 3 or 4";
     if (view.formulas().needCanonicalRules()) {
-      if (value != null && !value.equals("3")) {
-        throw wrong("rules", value, "3 for at time zone and extract(second from …)");
-      }
-      return ViewDefinition.CANONICAL_RULES;
+      least = ViewDefinition.CANONICAL_RULES;
+      want = "3 or 4 for at time zone and extract(second from …)";
+    } else if (view.usesLaterMembers()) {
+      least = ViewDefinition.LENIENT_RULES;
+      want = "2, 3 or 4 for this definition";
     }
-    int least =
-        view.usesLaterMembers() ? ViewDefinition.LENIENT_RULES : ViewDefinition.STRICT_RULES;
     if (value == null) {
       return Math.max(least, otherwise);
     }
-    for (int rules = least; rules <= ViewDefinition.CANONICAL_RULES; rules++) {
+    for (int rules = least; rules <= ViewDefinition.TIME_RULES; rules++) {
       if (Integer.toString(rules).equals(value)) {
         return rules;
       }
     }
-    throw wrong(
-        "rules", value, view.usesLaterMembers() ? "2 or 3 for this definition" : "1, 2 or 3");
+    throw wrong("rules", value, want);
   }
 
   private static @Nullable String since(

@@ -215,7 +215,7 @@ public final class EntryReader {
   private EntryValues valuesOf(Entry entry) throws UnreadableException {
     return needsJson
         ? EntryValues.of(view, entry.payload(), selection)
-        : new EntryValues(new Payload(null, false), view.formulas());
+        : new EntryValues(new Payload(null, false), view);
   }
 
   private Reading read(Entry entry, EntryValues found, long time) throws UnreadableException {

@@ -9,6 +9,7 @@ import io.parley.json.Selection;
 import io.parley.json.UnreadableException;
 import io.parley.text.EncodingException;
 import io.parley.text.Utf8;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -20,12 +21,14 @@ final class EntryValues implements Scope {
   private static final Object NULL = new Object();
 
   final Payload payload;
+  private final ViewDefinition view;
   private final List<Formulas.Computed> computed;
   private final @Nullable Object[] results;
 
-  EntryValues(Payload payload, Formulas formulas) {
+  EntryValues(Payload payload, ViewDefinition view) {
     this.payload = payload;
-    this.computed = formulas.computed();
+    this.view = view;
+    this.computed = view.formulas().computed();
     this.results = new Object[computed.size()];
   }
 
@@ -36,8 +39,7 @@ final class EntryValues implements Scope {
     try {
       Object tree = JsonTree.parse(Utf8.decode(json), selection, numerals::of);
       return new EntryValues(
-          new Payload(tree, view.rules() != ViewDefinition.STRICT_RULES, numerals),
-          view.formulas());
+          new Payload(tree, view.rules() != ViewDefinition.STRICT_RULES, numerals), view);
     } catch (EncodingException e) {
       throw new UnreadableException("payload: got bytes that are not UTF-8, want JSON");
     } catch (UnreadableException e) {
@@ -73,6 +75,23 @@ final class EntryValues implements Scope {
   @Override
   public boolean useFractionsOfSeconds() {
     return payload.numerals().useCanonicalRules();
+  }
+
+  @Override
+  public boolean hasTimeRules() {
+    return view.rules() >= ViewDefinition.TIME_RULES;
+  }
+
+  @Override
+  public ZoneId zoneOf(@Nullable Pointer name) {
+    return name == null || name.root() == Pointer.PAYLOAD
+        ? view.zone()
+        : Objects.requireNonNullElse(computed.get(name.root()).formula().zone(), view.zone());
+  }
+
+  @Override
+  public boolean ordersWordsAmongTimes() {
+    return false;
   }
 
   /** The first name without a value in the formula that a path leads to; null if there is none. */

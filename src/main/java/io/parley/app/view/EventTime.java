@@ -1,26 +1,18 @@
 package io.parley.app.view;
 
+import io.parley.app.view.payload.WrittenTime;
 import io.parley.entry.FirstWrite;
 import io.parley.json.UnreadableException;
 import io.parley.text.internal.UsualTime;
-import java.math.BigDecimal;
-import java.math.RoundingMode;
-import java.text.ParsePosition;
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.time.LocalDateTime;
-import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
-import java.time.format.ResolverStyle;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the time of an event in its usual spellings, as microseconds since the epoch. */
@@ -33,45 +25,16 @@ public final class EventTime {
 
   private static final Instant FIRST = instant(MIN);
   private static final Instant END = instant(MAX);
-  private static final int MAX_CHARS = 80;
-  private static final String WANT = "a time such as 2027-01-31T09:30:00Z, or Unix time";
-
-  private static final String OFFSET =
-      "(?: ?(Z|UTC|GMT|[+-]\\d\\d(?::?\\d\\d)?)(?: UTC|\\[[\\w/+-]+])?)?";
-  private static final List<Pattern> YEAR_FIRST =
-      List.of(
-          Pattern.compile(
-              "(\\d{4})[-/](\\d\\d?)[-/](\\d\\d?)(?:[T ](\\d\\d?):(\\d\\d)(?::(\\d\\d)(?:[.,](\\d+))?)?"
-                  + OFFSET
-                  + ")?",
-              Pattern.CASE_INSENSITIVE),
-          Pattern.compile(
-              "(\\d{4})(\\d\\d)(\\d\\d)T(\\d\\d)(\\d\\d)(?:(\\d\\d)(?:[.,](\\d+))?)?" + OFFSET,
-              Pattern.CASE_INSENSITIVE));
-  private static final Pattern YEAR_LAST = Pattern.compile("\\d\\d?[-/.]\\d\\d?[-/.]\\d\\d.*");
-  private static final Pattern ZONE_NAME = Pattern.compile(".*:\\d\\d [A-Z]{2,3}T(?: \\d{4})?");
-  private static final Pattern NUMBER = Pattern.compile("\\d+(?:\\.\\d+)?(?:[eE]\\+?\\d\\d?)?");
-
-  /** Mail and HTTP; web servers' access logs; Git. */
-  private static final List<DateTimeFormatter> WITH_NAMES =
-      List.of(
-          DateTimeFormatter.RFC_1123_DATE_TIME.withResolverStyle(ResolverStyle.STRICT),
-          named("dd/MMM/uuuu:HH:mm:ss xx"),
-          named("EEE MMM d HH:mm:ss uuuu xx"));
 
   private EventTime() {}
-
-  private static DateTimeFormatter named(String pattern) {
-    return DateTimeFormatter.ofPattern(pattern, Locale.US).withResolverStyle(ResolverStyle.STRICT);
-  }
 
   /**
    * @param calendar has the zone of a time without an offset, and the start of a date without a
    *     time
    */
   static long parse(@Nullable Object value, ViewCalendar calendar) throws UnreadableException {
-    if (!(value instanceof String written) || written.length() > MAX_CHARS) {
-      throw UnreadableException.of(value, WANT);
+    if (!(value instanceof String written) || written.length() > WrittenTime.MAX_CHARS) {
+      throw UnreadableException.of(value, WrittenTime.WANT);
     }
     try {
       Instant time = instant(written.strip(), calendar);
@@ -96,76 +59,24 @@ public final class EventTime {
     if (usual != null) {
       return usual;
     }
-    for (Pattern form : YEAR_FIRST) {
-      Matcher parts = form.matcher(text);
-      if (parts.matches()) {
-        return yearFirst(parts, calendar);
-      }
+    WrittenTime time = WrittenTime.parse(text);
+    LocalDateTime local = time.local();
+    if (time.form() == WrittenTime.Form.DATE) {
+      return instant(calendar.startOf(local.toLocalDate()));
     }
-    if (NUMBER.matcher(text).matches()) {
-      return unix(text);
-    }
-    if (YEAR_LAST.matcher(text).matches()) {
-      throw UnreadableException.of(text, "the year first, because day and month can be confused");
-    }
-    for (DateTimeFormatter form : WITH_NAMES) {
-      if (form.parseUnresolved(text, new ParsePosition(0)) != null) {
-        return OffsetDateTime.parse(text, form).toInstant();
-      }
-    }
-    throw UnreadableException.of(
-        text,
-        ZONE_NAME.matcher(text).matches()
-            ? "an offset such as -0500, because names of zones are ambiguous"
-            : WANT);
-  }
-
-  private static Instant yearFirst(Matcher parts, ViewCalendar calendar)
-      throws UnreadableException {
-    LocalDate day = LocalDate.of(number(parts, 1), number(parts, 2), number(parts, 3));
-    if (parts.group(4) == null) {
-      return instant(calendar.startOf(day));
-    }
-    String fraction = parts.group(7) == null ? "" : parts.group(7);
-    int second = number(parts, 6);
-    LocalDateTime local =
-        day.atTime(
-            number(parts, 4),
-            number(parts, 5),
-            // A leap second stays in its minute.
-            second == 60 ? 59 : second,
-            Integer.parseInt((fraction + "000000000").substring(0, 9)));
-    String offset = parts.group(8);
+    ZoneOffset offset = time.offset();
     if (offset != null) {
-      return local.toInstant(
-          Character.isLetter(offset.charAt(0)) ? ZoneOffset.UTC : ZoneOffset.of(offset));
+      return local.toInstant(offset);
     }
     ZoneId zone = calendar.zone();
     List<ZoneOffset> possible = zone.getRules().getValidOffsets(local);
     if (possible.size() != 1) {
       throw UnreadableException.of(
-          parts.group(),
+          text,
           "an offset, because the clocks of %s %s this time"
               .formatted(zone, possible.isEmpty() ? "skip" : "repeat"));
     }
     return local.toInstant(possible.get(0));
-  }
-
-  private static int number(Matcher parts, int group) {
-    return parts.group(group) == null ? 0 : Integer.parseInt(parts.group(group));
-  }
-
-  /** The gaps between the units' ranges hold dates without separators, such as 202701310930. */
-  private static Instant unix(String text) throws UnreadableException {
-    BigDecimal number = new BigDecimal(text);
-    for (int digits = 0; digits <= 9; digits += 3) {
-      BigDecimal seconds = number.movePointLeft(digits);
-      if (seconds.compareTo(BigDecimal.valueOf(300_000_000)) >= 0
-          && seconds.compareTo(BigDecimal.valueOf(10_000_000_000L)) < 0) {
-        return instant(seconds.movePointRight(6).setScale(0, RoundingMode.FLOOR).longValue());
-      }
-    }
-    throw UnreadableException.of(text, "Unix time from 1980 on, or a time such as 2027-01-31");
   }
 
   public static long micros(Instant time) {

@@ -1,10 +1,13 @@
 package io.parley.app.view;
 
+import io.parley.app.view.formula.Formula;
 import io.parley.app.view.formula.Traits;
 import io.parley.json.Pointer;
+import io.parley.text.Warning;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -20,22 +23,21 @@ public final class FormulaWarnings {
   private FormulaWarnings() {}
 
   /** Each warning begins with its place in the definition. */
-  public static List<String> of(ViewDefinition view) {
-    List<String> warnings = new ArrayList<>();
+  public static List<Warning> of(ViewDefinition view) {
+    List<Warning> warnings = new ArrayList<>();
     Formulas formulas = view.formulas();
     formulas
         .byPlace()
         .forEach(
             (place, formula) -> {
-              formula
-                  .traits()
-                  .neverTrue(name -> true)
-                  .forEach(text -> warnings.add(place + ": " + text));
+              warnings.addAll(ofComparisons(place, formula, name -> true));
               if (formula.traits().extracts("epoch")
                   && view.rules() < ViewDefinition.CANONICAL_RULES) {
                 warnings.add(
-                    place
-                        + ": under this view's rules, epoch drops fractions of a second. Add \"rules\":3 to keep them");
+                    new Warning(
+                        "epoch-drops-fractions",
+                        place
+                            + ": under this view's rules, epoch drops fractions of a second. Add \"rules\":4 to keep them"));
               }
             });
     BitSet summed =
@@ -53,16 +55,36 @@ public final class FormulaWarnings {
               .toList();
       if (summed.get(i) && readsPayload(formulas, divisors)) {
         warnings.add(
-            "computed." + one.name() + ": this ratio is computed and added up" + OVER_TOTALS);
+            new Warning(
+                "ratio-per-entry",
+                "computed." + one.name() + ": this ratio is computed and added up" + OVER_TOTALS));
       } else if (traits.dividesBySum()) {
         warnings.add(
-            "computed."
-                + one.name()
-                + ": sum reads only one entry, so this ratio is computed"
-                + OVER_TOTALS);
+            new Warning(
+                "ratio-per-entry",
+                "computed."
+                    + one.name()
+                    + ": sum reads only one entry, so this ratio is computed"
+                    + OVER_TOTALS));
       }
     }
+    warnings.addAll(TimeRules.warnings(view));
     return warnings;
+  }
+
+  /**
+   * For one formula of a definition or a query.
+   *
+   * @param blankIsNull selects the names whose blank texts are read as null
+   */
+  public static List<Warning> ofComparisons(
+      String place, Formula formula, Predicate<Pointer> blankIsNull) {
+    return Stream.concat(
+            formula.traits().neverTrue(blankIsNull).stream()
+                .map(text -> new Warning("comparison-never-true", place + ": " + text)),
+            formula.traits().unreadableTimes().stream()
+                .map(text -> new Warning("text-is-no-time", place + ": " + text)))
+        .toList();
   }
 
   private static boolean readsPayload(Formulas formulas, List<Pointer> paths) {

@@ -8,6 +8,7 @@ import io.parley.json.Pointer;
 import io.parley.json.Selection;
 import io.parley.json.UnreadableException;
 import io.parley.replica.Entry;
+import io.parley.text.Warning;
 import io.parley.text.internal.Spelling;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -20,13 +21,16 @@ import java.util.stream.Stream;
 
 /** Tries a definition on some entries, and finds what matches none of them. For one thread. */
 public final class Trial {
+  /** The code of the warning that the filter skips entries which lack a value. */
+  public static final String SKIPS_ABSENT = "filter-skips-absent";
+
   private final ViewDefinition view;
   private final List<Entry> entries;
 
   /** Of the entries that are JSON. */
   private final List<EntryValues> payloads = new ArrayList<>();
 
-  private final List<String> warnings = new ArrayList<>();
+  private final List<Warning> warnings = new ArrayList<>();
 
   private Trial(ViewDefinition view, List<Entry> entries) {
     this.view = view;
@@ -41,10 +45,10 @@ public final class Trial {
   }
 
   /** Each warning begins with its place in the definition. */
-  public static List<String> warnings(ViewDefinition view, List<Entry> latest) {
+  public static List<Warning> warnings(ViewDefinition view, List<Entry> latest) {
     Trial trial = new Trial(view, latest.stream().filter(Entry::hasBody).toList());
     if (trial.entries.isEmpty()) {
-      return List.of("streams: they have no entries yet");
+      return List.of(new Warning("streams-empty", "streams: they have no entries yet"));
     }
     if (!trial.payloads.isEmpty()) {
       view.paths().forEach((place, paths) -> paths.forEach(path -> trial.checkPath(place, path)));
@@ -72,7 +76,10 @@ public final class Trial {
                                   ? Pointer.textOf(tokens)
                                   : Formula.nameOf(tokens)))
               .orElse("");
-      warnings.add("%s at %s: %s has a value there%s".formatted(place, path, none(), hint));
+      warnings.add(
+          new Warning(
+              "path-without-value",
+              "%s at %s: %s has a value there%s".formatted(place, path, none(), hint)));
     }
   }
 
@@ -128,11 +135,13 @@ public final class Trial {
       }
     }
     warnings.add(
-        "where at %s: %s meets this condition%s"
-            .formatted(
-                condition.path(),
-                none(),
-                seen.isEmpty() ? "" : "; they have " + String.join(", ", seen)));
+        new Warning(
+            "condition-never-met",
+            "where at %s: %s meets this condition%s"
+                .formatted(
+                    condition.path(),
+                    none(),
+                    seen.isEmpty() ? "" : "; they have " + String.join(", ", seen))));
   }
 
   private void checkFilter() {
@@ -152,12 +161,14 @@ public final class Trial {
       }
     }
     if (passed == 0) {
-      warnings.add("filter: %s passes it".formatted(none()));
+      warnings.add(new Warning("filter-passes-nothing", "filter: %s passes it".formatted(none())));
     }
     if (unknown > 0) {
       warnings.add(
-          "filter: it skips %s of the latest %s entries because a value is absent. To keep them, use coalesce, is null or is distinct from"
-              .formatted(unknown, entries.size()));
+          new Warning(
+              SKIPS_ABSENT,
+              "filter: it skips %s of the latest %s entries because a value is absent. To keep them, use coalesce, is null or is distinct from"
+                  .formatted(unknown, entries.size())));
     }
   }
 
@@ -178,8 +189,11 @@ public final class Trial {
         readings.stream().flatMap(one -> Stream.ofNullable(one.rejection())).toList();
     if (!reasons.isEmpty()) {
       warnings.add(
-          "entries: %s of the latest %s are rejected, the newest for %s"
-              .formatted(reasons.size(), entries.size(), reasons.get(0)));
+          new Warning(
+              "entries-rejected",
+              "entries: %s of the latest %s are rejected, the newest for %s"
+                  .formatted(reasons.size(), entries.size(), reasons.get(0))));
+      warnings.addAll(TimeRules.ofRejections(view));
     }
     for (int i = 0; i < view.fields().size(); i++) {
       int field = i;
@@ -189,8 +203,10 @@ public final class Trial {
                   one.rejection() == null
                       && one.fields().get(field).stream().anyMatch(Texts::isShortened))) {
         warnings.add(
-            "fields.%s: texts of more than %s characters are shortened. To search all of them, add the path to \"text\""
-                .formatted(view.fields().get(i).name(), ViewLimits.TEXT_CHARS));
+            new Warning(
+                "field-shortened",
+                "fields.%s: texts of more than %s characters are shortened. To search all of them, add the path to \"text\""
+                    .formatted(view.fields().get(i).name(), ViewLimits.TEXT_CHARS)));
       }
     }
   }

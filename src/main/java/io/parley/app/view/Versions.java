@@ -141,6 +141,12 @@ public final class Versions {
     requireSame("streams", Set.copyOf(present.streams()), Set.copyOf(next.streams()));
     requireSame(
         "time", present.formulas().sourceOf(present.time()), next.formulas().sourceOf(next.time()));
+    if (TimeRules.mayMoveEntries(present)) {
+      requireSame(
+          "rules",
+          present.rules() >= ViewDefinition.TIME_RULES,
+          next.rules() >= ViewDefinition.TIME_RULES);
+    }
     requireSame("zone", present.zone(), next.zone());
     requireSame("period", present.period(), next.period());
     requireSame("periodStart", present.calendar(), next.calendar());

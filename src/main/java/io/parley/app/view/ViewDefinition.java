@@ -70,6 +70,16 @@ public record ViewDefinition(
   /** The first protocol version whose nodes know the {@link #CANONICAL_RULES}. */
   public static final int CANONICAL_SINCE = 18;
 
+  /**
+   * As the {@link #CANONICAL_RULES}, but formulas compare times as times, read them in every
+   * spelling, and keep the places of {@code round} in a text. Only views that this can affect get
+   * them unasked, so that released nodes and verifiers can still read all others.
+   */
+  public static final int TIME_RULES = 4;
+
+  /** The first protocol version whose nodes know the {@link #TIME_RULES}. */
+  public static final int TIME_SINCE = 19;
+
   /** Met if the value, or an element of it, is one of these. */
   public record Condition(Pointer path, List<String> anyOf) {}
 
@@ -362,9 +372,9 @@ public record ViewDefinition(
 
   /** The first protocol version whose nodes can read its {@link #stored} text. */
   public int protocol() {
-    if (rules == CANONICAL_RULES
-        || earlier.stream().anyMatch(one -> one.definition().rules == CANONICAL_RULES)) {
-      return CANONICAL_SINCE;
+    int latest = earlier.stream().mapToInt(one -> one.definition().rules).reduce(rules, Math::max);
+    if (latest >= CANONICAL_RULES) {
+      return latest == TIME_RULES ? TIME_SINCE : CANONICAL_SINCE;
     }
     return rules == STRICT_RULES && earlier.isEmpty() ? Definition.SINCE : LENIENT_SINCE;
   }

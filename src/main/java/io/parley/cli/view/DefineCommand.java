@@ -102,22 +102,6 @@ final class DefineCommand extends OneView {
       view.texts("warnings").stream()
           .filter(one -> !accepted.contains(one))
           .forEach(terminal()::warn);
-      if (!ifAbsent || before.isEmpty()) {
-        warnOfAbsentValues(text, view.object("definition").text("filter"));
-      }
-    }
-  }
-
-  /** Whoever excludes one value rarely means to exclude the entries that have none. */
-  private void warnOfAbsentValues(String text, String filter) {
-    if (filter.matches("(?is).*(<>|!=|\\bnot\\b).*")) {
-      try {
-        trial(text).texts("warnings").stream()
-            .filter(warning -> warning.startsWith("filter: it skips"))
-            .forEach(terminal()::warn);
-      } catch (CommandException e) {
-        // The view is stored, so the command has succeeded.
-      }
     }
   }
 

@@ -40,17 +40,15 @@ final class ViewRoutes {
     ViewType type =
         new ViewType(node.views(), node.statements(), EntryFilter.ALL, call.parameter("from"))
             .ifAbsent(call.parameter("ifAbsent"));
+    DryRun.Latest latest = (filter, max) -> LogRoutes.newest(node, filter, max);
     if (QueryFlag.of("dryRun", call.parameter("dryRun"))) {
-      return Reply.json(
-          DryRun.of(
-              type,
-              name,
-              call.body(),
-              call.parameter("limit"),
-              (filter, max) -> LogRoutes.newest(node, filter, max)));
+      return Reply.json(DryRun.of(type, name, call.body(), call.parameter("limit"), latest));
     }
-    JsonObjectBuilder result = commit(node, call, new Definitions(type).put(name, call.body()));
-    return one(node, call).withStatus(Definitions.putStatus(result));
+    Definitions definitions = new Definitions(type);
+    DataWrite<?> write = definitions.put(name, call.body());
+    type.examine(name, call.body(), latest);
+    JsonObjectBuilder result = commit(node, call, write);
+    return Reply.json(definitions.one(name)).withStatus(Definitions.putStatus(result));
   }
 
   private static Reply delete(MemoryNode node, Call call) {

@@ -158,7 +158,12 @@ class PageFormulasTest {
   void randomFormulasGiveTheServersResults(String sections) throws IOException {
     for (int seed = 0; seed < Trials.of(RandomTrial.SEEDS); seed++) {
       RandomTrial trial = RandomTrial.of(seed, sections.split(" ", -1));
-      List<FormulaCase> cases = trial.formulas().stream().map(trial::caseOf).toList();
+      boolean timeRules = seed % 2 == 1;
+      List<FormulaCase> cases =
+          trial.formulas().stream()
+              .map(trial::caseOf)
+              .map(one -> timeRules ? one.withRules(ViewDefinition.TIME_RULES) : one)
+              .toList();
       List<?> got = inThePage(cases);
       for (int i = 0; i < cases.size(); i++) {
         List<String> want = cases.get(i).atTheServer();
@@ -204,7 +209,7 @@ class PageFormulasTest {
                   computed.add("x", formulas.value().formula()).build(),
                   Json.createValue(formulas.filter().formula()));
       compare(
-          ViewDefinition.parse(definition, 2 + seed % 2),
+          ViewDefinition.parse(definition, 2 + seed % 3),
           RandomRows.payloads(random, 30),
           "seed " + seed);
     }

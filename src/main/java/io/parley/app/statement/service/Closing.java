@@ -81,6 +81,7 @@ final class Closing implements Unbilled.Observer {
         number,
         rules,
         definition.formulas().needCanonicalRules()
+                || definition.rules() >= ViewDefinition.TIME_RULES
             ? definition.rules()
             : Math.min(reading, definition.rules()));
   }

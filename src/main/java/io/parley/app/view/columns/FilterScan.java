@@ -30,12 +30,14 @@ final class FilterScan {
   private final Filter filter;
   private final FilterColumn[] columns = new FilterColumn[Filter.SITE + 1];
   private final List<Part> parts = new ArrayList<>();
-  private final Scope scope = this::value;
+  private final Scope scope;
   private String failure = "";
 
   FilterScan(Segment segment, Filter filter) throws IOException {
     this.segment = segment;
     this.filter = filter;
+    Scope values = this::value;
+    this.scope = values.in(filter.zone());
     for (Formula conjunct : filter.formula().conjuncts()) {
       parts.add(new Part(conjunct));
     }

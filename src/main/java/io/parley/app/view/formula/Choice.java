@@ -1,5 +1,6 @@
 package io.parley.app.view.formula;
 
+import io.parley.json.UnreadableException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -33,7 +34,7 @@ final class Choice {
           int chosen = 0;
           for (; chosen < tests.size(); chosen++) {
             Object test = tests.get(chosen).in(scope);
-            if (Logic.isTrue(subject == null ? test : equal.get(chosen).test(value, test))) {
+            if (Logic.isTrue(subject == null ? test : equal.get(chosen).test(scope, value, test))) {
               break;
             }
           }
@@ -66,7 +67,7 @@ final class Choice {
         arguments,
         scope -> {
           Object value = first.in(scope);
-          return Logic.isTrue(equal.test(value, arguments.get(1).in(scope))) ? null : value;
+          return Logic.isTrue(equal.test(scope, value, arguments.get(1).in(scope))) ? null : value;
         });
   }
 
@@ -77,20 +78,41 @@ final class Choice {
     Type common = Convert.common(arguments);
     Type type = common == Type.ANY ? Type.NUMBER : common;
     List<Node> converted = Convert.all(arguments, type);
+    @Nullable TimeOperand[] times = new TimeOperand[arguments.size()];
+    for (int i = 0; type == Type.TEXT && i < times.length; i++) {
+      times[i] = TimeOperand.of(arguments.get(i));
+    }
     return Node.of(
         type,
         at,
         converted,
         scope -> {
           Object best = null;
-          for (Node node : converted) {
-            Object value = node.in(scope);
+          TimeOperand bestTime = null;
+          for (int i = 0; i < times.length; i++) {
+            Object value = converted.get(i).in(scope);
             if (value != null
-                && (best == null || Integer.signum(Comparison.order(type, value, best)) == sign)) {
+                && (best == null || order(scope, type, value, times[i], best, bestTime) == sign)) {
               best = value;
+              bestTime = times[i];
             }
           }
           return best;
         });
+  }
+
+  private static int order(
+      Scope scope,
+      Type type,
+      Object one,
+      @Nullable TimeOperand first,
+      Object other,
+      @Nullable TimeOperand second)
+      throws UnreadableException {
+    Integer asTimes =
+        first == null || second == null
+            ? null
+            : first.compare(scope, (String) one, second, (String) other, true);
+    return Integer.signum(asTimes == null ? Comparison.order(type, one, other) : asTimes);
   }
 }

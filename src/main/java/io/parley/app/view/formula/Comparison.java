@@ -23,6 +23,8 @@ final class Comparison {
 
   private final Node left;
   private final Node right;
+  private final @Nullable TimeOperand leftTime;
+  private final @Nullable TimeOperand rightTime;
   private final Type type;
   private final boolean orders;
   private final IntPredicate holds;
@@ -33,6 +35,8 @@ final class Comparison {
   Comparison(String operator, Node left, Node right) {
     this.left = left;
     this.right = right;
+    this.leftTime = TimeOperand.of(left);
+    this.rightTime = TimeOperand.of(right);
     this.type = Convert.common(List.of(left, right));
     this.orders = !operator.equals("=");
     this.holds =
@@ -58,7 +62,7 @@ final class Comparison {
         Type.BOOLEAN,
         left.at(),
         List.of(left, right),
-        scope -> comparison.test(left.in(scope), right.in(scope)));
+        scope -> comparison.test(scope, left.in(scope), right.in(scope)));
   }
 
   static Node in(Node left, List<Node> items) {
@@ -71,7 +75,7 @@ final class Comparison {
           Object value = left.in(scope);
           Boolean found = false;
           for (int i = 0; i < all.size() && !Logic.isTrue(found); i++) {
-            found = Logic.or(found, all.get(i).test(value, items.get(i).in(scope)));
+            found = Logic.or(found, all.get(i).test(scope, value, items.get(i).in(scope)));
           }
           return found;
         });
@@ -90,7 +94,8 @@ final class Comparison {
           Object most = high.in(scope);
           requireOneArray(value, least);
           requireOneArray(value, most);
-          return any(value, one -> Logic.and(from.test(one, least), to.test(one, most)));
+          return any(
+              value, one -> Logic.and(from.test(scope, one, least), to.test(scope, one, most)));
         });
   }
 
@@ -115,7 +120,7 @@ final class Comparison {
           Object other = right.in(scope);
           return (lacksValue(one) || lacksValue(other))
               ? lacksValue(one) != lacksValue(other)
-              : !Logic.isTrue(equal.test(one, other));
+              : !Logic.isTrue(equal.test(scope, one, other));
         });
   }
 
@@ -141,20 +146,30 @@ final class Comparison {
     }
   }
 
-  @Nullable Boolean test(@Nullable Object one, @Nullable Object other) throws UnreadableException {
+  @Nullable Boolean test(Scope scope, @Nullable Object one, @Nullable Object other)
+      throws UnreadableException {
     requireOneArray(one, other);
     if (one instanceof List) {
-      return any(one, element -> single(element, other));
+      return any(one, element -> single(scope, element, other));
     }
-    return other instanceof List ? any(other, element -> single(one, element)) : single(one, other);
+    return other instanceof List
+        ? any(other, element -> single(scope, one, element))
+        : single(scope, one, other);
   }
 
-  private @Nullable Boolean single(@Nullable Object one, @Nullable Object other)
+  private @Nullable Boolean single(Scope scope, @Nullable Object one, @Nullable Object other)
       throws UnreadableException {
     Object first = read(left, one);
     Object second = read(right, other);
     if (first == null || second == null) {
       return null;
+    }
+    Integer asTimes =
+        leftTime == null || rightTime == null
+            ? null
+            : leftTime.compare(scope, (String) first, rightTime, (String) second, orders);
+    if (asTimes != null) {
+      return holds.test(asTimes);
     }
     return !NO_NUMBER.equals(first)
         && !NO_NUMBER.equals(second)

@@ -1,9 +1,9 @@
 package io.parley.app.view.formula;
 
+import io.parley.app.view.payload.WrittenTime;
 import io.parley.json.UnreadableException;
 import io.parley.text.internal.Spelling;
 import java.math.BigDecimal;
-import java.time.DateTimeException;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -12,7 +12,7 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Matcher;
+import java.util.Objects;
 import java.util.regex.Pattern;
 
 /**
@@ -22,19 +22,18 @@ import java.util.regex.Pattern;
 final class Extract {
   private static final List<String> PARTS =
       List.of("year", "month", "day", "hour", "minute", "second", "dow", "isodow", "epoch");
-  private static final Pattern FORM =
+
+  /** The only spellings that formulas read without {@link Scope#hasTimeRules}. */
+  private static final Pattern EARLIER_FORM =
       Pattern.compile(
-          "(\\d{4})[-/](\\d\\d?)[-/](\\d\\d?)(?:[T ](\\d\\d?):(\\d\\d)(?::(\\d\\d)(?:\\.(\\d+))?)?"
-              + "(?: ?(Z|UTC|([+-]\\d\\d(?::?\\d\\d)?)))?)?");
+          "\\d{4}[-/]\\d\\d?[-/]\\d\\d?(?:[T ]\\d\\d?:\\d\\d(?::[0-5]\\d(?:\\.\\d+)?)?"
+              + "(?: ?(?:Z|UTC|[+-]\\d\\d(?::?\\d\\d)?))?)?");
 
   private static final DateTimeFormatter LOCAL =
       new DateTimeFormatterBuilder()
           .appendPattern("uuuu-MM-dd ")
           .append(DateTimeFormatter.ISO_LOCAL_TIME)
           .toFormatter(Locale.ROOT);
-
-  /** A time without an offset has that of UTC. */
-  private record Written(OffsetDateTime time, boolean hasOffset) {}
 
   private Extract() {}
 
@@ -54,7 +53,7 @@ final class Extract {
           if (!(text.in(scope) instanceof String value)) {
             return null;
           }
-          OffsetDateTime time = parse(operand, value).time();
+          OffsetDateTime time = withOffset(parse(operand, value, scope));
           BigDecimal whole = BigDecimal.valueOf(part(name, time));
           return time.getNano() > 0
                   && (name.equals("second") || name.equals("epoch"))
@@ -84,25 +83,27 @@ final class Extract {
 
   /** Gives the zone's local time for a time with an offset, and the time in UTC for a local one. */
   static Node atZone(Node operand, ZoneId zone) {
-    return Node.strict(
-        Type.TEXT,
-        operand.at(),
-        List.of(Convert.toText(operand)),
-        values -> {
-          Written written = parse(operand, (String) values[0]);
+    Node text = Convert.toText(operand);
+    Node.Evaluation evaluation =
+        scope -> {
+          if (!(text.in(scope) instanceof String value)) {
+            return null;
+          }
+          WrittenTime written = parse(operand, value, scope);
+          boolean hasOffset = written.offset() != null;
           ZonedDateTime time =
-              written.hasOffset()
-                  ? written.time().atZoneSameInstant(zone)
-                  : written
-                      .time()
+              hasOffset
+                  ? withOffset(written).atZoneSameInstant(zone)
+                  : withOffset(written)
                       .atZoneSimilarLocal(zone)
                       .withLaterOffsetAtOverlap()
                       .withZoneSameInstant(ZoneOffset.UTC);
           if (time.getYear() < 1 || time.getYear() > 9999) {
-            throw operand.blame(UnreadableException.of(values[0], "a year from 1 to 9999"));
+            throw operand.blame(UnreadableException.of(value, "a year from 1 to 9999"));
           }
-          return LOCAL.format(time) + (written.hasOffset() ? "" : "+00");
-        });
+          return LOCAL.format(time) + (hasOffset ? "" : "+00");
+        };
+    return new Node(Type.TEXT, operand.at(), evaluation, null, null, text.paths(), List.of(), zone);
   }
 
   private static long part(String name, OffsetDateTime time) {
@@ -119,29 +120,17 @@ final class Extract {
     };
   }
 
-  private static Written parse(Node operand, String text) throws UnreadableException {
-    Matcher form = FORM.matcher(text.strip());
-    try {
-      if (form.matches() && number(form, 1) > 0) {
-        OffsetDateTime time =
-            OffsetDateTime.of(
-                number(form, 1),
-                number(form, 2),
-                number(form, 3),
-                number(form, 4),
-                number(form, 5),
-                number(form, 6),
-                form.group(7) == null ? 0 : Integer.parseInt(form.group(7) + "00000000", 0, 9, 10),
-                form.group(9) == null ? ZoneOffset.UTC : ZoneOffset.of(form.group(9)));
-        return new Written(time, form.group(8) != null);
-      }
-    } catch (DateTimeException e) {
-      // As for any other text.
+  private static WrittenTime parse(Node operand, String text, Scope scope)
+      throws UnreadableException {
+    WrittenTime time = WrittenTime.orNull(text);
+    if (time == null || !(scope.hasTimeRules() || EARLIER_FORM.matcher(text.strip()).matches())) {
+      throw operand.blame(UnreadableException.of(text, "a time such as 2027-01-31 09:30:00"));
     }
-    throw operand.blame(UnreadableException.of(text, "a time such as 2027-01-31 09:30:00"));
+    return time;
   }
 
-  private static int number(Matcher form, int group) {
-    return form.group(group) == null ? 0 : Integer.parseInt(form.group(group));
+  /** A time without an offset gets that of UTC. */
+  private static OffsetDateTime withOffset(WrittenTime time) {
+    return time.local().atOffset(Objects.requireNonNullElse(time.offset(), ZoneOffset.UTC));
   }
 }

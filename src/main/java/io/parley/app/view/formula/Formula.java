@@ -6,6 +6,7 @@ import io.parley.json.Pointer;
 import io.parley.json.UnreadableException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -17,11 +18,13 @@ public final class Formula {
   private final String text;
   private final Node root;
   private final Traits traits;
+  private final boolean rounds;
 
   Formula(String text, Node root, Traits traits) {
     this.traits = traits;
     this.text = text;
     this.root = root;
+    this.rounds = root.equals(traits.rounding);
   }
 
   /**
@@ -96,9 +99,22 @@ public final class Formula {
   /** The result as a value of a JSON tree, in which a number is a {@link Scope#number}. */
   public @Nullable Object evaluate(Scope scope) throws UnreadableException {
     Object result = root.in(scope);
-    return result instanceof BigDecimal number
-        ? scope.number(Decimals.checked(number).toPlainString())
-        : result;
+    if (!(result instanceof BigDecimal number)) {
+      return result;
+    }
+    String plain = Decimals.checked(number).toPlainString();
+    // All results of round have the same places, so equal numbers are equal texts already.
+    return rounds && scope.hasTimeRules() ? plain : scope.number(plain);
+  }
+
+  /** Whether its last step is {@code round} with decimal places. */
+  public boolean rounds() {
+    return rounds;
+  }
+
+  /** The zone of its last step, if that is {@code at time zone}. */
+  public @Nullable ZoneId zone() {
+    return root.zone();
   }
 
   /** Whether a condition is true, and neither false nor null. */

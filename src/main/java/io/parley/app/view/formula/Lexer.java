@@ -5,11 +5,33 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Divides the text of a formula into tokens. */
 final class Lexer {
+  static final Set<String> KEYWORDS =
+      Set.of(
+          "and",
+          "or",
+          "not",
+          "in",
+          "between",
+          "like",
+          "ilike",
+          "is",
+          "null",
+          "true",
+          "false",
+          "case",
+          "when",
+          "then",
+          "else",
+          "end",
+          "distinct",
+          "from");
+
   private static final int MAX_TEXT = 512;
   private static final List<String> SYMBOLS =
       List.of(

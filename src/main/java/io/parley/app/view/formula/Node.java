@@ -2,6 +2,7 @@ package io.parley.app.view.formula;
 
 import io.parley.json.Pointer;
 import io.parley.json.UnreadableException;
+import java.time.ZoneId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param name if it is one
  * @param paths all the names that it reads
  * @param conjuncts the operands, if it is a chain of {@code and}
+ * @param zone if it is an {@code at time zone}
  */
 record Node(
     Type type,
@@ -21,7 +23,19 @@ record Node(
     @Nullable Object literal,
     @Nullable Pointer name,
     List<Pointer> paths,
-    List<Node> conjuncts) {
+    List<Node> conjuncts,
+    @Nullable ZoneId zone) {
+
+  Node(
+      Type type,
+      int at,
+      Evaluation evaluation,
+      @Nullable Object literal,
+      @Nullable Pointer name,
+      List<Pointer> paths,
+      List<Node> conjuncts) {
+    this(type, at, evaluation, literal, name, paths, conjuncts, null);
+  }
 
   @FunctionalInterface
   interface Evaluation {

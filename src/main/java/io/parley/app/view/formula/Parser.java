@@ -10,7 +10,7 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -21,26 +21,6 @@ import java.util.stream.Stream;
 final class Parser {
   private static final int MAX_NODES = 256;
   private static final int MAX_DEPTH = 32;
-  private static final Set<String> KEYWORDS =
-      Set.of(
-          "and",
-          "or",
-          "not",
-          "in",
-          "between",
-          "like",
-          "ilike",
-          "is",
-          "null",
-          "true",
-          "false",
-          "case",
-          "when",
-          "then",
-          "else",
-          "end",
-          "distinct",
-          "from");
 
   private final String text;
   private final List<Token> tokens;
@@ -93,7 +73,9 @@ final class Parser {
       boolean negated = take("not");
       if (take("distinct")) {
         expect("from");
-        node = Comparison.isDistinct(node, traits.equated(node, comparison()));
+        node =
+            Comparison.isDistinct(
+                node, traits.related(node, traits.equated(node, comparison()), false));
       } else {
         expect("null");
         node = Comparison.isNull(node);
@@ -106,11 +88,11 @@ final class Parser {
   private Node comparison() {
     Node node = predicate();
     if (takeOperator("<>") || takeOperator("!=")) {
-      return Logic.not(Comparison.of("=", node, traits.compared(node, predicate())));
+      return Logic.not(Comparison.of("=", node, traits.compared(node, predicate(), false)));
     }
     for (String operator : List.of("=", "<", "<=", ">", ">=")) {
       if (takeOperator(operator)) {
-        Node other = traits.compared(node, predicate());
+        Node other = traits.compared(node, predicate(), !operator.equals("="));
         return Comparison.of(
             operator, node, operator.equals("=") ? traits.equated(node, other) : other);
       }
@@ -123,13 +105,13 @@ final class Parser {
     boolean negated = take("not");
     Node node;
     if (takeOperator("between")) {
-      Node low = concatenation();
+      Node low = traits.related(operand, concatenation(), true);
       expect("and");
-      node = Comparison.between(operand, low, concatenation());
+      node = Comparison.between(operand, low, traits.related(operand, concatenation(), true));
     } else if (takeOperator("in")) {
       List<Node> items = arguments();
       items.forEach(
-          item -> traits.compared(operand, negated ? item : traits.equated(operand, item)));
+          item -> traits.compared(operand, negated ? item : traits.equated(operand, item), false));
       node = Comparison.in(operand, items);
     } else if (takeOperator("like")) {
       node = Like.of(operand, concatenation(), false);
@@ -150,7 +132,7 @@ final class Parser {
           Node.strict(
               Type.TEXT,
               node.at(),
-              Convert.all(List.of(node, sum()), Type.TEXT),
+              Convert.all(List.of(node, traits.joined(node, sum())), Type.TEXT),
               values -> TextFunctions.join((String) values[0], (String) values[1]));
     }
     return node;
@@ -159,7 +141,9 @@ final class Parser {
   private Node sum() {
     Node node = product();
     for (Token token = peek(); takeOperator("+") || takeOperator("-"); token = peek()) {
-      node = Arithmetic.binary(token.text().charAt(0), token.at(), node, product());
+      node =
+          Arithmetic.binary(
+              token.text().charAt(0), token.at(), node, traits.calculated(node, product()));
     }
     return node;
   }
@@ -170,7 +154,7 @@ final class Parser {
         takeOperator("*") || takeOperator("/") || takeOperator("%");
         token = peek()) {
       int sumsBefore = sums;
-      Node other = zoned();
+      Node other = traits.calculated(node, zoned());
       if (token.is("/")) {
         traits.divisors.addAll(other.paths());
         traits.dividesBySum |= sums > sumsBefore;
@@ -254,7 +238,7 @@ final class Parser {
     expect("when");
     do {
       conditions.add(
-          subject == null ? or() : traits.compared(subject, traits.equated(subject, or())));
+          subject == null ? or() : traits.compared(subject, traits.equated(subject, or()), false));
       expect("then");
       results.add(or());
     } while (take("when"));
@@ -294,7 +278,9 @@ final class Parser {
               + ". For all groups together, write total(name)");
     }
     if (!function.is("sum") && !function.is("extract")) {
-      return Functions.named(function).apply(arguments());
+      Function<List<Node>, Node> named = Functions.named(function);
+      List<Node> all = arguments();
+      return traits.called(function, all, named.apply(all));
     }
     expect("(");
     Node node = nested(() -> function.is("sum") ? arraySum(function.at()) : extract());
@@ -373,7 +359,7 @@ final class Parser {
   }
 
   static boolean needsQuotes(String name) {
-    return !Lexer.WORD.matcher(name).matches() || KEYWORDS.contains(Lexer.lowerAscii(name));
+    return !Lexer.WORD.matcher(name).matches() || Lexer.KEYWORDS.contains(Lexer.lowerAscii(name));
   }
 
   private static boolean isIndex(Token token) {
@@ -385,7 +371,7 @@ final class Parser {
   }
 
   private static boolean isKeyword(Token token) {
-    return token.kind() == Kind.WORD && KEYWORDS.contains(Lexer.lowerAscii(token.text()));
+    return token.kind() == Kind.WORD && Lexer.KEYWORDS.contains(Lexer.lowerAscii(token.text()));
   }
 
   private Node nested(Supplier<Node> part) {

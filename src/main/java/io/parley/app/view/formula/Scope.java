@@ -2,6 +2,8 @@ package io.parley.app.view.formula;
 
 import io.parley.json.Pointer;
 import io.parley.json.UnreadableException;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import org.jspecify.annotations.Nullable;
 
 /** Gives the values of a formula's names. */
@@ -22,6 +24,46 @@ public interface Scope {
     return true;
   }
 
+  /**
+   * Whether formulas compare times as times, read them in every spelling, and keep the places of
+   * {@code round} in a text.
+   */
+  default boolean hasTimeRules() {
+    return true;
+  }
+
+  /**
+   * The zone of a time without an offset that is compared with one that has an offset.
+   *
+   * @param name has that time; null if an expression has computed it
+   */
+  default ZoneId zoneOf(@Nullable Pointer name) {
+    return ZoneOffset.UTC;
+  }
+
+  /**
+   * Whether a text such as "never" may be ordered against a time, as a text. Queries have always
+   * been able to do that, but a price must not depend on it.
+   */
+  default boolean ordersWordsAmongTimes() {
+    return true;
+  }
+
+  /** The same names, in a query of a view that has this zone. */
+  default Scope in(ZoneId zone) {
+    return new Scope() {
+      @Override
+      public @Nullable Object get(Pointer name) throws UnreadableException {
+        return Scope.this.get(name);
+      }
+
+      @Override
+      public ZoneId zoneOf(@Nullable Pointer name) {
+        return zone;
+      }
+    };
+  }
+
   /** Has other names, and reads times by this scope's rules. */
   default Scope within(Scope names) {
     return new Scope() {
@@ -33,6 +75,21 @@ public interface Scope {
       @Override
       public boolean useFractionsOfSeconds() {
         return Scope.this.useFractionsOfSeconds();
+      }
+
+      @Override
+      public boolean hasTimeRules() {
+        return Scope.this.hasTimeRules();
+      }
+
+      @Override
+      public ZoneId zoneOf(@Nullable Pointer name) {
+        return Scope.this.zoneOf(null);
+      }
+
+      @Override
+      public boolean ordersWordsAmongTimes() {
+        return Scope.this.ordersWordsAmongTimes();
       }
     };
   }

@@ -6,21 +6,121 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** What the parser has noticed about a formula. It does not change after parsing. */
 public final class Traits {
+  /**
+   * A comparison whose operands may both be times.
+   *
+   * @param evident whether one of them is a time in quotes or an {@code at time zone}
+   * @param orders false if it only tests for equality
+   * @param paths the names that they read
+   */
+  public record TimeComparison(boolean evident, boolean orders, List<Pointer> paths) {}
+
+  private static final Pattern LIKE_A_DATE =
+      Pattern.compile("(?s)(\\d{4}[-/.]\\d\\d?[-/.]\\d|\\d\\d?[-/.]\\d\\d?[-/.]\\d{4}).*");
+
   final List<ZoneId> zones = new ArrayList<>();
   final Set<String> extracted = new HashSet<>();
   final List<Pointer> divisors = new ArrayList<>();
   boolean dividesBySum;
   private final Map<String, List<Pointer>> neverTrue = new LinkedHashMap<>();
+  private final List<TimeComparison> timeComparisons = new ArrayList<>();
+  private final Set<String> unreadableTimes = new LinkedHashSet<>();
+  private final List<Pointer> numbers = new ArrayList<>();
+  private final List<Pointer> texts = new ArrayList<>();
+
+  /** The call of {@code round} with decimal places that was parsed last. */
+  @Nullable Node rounding;
 
   Traits() {}
+
+  public List<TimeComparison> timeComparisons() {
+    return List.copyOf(timeComparisons);
+  }
+
+  /** Whether it has an {@code extract} or an {@code at time zone}. */
+  public boolean parsesTimes() {
+    return !zones.isEmpty() || !extracted.isEmpty();
+  }
+
+  /** The names with which it calculates. */
+  public List<Pointer> numbers() {
+    return List.copyOf(numbers);
+  }
+
+  /** The names that it joins with {@code ||}, or compares with a text. */
+  public List<Pointer> texts() {
+    return List.copyOf(texts);
+  }
+
+  /** A sentence for each text in quotes that seems meant as a time, but is none. */
+  public List<String> unreadableTimes() {
+    return List.copyOf(unreadableTimes);
+  }
+
+  /** Notes the operands of an arithmetic operator, and returns the right one. */
+  Node calculated(Node left, Node right) {
+    Stream.of(left, right).flatMap(one -> Stream.ofNullable(one.name())).forEach(numbers::add);
+    return right;
+  }
+
+  /** Notes two operands that are read as texts, and returns the right one. */
+  Node joined(Node left, Node right) {
+    Stream.of(left, right).flatMap(one -> Stream.ofNullable(one.name())).forEach(texts::add);
+    return right;
+  }
+
+  /** Notes a call of one of the {@link Functions}, and returns it. */
+  Node called(Lexer.Token function, List<Node> arguments, Node call) {
+    if (function.is("round") && arguments.size() == 2) {
+      rounding = call;
+    } else if (function.is("nullif")) {
+      related(arguments.get(0), arguments.get(1), false);
+    } else if ((function.is("least") || function.is("greatest")) && call.type() == Type.TEXT) {
+      for (int i = 1; i < arguments.size(); i++) {
+        Node later = arguments.get(i);
+        arguments.subList(0, i).forEach(earlier -> related(earlier, later, true));
+      }
+    }
+    return call;
+  }
+
+  /** Notes what two operands that are compared may hold, and returns the right one. */
+  Node related(Node left, Node right, boolean orders) {
+    TimeOperand one = TimeOperand.of(left);
+    TimeOperand other = TimeOperand.of(right);
+    if (one != null && other != null) {
+      timeComparisons.add(
+          new TimeComparison(
+              one.isTime() || other.isTime(),
+              orders,
+              Stream.concat(left.paths().stream(), right.paths().stream()).toList()));
+    } else if (one != null || other != null) {
+      noteUnreadableTime(one == null ? left : right, one == null ? right : left, orders);
+    }
+    return left.type() == Type.TEXT || right.type() == Type.TEXT ? joined(left, right) : right;
+  }
+
+  private void noteUnreadableTime(Node bound, Node value, boolean orders) {
+    if (bound.literal() instanceof String text
+        && (value.zone() == null
+            ? orders && value.name() != null && LIKE_A_DATE.matcher(text).matches()
+            : !(orders && TimeOperand.YEAR_OR_MONTH.matcher(text).matches()))) {
+      unreadableTimes.add(
+          "'%s' is no time, so it is compared as a text. Write a time such as '2027-01-31 09:30', or use extract for a part of one"
+              .formatted(text));
+    }
+  }
 
   public List<ZoneId> zones() {
     return List.copyOf(zones);
@@ -50,12 +150,12 @@ public final class Traits {
   }
 
   /** Notes a comparison of any kind, and returns its right side. */
-  Node compared(Node left, Node right) {
+  Node compared(Node left, Node right, boolean orders) {
     if (Stream.of(left, right).anyMatch(one -> one.type() == Type.ANY && one.paths().isEmpty())) {
       neverTrue.put(
           "a comparison with null is never true. Write is null, or is not null", List.of());
     }
-    return right;
+    return related(left, right, orders);
   }
 
   /** Notes a test for equality, and returns its right side. */

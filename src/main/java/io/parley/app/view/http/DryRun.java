@@ -3,6 +3,7 @@ package io.parley.app.view.http;
 import io.parley.api.http.Paging;
 import io.parley.api.http.TextBody;
 import io.parley.api.text.Json;
+import io.parley.api.text.WarningJson;
 import io.parley.app.view.EntryReader;
 import io.parley.app.view.FormulaWarnings;
 import io.parley.app.view.Reading;
@@ -16,9 +17,11 @@ import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.GroupCell;
 import io.parley.replica.internal.Corrections;
+import io.parley.text.Warning;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -49,23 +52,33 @@ public final class DryRun {
     ViewDefinition view = views.caughtUp(change::next);
     List<String> dropped = change.dropped(view);
     EntryReader reader = new EntryReader(view);
-    List<Entry> sample =
-        latest.read(view.filter(), Math.max(max, SAMPLE)).stream()
-            .filter(
-                entry -> !Corrections.isCorrection(entry.mediaType(), entry.attributes().writer()))
-            .toList();
-    List<String> warnings = new ArrayList<>(Trial.warnings(view, sample));
+    List<Entry> sample = sample(view, latest, max);
+    List<Warning> warnings = new ArrayList<>(Trial.warnings(view, sample));
     if (view.rules() == ViewDefinition.STRICT_RULES && !warnings.isEmpty()) {
       warnings.add(
-          "rules: this view keeps rules 1, which read no JSON in texts, no * and no NULL. Add \"rules\":2 to change that");
+          new Warning(
+              "strict-rules",
+              "rules: this view keeps rules 1, which read no JSON in texts, no * and no NULL. Add \"rules\":2 to change that"));
     }
     warnings.addAll(FormulaWarnings.of(view));
+    warnings.addAll(ChangeWarnings.ofAdditions(change, view));
+    JsonObjectBuilder notes = WarningJson.add(Json.object(), warnings);
+    if (!dropped.isEmpty()) {
+      notes
+          .add("dropped", Json.strings(dropped))
+          .add(
+              "droppedCodes",
+              Json.strings(Collections.nCopies(dropped.size(), ViewWarnings.DROPPED)));
+    }
     return Paging.bytes(
-        sample.subList(0, Math.min(max, sample.size())),
-        entry -> item(view, reader, entry),
-        dropped.isEmpty()
-            ? ViewJson.warnings(warnings)
-            : ViewJson.warnings(warnings).add("dropped", Json.strings(dropped)));
+        sample.subList(0, Math.min(max, sample.size())), entry -> item(view, reader, entry), notes);
+  }
+
+  /** The latest events, of which it reads at least so many. */
+  static List<Entry> sample(ViewDefinition view, Latest latest, int least) {
+    return latest.read(view.filter(), Math.max(least, SAMPLE)).stream()
+        .filter(entry -> !Corrections.isCorrection(entry.mediaType(), entry.attributes().writer()))
+        .toList();
   }
 
   private static byte[] item(ViewDefinition view, EntryReader reader, Entry entry) {

@@ -1,6 +1,7 @@
 package io.parley.app.view.http;
 
 import io.parley.app.view.EventTime;
+import io.parley.app.view.FormulaWarnings;
 import io.parley.app.view.Versions;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.ViewLimits;
@@ -12,6 +13,7 @@ import io.parley.app.view.query.ResultPage;
 import io.parley.app.view.query.Selection;
 import io.parley.app.view.query.TotalsQuery;
 import io.parley.app.view.words.Words;
+import io.parley.text.Warning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,12 +23,14 @@ import java.util.TreeMap;
 final class QueryWarnings {
   private QueryWarnings() {}
 
-  static List<String> of(
+  static List<Warning> of(
       ViewDefinition view, Selection selection, ViewReader rows, ResultPage<?> page) {
-    List<String> warnings = new ArrayList<>();
+    List<Warning> warnings = new ArrayList<>();
     if (!rows.isRightBefore(selection.to())) {
       warnings.add(
-          "the view is still reading its changed periods, so they mix the old and the new definition");
+          new Warning(
+              "view-changing",
+              "the view is still reading its changed periods, so they mix the old and the new definition"));
     }
     if (page.items().isEmpty() && page.next() == null) {
       new TreeMap<>(selection.fields())
@@ -40,39 +44,46 @@ final class QueryWarnings {
     Words words = selection.words();
     if (words != null && words.hasNegativeNumber() && words.phrases().size() > 1) {
       warnings.add(
-          "q: a minus sign before a digit excludes nothing. To exclude a number, write -\"404\"");
+          new Warning(
+              "minus-before-digit",
+              "q: a minus sign before a digit excludes nothing. To exclude a number, write -\"404\""));
     }
     if (words != null
         && page.items().isEmpty()
         && words.phrases().stream().anyMatch(Words.Phrase::excluded)) {
       warnings.add(
-          "q: a minus sign excludes its word. To search for that word, write it as in \"-rf\"");
+          new Warning(
+              "minus-excludes-word",
+              "q: a minus sign excludes its word. To search for that word, write it as in \"-rf\""));
     }
     Filter filter = selection.filter();
     if (filter != null) {
       if (page.items().isEmpty()
           && filter.formula().text().matches("(?is).*like\\s*+'[^'%]*\\*.*")) {
         warnings.add(
-            "filter: nothing was found. In a pattern of like, % stands for any text, and * only for itself");
+            new Warning(
+                "like-with-asterisk",
+                "filter: nothing was found. In a pattern of like, % stands for any text, and * only for itself"));
       }
       // The strict rules keep blank texts, and so does an entry's own key.
       boolean lenient =
           Versions.byRange(view).values().stream()
               .allMatch(one -> one.rules() != ViewDefinition.STRICT_RULES);
-      filter
-          .formula()
-          .traits()
-          .neverTrue(
+      warnings.addAll(
+          FormulaWarnings.ofComparisons(
+              "filter",
+              filter.formula(),
               name ->
                   lenient
                       && (name.root() < Filter.KEY
-                          || (name.root() == Filter.KEY && view.key() != null)))
-          .forEach(text -> warnings.add("filter: " + text));
+                          || (name.root() == Filter.KEY && view.key() != null))));
       for (int index : filter.fields()) {
         if (rows.hasShortened(selection, index)) {
           warnings.add(
-              "filter: some texts of %s have more than %s characters, and it sees only their beginning"
-                  .formatted(view.fields().get(index).name(), ViewLimits.TEXT_CHARS));
+              new Warning(
+                  "field-shortened",
+                  "filter: some texts of %s have more than %s characters, and it sees only their beginning"
+                      .formatted(view.fields().get(index).name(), ViewLimits.TEXT_CHARS)));
         }
       }
     }
@@ -80,7 +91,7 @@ final class QueryWarnings {
   }
 
   /** Half a month beside a whole one looks like a fall. */
-  static List<String> ofComparison(ViewDefinition view, TotalsQuery query) {
+  static List<Warning> ofComparison(ViewDefinition view, TotalsQuery query) {
     Window window = query.window();
     long to = query.selection().to();
     return window != null
@@ -88,28 +99,34 @@ final class QueryWarnings {
             && to != EventTime.MAX
             && view.start(window, to) != to
         ? List.of(
-            "previous: the range has only a part of its last %s, but the whole one before it"
-                .formatted(window.label()))
+            new Warning(
+                "previous-window-partial",
+                "previous: the range has only a part of its last %s, but the whole one before it"
+                    .formatted(window.label())))
         : List.of();
   }
 
-  private static Optional<String> hint(ViewDefinition view, String name, String value) {
+  private static Optional<Warning> hint(ViewDefinition view, String name, String value) {
     return view.numberReadAs(value)
         .map(
             text ->
-                "%s: nothing has exactly this value. The view reads such a number as %s"
-                    .formatted(name, text))
+                new Warning(
+                    "number-spelling",
+                    "%s: nothing has exactly this value. The view reads such a number as %s"
+                        .formatted(name, text)))
         .or(() -> pattern(name, value));
   }
 
-  private static Optional<String> pattern(String name, String value) {
+  private static Optional<Warning> pattern(String name, String value) {
     return value.contains("*") || value.contains("%")
         ? Optional.of(
-            "%s: nothing has exactly this value. To match a pattern, use the filter %s like '%s'"
-                .formatted(
-                    name,
-                    Formula.nameOf(List.of(name)),
-                    value.replace('*', '%').replace("'", "''")))
+            new Warning(
+                "value-is-no-pattern",
+                "%s: nothing has exactly this value. To match a pattern, use the filter %s like '%s'"
+                    .formatted(
+                        name,
+                        Formula.nameOf(List.of(name)),
+                        value.replace('*', '%').replace("'", "''"))))
         : Optional.empty();
   }
 }

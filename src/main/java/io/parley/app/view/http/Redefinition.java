@@ -3,6 +3,7 @@ package io.parley.app.view.http;
 import io.parley.api.problem.RequestException;
 import io.parley.app.view.ClosedBounds;
 import io.parley.app.view.DroppedVersion;
+import io.parley.app.view.TimeRules;
 import io.parley.app.view.Versions;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.service.BilledPeriods;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A new view gets the latest rules that all nodes know. A definition that only repeats the
  * view's changes nothing, so a script that puts it again changes no figure, and stops no sink. A
  * changed view gets the canonical rules only if it names them, because they can rename the keys
- * that links and thresholds refer to.
+ * that links and thresholds refer to. It gets the time rules if only its new formulas need them.
  */
 final class Redefinition {
   private final Views views;
@@ -55,6 +56,13 @@ final class Redefinition {
 
   /** What it would store. */
   ViewDefinition next() {
+    return next(ViewDefinition.TIME_RULES);
+  }
+
+  /**
+   * @param latest the latest rules that it may choose
+   */
+  private ViewDefinition next(int latest) {
     Optional<ViewDefinition> billed = statements.billedDefinition(name);
     // A concurrent change may have replaced the definition that the statements have.
     ViewDefinition before =
@@ -66,20 +74,23 @@ final class Redefinition {
       if (from != null) {
         throw DefinitionService.unknown(Views.KIND, name);
       }
-      return ViewDefinition.parse(json, ViewDefinition.CANONICAL_RULES);
+      return withRulesUpTo(latest);
     }
     ViewDefinition next = ViewDefinition.parse(json, before.rules());
     if (next.rules() > before.rules()
         && next.formulas().needCanonicalRules()
         && DefinitionJson.parse(json).get("rules") == null) {
       throw RequestException.invalid(
-          "rules: this view has rules %s, which know no time zones or seconds in formulas. Add \"rules\":3, under which a key such as 42.0 becomes 42"
+          "rules: this view has rules %s, which know no time zones or seconds in formulas. Add \"rules\":4, under which a key such as 42.0 becomes 42"
               .formatted(before.rules()));
     }
     if (!before.hasMeaningOf(next)) {
       // A definition for all periods must fit the statements, whose rules may be earlier ones.
-      int rules = (from == null ? billed.orElse(before) : before).rules();
-      next = ViewDefinition.parse(json, Math.max(rules, ViewDefinition.LENIENT_RULES));
+      ViewDefinition base = from == null ? billed.orElse(before) : before;
+      next =
+          base.rules() == ViewDefinition.CANONICAL_RULES && !TimeRules.affect(base)
+              ? withRulesUpTo(latest)
+              : ViewDefinition.parse(json, Math.max(base.rules(), ViewDefinition.LENIENT_RULES));
     } else if (from != null || billed.isPresent() || !before.earlier().isEmpty()) {
       // Statements and earlier definitions depend on the order of the fields and values.
       next = before.withGrace(next.grace());
@@ -94,6 +105,21 @@ final class Redefinition {
     return changed;
   }
 
+  private ViewDefinition withRulesUpTo(int latest) {
+    ViewDefinition canonical = ViewDefinition.parse(json, ViewDefinition.CANONICAL_RULES);
+    return TimeRules.affect(canonical) ? ViewDefinition.parse(json, latest) : canonical;
+  }
+
+  /** The view's definition at this node. */
+  Optional<ViewDefinition> present() {
+    return present;
+  }
+
+  /** Whether a view has this name, even one that this release cannot read. */
+  boolean exists() {
+    return stored.isPresent();
+  }
+
   /** A sentence for each version of the view that the {@link #next} definition would drop. */
   List<String> dropped(ViewDefinition next) {
     return present.stream()
@@ -106,7 +132,12 @@ final class Redefinition {
     ViewDefinition next = next();
     statements.requireDefinable(name, next);
     if (from != null) {
-      return unlessOvertaken(next, views.defining(name, next));
+      // Beside a released node, the view keeps its rules, and its status warns of them.
+      List<ViewDefinition> fallbacks =
+          next.rules() == ViewDefinition.TIME_RULES
+              ? List.of(next(ViewDefinition.CANONICAL_RULES))
+              : List.of();
+      return unlessOvertaken(next, views.defining(name, next, fallbacks));
     }
     if (statements.billedDefinition(name).isPresent()) {
       return views.defining(name, next);
@@ -115,7 +146,10 @@ final class Redefinition {
     return views.defining(
         name,
         next,
-        Stream.of(ViewDefinition.LENIENT_RULES, ViewDefinition.STRICT_RULES)
+        Stream.of(
+                ViewDefinition.CANONICAL_RULES,
+                ViewDefinition.LENIENT_RULES,
+                ViewDefinition.STRICT_RULES)
             .map(rules -> ViewDefinition.parse(json, rules))
             .filter(one -> one.protocol() >= least)
             .toList());

@@ -2,12 +2,14 @@ package io.parley.app.view.http;
 
 import io.parley.app.view.Measure;
 import io.parley.app.view.PeriodRange;
+import io.parley.app.view.TimeRules;
 import io.parley.app.view.Versions;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.query.Filter;
 import io.parley.app.view.query.Selection;
 import io.parley.app.view.query.TotalsQuery;
 import io.parley.json.Pointer;
+import io.parley.text.Warning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,11 +24,11 @@ final class VersionWarnings {
   private VersionWarnings() {}
 
   /** For a search, which shows all fields and values. */
-  static List<String> of(ViewDefinition view, Selection selection) {
+  static List<Warning> of(ViewDefinition view, Selection selection) {
     return of(view, selection, field -> true, value -> true);
   }
 
-  static List<String> of(ViewDefinition view, TotalsQuery query) {
+  static List<Warning> of(ViewDefinition view, TotalsQuery query) {
     Selection selection = query.selection();
     List<Integer> filtered =
         Stream.ofNullable(selection.filter())
@@ -44,37 +46,55 @@ final class VersionWarnings {
         value -> query.neededValues().contains(value) || filtered.contains(Filter.VALUES + value));
   }
 
-  private static List<String> of(
+  private static List<Warning> of(
       ViewDefinition view, Selection selection, IntPredicate fields, IntPredicate values) {
-    List<String> warnings = new ArrayList<>();
+    List<Warning> warnings = new ArrayList<>();
     Map<PeriodRange, ViewDefinition> versions = Versions.byRange(view);
     versions.keySet().removeIf(periods -> !isSelected(view, periods, selection));
     versions.forEach(
         (periods, version) -> {
           if (selection.words() != null && version.texts().isEmpty() && version.needsJson()) {
             warnings.add(
-                "q: %s have no texts to search, so no word finds or excludes their entries"
-                    .formatted(periods));
+                new Warning(
+                    "periods-lack-texts",
+                    "q: %s have no texts to search, so no word finds or excludes their entries"
+                        .formatted(periods)));
           }
           IntStream.range(version.fields().size(), view.fields().size())
               .filter(fields)
               .forEach(
                   i ->
                       warnings.add(
-                          "%s: %s lack this field"
-                              .formatted(view.fields().get(i).name(), periods)));
+                          new Warning(
+                              "periods-lack-field",
+                              "%s: %s lack this field"
+                                  .formatted(view.fields().get(i).name(), periods))));
           IntStream.range(0, view.values().size())
               .filter(values)
               .forEach(
                   i ->
-                      difference(view.values().get(i), version, i)
-                          .ifPresent(
-                              text ->
-                                  warnings.add(
-                                      "%s: %s %s"
-                                          .formatted(view.values().get(i).name(), periods, text))));
+                      difference(view.values().get(i), periods, version, i)
+                          .ifPresent(warnings::add));
         });
     return warnings;
+  }
+
+  /** Says that some of the selected periods have figures that compare times as texts. */
+  static List<Warning> ofRules(ViewDefinition view, Selection selection) {
+    return Versions.byRange(view).entrySet().stream()
+        .filter(one -> TimeRules.areMissed(one.getValue()))
+        .filter(one -> isSelected(view, one.getKey(), selection))
+        .map(
+            one ->
+                new Warning(
+                    TimeRules.COMPARED_AS_TEXTS,
+                    "rules: %s compare times as texts, which is wrong for times with different spellings or offsets. %s"
+                        .formatted(
+                            view.earlier().isEmpty()
+                                ? "the view's formulas"
+                                : "the formulas for " + one.getKey(),
+                            TimeRules.ADVICE)))
+        .toList();
   }
 
   private static boolean isSelected(ViewDefinition view, PeriodRange periods, Selection selection) {
@@ -83,19 +103,26 @@ final class VersionWarnings {
             || selection.from() < view.periodNamed(periods.until()).start());
   }
 
-  private static Optional<String> difference(Measure shown, ViewDefinition version, int index) {
+  private static Optional<Warning> difference(
+      Measure shown, PeriodRange periods, ViewDefinition version, int index) {
     if (index >= version.values().size()) {
       // A count reads nothing, so it covers the earlier periods too.
       return shown.kind() == Measure.Kind.COUNT
           ? Optional.empty()
-          : Optional.of("lack this value, so their entries add nothing to it");
+          : Optional.of(
+              new Warning(
+                  "periods-lack-value",
+                  "%s: %s lack this value, so their entries add nothing to it"
+                      .formatted(shown.name(), periods)));
     }
     Measure earlier = version.values().get(index);
     return Objects.equals(earlier.unit(), shown.unit())
         ? Optional.empty()
         : Optional.of(
-            "have it %s, but the latest definition has it %s. Nothing is converted"
-                .formatted(unitOf(earlier), unitOf(shown)));
+            new Warning(
+                "units-differ",
+                "%s: %s have it %s, but the latest definition has it %s. Nothing is converted"
+                    .formatted(shown.name(), periods, unitOf(earlier), unitOf(shown))));
   }
 
   private static String unitOf(Measure value) {

@@ -5,7 +5,9 @@ import io.parley.api.http.Paging;
 import io.parley.api.http.QueryFlag;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
+import io.parley.api.text.Json;
 import io.parley.api.text.Quoted;
+import io.parley.api.text.WarningJson;
 import io.parley.app.view.Reading;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.ViewLimits;
@@ -51,7 +53,7 @@ public final class ViewQuery {
   record Found(ViewRow row, Entry entry) {}
 
   /** A page of totals, and what it lacks. */
-  record Totals(View.Result<ResultPage<Total>> page, Omissions omissions, List<String> warnings) {}
+  record Totals(View.Result<ResultPage<Total>> page, Omissions omissions, List<Warning> warnings) {}
 
   private final Views views;
   private final ViewType type;
@@ -125,7 +127,7 @@ public final class ViewQuery {
         ViewJson.page(
             totals.page(),
             total -> ViewJson.total(definition, query, total),
-            totals.omissions().json().addAll(ViewJson.warnings(totals.warnings())));
+            WarningJson.add(totals.omissions().json(), totals.warnings()));
   }
 
   /** As {@link #readTotals}. The result also reads the entries. */
@@ -133,8 +135,9 @@ public final class ViewQuery {
     Selection selection = searchSelection();
     EntryOrder order = entryOrder();
     int limit = Paging.limit(parameter("limit"));
-    List<String> warnings = new ArrayList<>(VersionWarnings.of(definition(), selection));
-    lagWarning().forEach(warnings::add);
+    List<Warning> warnings = new ArrayList<>(VersionWarnings.of(definition(), selection));
+    warnings.addAll(lagWarning());
+    warnings.addAll(rulesWarnings(selection));
     View.Result<ResultPage<ViewRow>> rows =
         read(
             selection,
@@ -147,7 +150,7 @@ public final class ViewQuery {
         ViewJson.page(
             withEntries(rows),
             found -> ViewJson.entry(definition(), found, slice, showsPayloads()),
-            ViewJson.warnings(warnings));
+            WarningJson.add(Json.object(), warnings));
   }
 
   /** As {@link #readEntries}. */
@@ -192,7 +195,7 @@ public final class ViewQuery {
   }
 
   Totals totals(TotalsQuery query, @Nullable String after, int limit) {
-    record Read(ResultPage<Total> page, Counts omitted, boolean expired, List<String> warnings) {}
+    record Read(ResultPage<Total> page, Counts omitted, boolean expired, List<Warning> warnings) {}
     Selection selection = query.selection();
     BilledPeriods.Totals closed =
         hasPeriods ? type.caughtUp(() -> statements.totals(view, query)) : null;
@@ -228,19 +231,26 @@ public final class ViewQuery {
             value.expired(),
             closed != null && closed.includesErased()),
         Stream.of(
-                RollUpWarnings.of(definition(), query, this::newest).stream()
-                    .map(Warning::message)
-                    .toList(),
+                RollUpWarnings.of(definition(), query, this::newest),
                 lagWarning(),
                 VersionWarnings.of(definition(), query),
                 QueryWarnings.ofComparison(definition(), query),
+                rulesWarnings(selection),
+                query.derivation().warnings(),
                 value.warnings())
             .flatMap(List::stream)
             .toList());
   }
 
-  private List<String> lagWarning() {
-    return lag.stream().map(one -> "Entries may be missing, because " + one.text()).toList();
+  /** A customer can neither see the view's formulas nor change its rules. */
+  private List<Warning> rulesWarnings(Selection selection) {
+    return isLink ? List.of() : VersionWarnings.ofRules(definition(), selection);
+  }
+
+  private List<Warning> lagWarning() {
+    return lag.stream()
+        .map(one -> new Warning("node-behind", "Entries may be missing, because " + one.text()))
+        .toList();
   }
 
   /** Unless a client has asked for a partial result, it takes that flag for expired entries. */

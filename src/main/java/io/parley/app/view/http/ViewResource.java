@@ -5,6 +5,7 @@ import io.parley.api.definition.Definitions;
 import io.parley.api.http.QueryFlag;
 import io.parley.api.http.RequestBody;
 import io.parley.api.problem.RequestException;
+import io.parley.api.response.DataWrite;
 import io.parley.api.response.DataWrites;
 import io.parley.api.response.PageBudget;
 import io.parley.api.response.Responses;
@@ -90,9 +91,12 @@ public class ViewResource {
     if (limit != null) {
       throw RequestException.invalid("limit: got one, want it only with dryRun=true");
     }
-    Definitions definitions = new Definitions(type(request, from).ifAbsent(ifAbsent));
+    ViewType type = type(request, from).ifAbsent(ifAbsent);
+    Definitions definitions = new Definitions(type);
+    DataWrite<?> write = definitions.put(view, json);
+    type.examine(view, json, this::latest);
     writes.respond(
-        definitions.put(view, json),
+        write,
         uri,
         result ->
             Responses.jsonBuilder(Response.Status.OK, definitions.one(view))

@@ -5,11 +5,11 @@ import io.parley.access.Scope;
 import io.parley.api.definition.DefinitionType;
 import io.parley.api.definition.Definitions;
 import io.parley.api.http.QueryFlag;
+import io.parley.api.http.TextBody;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
 import io.parley.api.text.Json;
 import io.parley.api.text.Quoted;
-import io.parley.app.view.FormulaWarnings;
 import io.parley.app.view.Texts;
 import io.parley.app.view.ViewRights;
 import io.parley.app.view.index.Counts;
@@ -19,11 +19,9 @@ import io.parley.app.view.query.Selection;
 import io.parley.app.view.query.Slice;
 import io.parley.app.view.query.TotalsQuery;
 import io.parley.app.view.service.BilledPeriods;
-import io.parley.app.view.service.DroppedVersions;
 import io.parley.app.view.service.StoredFormulas;
 import io.parley.app.view.service.View;
 import io.parley.app.view.service.ViewBehindException;
-import io.parley.app.view.service.ViewConflicts;
 import io.parley.app.view.service.ViewStatus;
 import io.parley.app.view.service.Views;
 import io.parley.archive.format.Layout;
@@ -33,11 +31,11 @@ import io.parley.node.writer.Write;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.StreamPattern;
 import io.parley.replica.internal.Definition;
+import io.parley.text.Warning;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonReader;
 import java.io.StringReader;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,6 +57,7 @@ public final class ViewType implements DefinitionType {
   private final @Nullable String from;
   private final @Nullable Scope scope;
   private final boolean ifAbsent;
+  private volatile List<Warning> ofChange = List.of();
 
   /**
    * @param rights selects the streams that the caller may read
@@ -252,6 +251,14 @@ public final class ViewType implements DefinitionType {
     return caughtUp(() -> change(name, json, null).writeIfAbsent());
   }
 
+  /** Finds the warnings of a change before it is written, and adds them to this caller's status. */
+  public void examine(String name, byte[] body, DryRun.Latest latest) {
+    Redefinition change = change(name, TextBody.text(body));
+    if (!(ifAbsent && change.exists())) {
+      ofChange = caughtUp(() -> ChangeWarnings.of(change, latest));
+    }
+  }
+
   /** What a request would do. */
   Redefinition change(String name, String json) {
     return change(name, json, from);
@@ -405,22 +412,7 @@ public final class ViewType implements DefinitionType {
         json.add("rules", view.definition().rules());
         addEarlier(json);
         json.addAll(new StoredFormulas(views, view.name()).status(view.definition()));
-        List<String> warnings = new ArrayList<>(FormulaWarnings.of(view.definition()));
-        DroppedVersions.of(views, view.name()).stream()
-            .filter(one -> one.time() == stored().time())
-            .flatMap(one -> one.warning(view.definition()).stream())
-            .forEach(warnings::add);
-        views
-            .definitions()
-            .conflicts()
-            .of(Views.KIND, view.name())
-            .map(ViewConflicts::warning)
-            .ifPresent(
-                conflict -> {
-                  warnings.add(conflict);
-                  json.add("definitionConflict", conflict);
-                });
-        json.addAll(ViewJson.warnings(warnings));
+        json.addAll(ViewWarnings.json(views, view, counts, ofChange));
       }
       String problem = status.problem();
       return problem == null

@@ -6,6 +6,7 @@ import io.parley.app.view.ViewLimits;
 import io.parley.app.view.Window;
 import io.parley.app.view.formula.Formula;
 import io.parley.app.view.formula.TotalNames.WindowFunction;
+import io.parley.text.Warning;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -25,6 +26,7 @@ import java.util.Set;
  * @param lookback how many windows before a row {@code previous} reads
  * @param from the start of the first window that is shown. The query may select earlier ones for
  *     the lookback
+ * @param warnings say why a formula may not give what was meant
  */
 public record Derivation(
     int first,
@@ -33,10 +35,18 @@ public record Derivation(
     List<Integer> inputs,
     Set<Integer> totalled,
     int lookback,
-    long from) {
+    long from,
+    List<Warning> warnings) {
   public static final Derivation NONE =
       new Derivation(
-          ViewLimits.VALUES, List.of(), OptionalInt.empty(), List.of(), Set.of(), 0, Label.ALWAYS);
+          ViewLimits.VALUES,
+          List.of(),
+          OptionalInt.empty(),
+          List.of(),
+          Set.of(),
+          0,
+          Label.ALWAYS,
+          List.of());
 
   /** Says how a slot gets its value. */
   public sealed interface Step {}

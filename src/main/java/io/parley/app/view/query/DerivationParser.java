@@ -10,10 +10,12 @@ import io.parley.crdt.InvalidInputException;
 import io.parley.json.DefinitionJson;
 import io.parley.json.JsonTree;
 import io.parley.json.Pointer;
+import io.parley.text.Warning;
 import io.parley.text.internal.Spelling;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -28,8 +30,10 @@ public final class DerivationParser implements TotalNames {
    * What is known of a slot before any row is read.
    *
    * @param reads itself, and all slots that it depends on
+   * @param ofGroup whether it reads the group's own values or texts outside of {@code total}
+   * @param ofAll whether it reads a {@code total}
    */
-  private record Slot(Type type, BitSet reads, int lookback) {}
+  private record Slot(Type type, BitSet reads, int lookback, boolean ofGroup, boolean ofAll) {}
 
   private final ViewDefinition view;
   private final List<String> by;
@@ -41,6 +45,7 @@ public final class DerivationParser implements TotalNames {
   private final BitSet read = new BitSet();
   private final BitSet groupTexts = new BitSet();
   private final BitSet totalled = new BitSet();
+  private final Set<Warning> warnings = new LinkedHashSet<>();
   private OptionalInt having = OptionalInt.empty();
 
   /** The name of the formula that is being parsed. */
@@ -57,8 +62,7 @@ public final class DerivationParser implements TotalNames {
     this.stored = stored;
     for (Measure value : view.values()) {
       columns.put(
-          value.name(),
-          addSlot(value.kind() == Measure.Kind.LATEST ? Type.ANY : Type.NUMBER, List.of(), 0));
+          value.name(), addInput(value.kind() == Measure.Kind.LATEST ? Type.ANY : Type.NUMBER));
     }
   }
 
@@ -133,7 +137,7 @@ public final class DerivationParser implements TotalNames {
   private int groupText(String name) {
     steps.add(new Derivation.GroupText(by.indexOf(name)));
     groupTexts.set(slots.size());
-    return addSlot(Type.ANY, List.of(), 0);
+    return addInput(Type.ANY);
   }
 
   @Override
@@ -141,24 +145,70 @@ public final class DerivationParser implements TotalNames {
     String name = function.name().toLowerCase(Locale.ROOT);
     int slot = computed(argument);
     if (function == WindowFunction.TOTAL) {
-      if (slots.get(slot).reads().intersects(groupTexts)) {
-        throw new InvalidInputException(
-            "total takes all groups together, so it cannot read " + String.join(" or ", by));
-      }
-      totalled.or(slots.get(slot).reads());
-    } else if (!hasWindow) {
+      return new Pointer(name, total(slot), List.of());
+    }
+    if (!hasWindow) {
       throw new InvalidInputException(name + " needs a window, such as month");
     }
+    Slot of = slots.get(slot);
+    if (function == WindowFunction.RUNNING) {
+      checkRunning(of);
+    }
     steps.add(new Derivation.Call(function, slot));
-    return new Pointer(
-        name,
-        addSlot(argument.type(), List.of(slot), function == WindowFunction.PREVIOUS ? 1 : 0),
-        List.of());
+    int result = addSlot(of.type(), List.of(slot), function == WindowFunction.PREVIOUS ? 1 : 0);
+    // A group has no row for a window without its entries, but all groups together have one.
+    return new Pointer(name, of.ofAll() && !of.ofGroup() ? total(result) : result, List.of());
+  }
+
+  private int total(int slot) {
+    Slot of = slots.get(slot);
+    if (of.reads().intersects(groupTexts)) {
+      throw new InvalidInputException(
+          "total takes all groups together, so it cannot read " + String.join(" or ", by));
+    }
+    totalled.or(of.reads());
+    steps.add(new Derivation.Call(WindowFunction.TOTAL, slot));
+    int result = addSlot(of.type(), List.of(slot), 0);
+    slots.set(result, new Slot(of.type(), slots.get(result).reads(), of.lookback(), false, true));
+    return result;
+  }
+
+  private void checkRunning(Slot argument) {
+    if (argument.ofAll() && argument.ofGroup() && !by.isEmpty()) {
+      warnings.add(
+          new Warning(
+              "running-skips-windows",
+              current
+                  + ": running skips the windows in which a group has no entries, and so their total. To include them, write running(total(x)) apart from running(x)"));
+    }
+    for (int slot : argument.reads().get(0, view.values().size()).stream().toArray()) {
+      Measure value = view.values().get(slot);
+      if (value.kind() != Measure.Kind.SUM && value.kind() != Measure.Kind.COUNT) {
+        warnings.add(
+            new Warning(
+                "running-not-additive",
+                "%s: running adds up each window's %s, which %s. For that, ask for totals without a window"
+                    .formatted(
+                        current,
+                        value.name(),
+                        value.kind() == Measure.Kind.UNIQUE
+                            ? "counts a value again in each window, so it is not the number of unique values in the range"
+                            : "does not give the %s of the range"
+                                .formatted(value.kind().label()))));
+      }
+    }
   }
 
   private int computed(Formula formula) {
     steps.add(new Derivation.Computed(current, formula));
     return addSlot(formula.type(), formula.paths().stream().map(Pointer::root).toList(), 0);
+  }
+
+  private int addInput(Type type) {
+    BitSet reads = new BitSet();
+    reads.set(slots.size());
+    slots.add(new Slot(type, reads, 0, true, false));
+    return slots.size() - 1;
   }
 
   private int addSlot(Type type, List<Integer> operands, int windowsBack) {
@@ -170,7 +220,13 @@ public final class DerivationParser implements TotalNames {
       reads.or(slots.get(operand).reads());
       lookback = Math.max(lookback, slots.get(operand).lookback());
     }
-    slots.add(new Slot(type, reads, lookback + windowsBack));
+    slots.add(
+        new Slot(
+            type,
+            reads,
+            lookback + windowsBack,
+            operands.stream().map(slots::get).anyMatch(Slot::ofGroup),
+            operands.stream().map(slots::get).anyMatch(Slot::ofAll)));
     return slots.size() - 1;
   }
 
@@ -183,6 +239,7 @@ public final class DerivationParser implements TotalNames {
         read.get(0, first).stream().boxed().toList(),
         Set.copyOf(totalled.stream().boxed().toList()),
         slots.stream().mapToInt(Slot::lookback).max().orElse(0),
-        from);
+        from,
+        List.copyOf(warnings));
   }
 }

@@ -79,8 +79,9 @@ public final class DerivedRows {
     long start = group.name().start();
     if (whole == null || whole.start != start) {
       previousStart = keepsRows && window != null ? view.start(window, start - 1) : start;
-      Group all = wholes.get(start);
-      whole = all == null ? new Row(start, derivation.slots()) : row(all, whole, null);
+      // Credits can cancel all entries of a window, and a running total must outlast that.
+      Group none = new Group(new Group.Name(start, List.of()), new String[derivation.slots()]);
+      whole = row(wholes.getOrDefault(start, none), whole, null);
     }
     Row row = row(group, keepsRows ? last.get(group.name().texts()) : null, whole);
     if (keepsRows
@@ -149,9 +150,9 @@ public final class DerivedRows {
     return one == null ? other : other == null ? one : ((BigDecimal) one).add((BigDecimal) other);
   }
 
-  private static @Nullable Object evaluate(Derivation.Computed step, Row row) {
+  private @Nullable Object evaluate(Derivation.Computed step, Row row) {
     try {
-      Object value = step.formula().value(row);
+      Object value = step.formula().value(row.in(view.zone()));
       return value instanceof BigDecimal number ? Decimals.checked(number) : value;
     } catch (UnreadableException e) {
       throw new InvalidInputException(

@@ -13,6 +13,7 @@ import io.parley.json.Pointer;
 import io.parley.json.UnreadableException;
 import io.parley.text.internal.Spelling;
 import java.math.BigDecimal;
+import java.time.ZoneId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,8 +24,9 @@ import org.jspecify.annotations.Nullable;
  * The formula by which a query selects entries.
  *
  * @param kinds of the view's values
+ * @param zone of the view
  */
-public record Filter(Formula formula, List<Measure.Kind> kinds) {
+public record Filter(Formula formula, List<Measure.Kind> kinds, ZoneId zone) {
   /** A {@link Pointer#root} below this is a field's position, and one from here on is a value's. */
   public static final int VALUES = ViewLimits.FIELDS;
 
@@ -47,7 +49,8 @@ public record Filter(Formula formula, List<Measure.Kind> kinds) {
     roots.put("site", SITE);
     return new Filter(
         Formula.parseCondition("filter", text, written -> meaning(view, roots, written)),
-        view.values().stream().map(Measure::kind).toList());
+        view.values().stream().map(Measure::kind).toList(),
+        view.zone());
   }
 
   private static Names.Meaning meaning(
@@ -119,7 +122,7 @@ public record Filter(Formula formula, List<Measure.Kind> kinds) {
             };
     try {
       for (Formula part : formula.conjuncts()) {
-        if (!part.holds(scope)) {
+        if (!part.holds(scope.in(zone))) {
           return false;
         }
       }

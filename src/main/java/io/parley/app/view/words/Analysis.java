@@ -25,7 +25,7 @@ import org.apache.lucene.analysis.tokenattributes.OffsetAttribute;
  */
 public final class Analysis {
   /** Raise it when a text gives other words. Views that have words then read their rows again. */
-  public static final int VERSION = 1;
+  public static final int VERSION = 2;
 
   /** The index keeps only so much of a word, so a search must ask for less. */
   static final int WORD_CHARS = 128;
@@ -39,6 +39,14 @@ public final class Analysis {
   /** Lucene folds no Greek or Cyrillic accents, and keeps variation selectors. */
   private static final Pattern ACCENT =
       Pattern.compile("[\\u0300-\\u036F\\uFE00-\\uFE0F\\x{E0100}-\\x{E01EF}]");
+
+  /**
+   * Soft hyphens, joiners and marks of direction are invisible, and lie within words. The
+   * zero-width space parts words, and so does the non-joiner in Arabic script, where people also
+   * type a space.
+   */
+  private static final Pattern INVISIBLE =
+      Pattern.compile("[\\p{Cf}&&[^\\u200B\\u200C]]|(?<!\\p{IsArabic})\\u200C");
 
   private static final Pattern UNSPACED =
       Pattern.compile(
@@ -65,10 +73,17 @@ public final class Analysis {
     return all.toString();
   }
 
+  /** The text without the characters that a reader does not see. */
+  static String visible(String text) {
+    return INVISIBLE.matcher(text).replaceAll("");
+  }
+
   private static String spaced(String text) {
     String plain = text;
     if (text.chars().anyMatch(one -> one > 0x7F)) {
-      plain = Normalizer.normalize(SIGN.matcher(text).replaceAll(" $0 "), Normalizer.Form.NFKD);
+      plain =
+          Normalizer.normalize(
+              SIGN.matcher(visible(text)).replaceAll(" $0 "), Normalizer.Form.NFKD);
       plain = UNSPACED.matcher(ACCENT.matcher(plain).replaceAll("")).replaceAll(" $0 ");
     }
     return PUNCTUATION.matcher(plain).replaceAll(" ");

@@ -17,6 +17,9 @@ public record Words(List<Phrase> phrases, boolean hasNegativeNumber) {
 
   private static final int MAX_WORDS = 32;
 
+  /** Input methods and word processors write other spaces than that of ASCII. */
+  private static final Pattern SPACE = Pattern.compile("[\\p{IsWhite_Space}\\u200B]");
+
   private static final Pattern PART =
       Pattern.compile(
           "((?<!\\S)-(?=[\\p{L}\"“”]))?(?:[\"“”]([^\"“”]*+)[\"“”]|([^\\s\"“”]++)|[\"“”])");
@@ -36,7 +39,8 @@ public record Words(List<Phrase> phrases, boolean hasNegativeNumber) {
     }
     List<Phrase> phrases = new ArrayList<>();
     boolean negative = false;
-    for (Matcher part = PART.matcher(text); part.find(); ) {
+    String plain = SPACE.matcher(Analysis.visible(text)).replaceAll(" ");
+    for (Matcher part = PART.matcher(plain); part.find(); ) {
       String written = part.group(2) == null ? part.group(3) : part.group(2);
       if (written == null) {
         throw DefinitionJson.wrong("q", text, "each quote closed");

@@ -72,6 +72,10 @@ public record FormulaCase(
     return all;
   }
 
+  public FormulaCase withRules(int other) {
+    return new FormulaCase(formula, others, payloads, other);
+  }
+
   /** The JSON of a view that computes the formula. */
   public String definition() {
     return Json.createObjectBuilder()

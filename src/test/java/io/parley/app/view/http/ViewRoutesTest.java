@@ -489,7 +489,7 @@ class ViewRoutesTest {
   void anEarlierViewGetsTimeZonesOnlyByNamingTheirRules() {
     commit(definitions().put("b", summing("1", ",'rules':2")));
     String hour = "extract(hour from t at time zone 'Asia/Tokyo')";
-    assertProblem(400, "Add \"rules\":3", () -> definitions().put("b", summing(hour, "")));
+    assertProblem(400, "Add \"rules\":4", () -> definitions().put("b", summing(hour, "")));
     assertProblem(400, "want 3", () -> definitions().put("b", summing(hour, ",'rules':2")));
     commit(definitions().put("b", summing(hour, ",'rules':3")));
     assertEquals(18, views.get("b").definition().protocol());

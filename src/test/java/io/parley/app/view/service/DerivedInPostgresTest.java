@@ -49,7 +49,7 @@ class DerivedInPostgresTest {
           "coalesce(nullif(array_remove(tags, null), '{}'), '{NULL}')");
 
   /** The SQL reads the row whose alias it is given. */
-  private record Term(String formula, UnaryOperator<String> sql) {}
+  private record Term(String formula, UnaryOperator<String> sql, boolean ofGroup, boolean ofAll) {}
 
   private Random random;
   private String window;
@@ -124,10 +124,14 @@ class DerivedInPostgresTest {
   private Term term(int depth) {
     if (depth == 0 || random.nextInt(6) == 0) {
       String leaf = any("events", "amount", "low", "names", "0.0", "2.5");
-      return new Term(leaf, row -> leaf.contains(".") ? leaf : row + "." + leaf);
+      return new Term(
+          leaf, row -> leaf.contains(".") ? leaf : row + "." + leaf, !leaf.contains("."), false);
     }
     Term one = term(depth - 1);
-    String group = "$.whole = @.whole and $.grp = @.grp and $.start ";
+    String group =
+        one.ofAll && !one.ofGroup
+            ? "$.whole and $.start "
+            : "$.whole = @.whole and $.grp = @.grp and $.start ";
     return switch (random.nextInt(7)) {
       case 0 -> call("total", one, "$.whole and $.start = @.start");
       case 1 -> call("previous", one, group + "= @.start - interval '1 " + window + "'");
@@ -157,13 +161,17 @@ class DerivedInPostgresTest {
             "(select sum(%s) from totals $ where %s)"
                 .formatted(argument.sql.apply(row + "t"), condition)
                 .replace("$", row + "t")
-                .replace("@", row));
+                .replace("@", row),
+        argument.ofGroup && !function.equals("total"),
+        argument.ofAll || function.equals("total"));
   }
 
   private static Term binary(String formula, String sql, Term one, Term other) {
     return new Term(
         formula.replace("#1", one.formula).replace("#2", other.formula),
-        row -> sql.replace("#1", one.sql.apply(row)).replace("#2", other.sql.apply(row)));
+        row -> sql.replace("#1", one.sql.apply(row)).replace("#2", other.sql.apply(row)),
+        one.ofGroup || other.ofGroup,
+        one.ofAll || other.ofAll);
   }
 
   private String any(String... all) {

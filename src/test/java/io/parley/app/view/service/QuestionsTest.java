@@ -193,6 +193,20 @@ class QuestionsTest {
   }
 
   @Test
+  void anySpaceSeparatesWordsAndInvisibleCharactersAreIgnored() {
+    add("{'item':'a','note':'返品は東京へ Rück\u00ADer\u00ADstattung Auf\u200Clage pay\u2060ment'}");
+    add("{'item':'b','note':'東京 Rückerstattung'}");
+    for (char space : "\u3000\u00A0\u202F\u2009\u200B".toCharArray()) {
+      assertEquals(List.of("a"), found("q=東京" + space + "返品"));
+      assertEquals(List.of("b"), found("q=東京" + space + "-返品"));
+      assertEquals(List.of("a"), found("q=pay*" + space + "東京"));
+    }
+    assertEquals(List.of("a", "b"), found("q=ruckerstattung"));
+    assertEquals(List.of("a", "b"), found("q=Rücker\u00AD*"));
+    assertEquals(List.of("a"), found("q=auflage payment"));
+  }
+
+  @Test
   void aPhraseMayEndInAPrefixAndAMinusSignExcludes() {
     add("{'item':'a','note':'login failed INV-20999'}");
     add(
