@@ -9867,6 +9867,16 @@ components:
         heldBy: {type: array, items: {$ref: '#/components/schemas/ErasureHold'}}
         backupsUntil: {type: string, format: date-time, description: When this node's schedule deletes the last backup from before an erasure}
         otherBackups: {type: array, items: {type: string}, description: 'Sentences about the backups in this node''s folder that no schedule deletes, such as those of a former disk. They keep erased bodies'}
+        incomplete:
+          type: array
+          description: 'Present if erasures could not search everywhere, so that data may remain although `finished` is true. Beyond 100, the first has the code `erasure-incomplete` and stands for all earlier ones'
+          items:
+            type: object
+            required: [time, warning, warningCode]
+            properties:
+              time: {$ref: '#/components/schemas/Time'}
+              warning: {type: string}
+              warningCode: {type: string}
         sites: {$ref: '#/components/schemas/SiteConfirmations'}
         linked: {type: boolean, description: 'Only in the status of a site. `finished` says nothing about the copies at headquarters'}
     ErasureHold:
@@ -9874,7 +9884,7 @@ components:
       required: [node, kind, detail]
       properties:
         node: {$ref: '#/components/schemas/NodeId'}
-        kind: {type: string, description: '`unreachable`, `unreported`, `replication`, `entries`, `repeats`, `versions`, `thresholds`, `groups`, `views`, `keys`, `states`, `responses`, `files`, `postgresql`, `archive`, `sinks`, `copies` or `backup`. Later releases may add others'}
+        kind: {type: string, description: '`unreachable`, `unreported`, `replication`, `entries`, `repeats`, `versions`, `thresholds`, `groups`, `views`, `keys`, `states`, `responses`, `files`, `postgresql`, `archive`, `archive-failure`, `sinks`, `copies` or `backup`. Later releases may add others'}
         detail: {type: string, description: A sentence for an administrator}
     ErasureReason:
       type: string
@@ -9939,7 +9949,10 @@ components:
         incompleteViews: {type: array, items: {type: string}, description: 'The views that could not be searched to the end, so that their counts may be too low'}
         numberReadAs: {type: string, description: 'Present if views read a JSON number that is written like the key as this other key, whose mentions stay'}
         copiesUnknown: {type: boolean, description: 'Present if the entry or its original had no body any more, so that this request could not look for its equal copies or for its original at a site. Erase its key, or a copy that still has its body'}
-        correctionsUnknown: {type: boolean, description: 'Present if the archive was unavailable, or too large to be searched to the end, so that corrections of the entry may remain there. Erase its key too'}
+        correctionsUnknown: {type: boolean, description: 'Present if the archive was unavailable, or too large to be searched to the end for other versions of the erased events. Unless the erasure is `incomplete`, the nodes search it before the erasure is finished'}
+        incomplete: {type: boolean, description: 'Present if something could not be searched and never will be, so that data may remain after the erasure is finished. The warnings say what'}
+        warnings: {type: array, items: {type: string}, description: 'What remains, and what the erasure does to bills and totals'}
+        warningCodes: {type: array, items: {type: string}, description: 'The stable code of each warning, in the same order'}
     Erasure:
       type: object
       description: Of one entry (`ref`, `origin` and, until it is cut, `sequence` and `stream`), of a key (`keyHash`, optionally `stream`), or of a site's entry whose copy is no longer in the log (`site` and `stream`)

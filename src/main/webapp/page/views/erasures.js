@@ -7,7 +7,8 @@ import {siteLink} from './sites/status.js';
 
 /** @typedef {{node: string, kind: string, detail: string}} ErasureHold */
 /** @typedef {{confirmed: number, unconfirmed: string[]}} Confirmations */
-/** @typedef {{finished: boolean, unfinished: number, since?: string, overdue: boolean, heldBy: ErasureHold[], sites?: Confirmations}} Progress */
+/** @typedef {{time: string, warning: string, warningCode: string}} IncompleteSearch */
+/** @typedef {{finished: boolean, unfinished: number, since?: string, overdue: boolean, heldBy: ErasureHold[], sites?: Confirmations, incomplete?: IncompleteSearch[]}} Progress */
 
 const NAMED_SITES = 20;
 
@@ -29,6 +30,16 @@ export function erasurePanel({unfinished, since, overdue, heldBy}) {
   );
 }
 
+/** @param {IncompleteSearch[]} searches */
+export function incompletePanel(searches) {
+  const content = notice(
+    'warning',
+    el('strong', {}, 'Data may remain'),
+    searches.map(one => el('p', {}, timestamp(one.time), `: ${one.warning}.`)),
+  );
+  return panel({title: 'Incomplete erasures', description: 'What could not be searched'}, el('div', {class: 'form'}, content));
+}
+
 /** @param {Confirmations} sites */
 export function confirmationPanel({confirmed, unconfirmed}) {
   const all = count(confirmed + unconfirmed.length, 'site');
@@ -48,5 +59,11 @@ export function confirmationPanel({confirmed, unconfirmed}) {
 }
 
 /** @type {(progress: Progress, time: string) => HTMLElement} */
-export const erasureState = ({finished, since}, time) =>
-  finished || (since !== undefined && time < since) ? badge('good', 'Finished') : badge('warning', 'Unfinished');
+export function erasureState({finished, since, incomplete = []}, time) {
+  if (!finished && (since === undefined || time >= since)) {
+    return badge('warning', 'Unfinished');
+  }
+  // This code stands for all erasures up to its time that are no longer listed.
+  const isIncomplete = incomplete.some(one => (one.warningCode === 'erasure-incomplete' ? time <= one.time : time === one.time));
+  return isIncomplete ? badge('warning', 'Incomplete') : badge('good', 'Finished');
+}

@@ -5,7 +5,7 @@ import {table} from '../table.js';
 import {count, number, size} from '../text.js';
 import {badge, button, empty, facts, filter, footer, heading, hint, loading, notice, originName, panel, timestamp, toolbar} from '../ui.js';
 import {archivePanel, totalsText} from './archive.js';
-import {confirmationPanel, erasurePanel, erasureState} from './erasures.js';
+import {confirmationPanel, erasurePanel, erasureState, incompletePanel} from './erasures.js';
 import {holdPanel, keepsPayloads} from './holds.js';
 import {erasureText, patternPanel} from './patterns.js';
 import {editPolicy, limitsText, patternsIn, policyButton, policySource} from './retention.js';
@@ -58,6 +58,7 @@ export function storage(view) {
       head,
       progress(status),
       erasing && erasurePanel(erasing),
+      erasing?.incomplete && incompletePanel(erasing.incomplete),
       erasing?.sites && confirmationPanel(erasing.sites),
       disk && diskPanel(disk),
       archive && archivePanel(archive),

@@ -1,9 +1,12 @@
 package io.parley.client;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
 /**
@@ -22,6 +25,12 @@ import java.util.stream.Collectors;
  *     be too low
  * @param copiesUnknown whether the entry had no body any more, so that equal entries could not be
  *     recognised and may remain
+ * @param correctionsUnknown whether the archive could not be searched to the end for other versions
+ *     of the erased events. Unless it is {@code incomplete}, a node from 1.2.0 on does that later
+ * @param incomplete whether something could not be searched and never will be, so that data may
+ *     remain after the erasure has finished
+ * @param warnings what remains, and what the erasure does to bills. A node before 1.2.0 gives none
+ * @param warningCodes the stable code of each warning, in the same order
  */
 public record Erasure(
     Instant time,
@@ -33,7 +42,19 @@ public record Erasure(
     Map<String, Long> unbilled,
     Map<String, Long> remaining,
     List<String> incompleteViews,
-    boolean copiesUnknown) {
+    boolean copiesUnknown,
+    boolean correctionsUnknown,
+    boolean incomplete,
+    List<String> warnings,
+    List<String> warningCodes) {
+  /** A later request for the same key gives these again if they still apply. */
+  private static final Set<String> SUPERSEDED =
+      Set.of("erasure-leaves-mentions", "erasure-mentions-unknown");
+
+  /** These count what one request has erased, so equal ones are no repeats. */
+  private static final Set<String> OF_ONE_REQUEST =
+      Set.of("erasure-takes-unbilled", "erasure-loses-credit", "erasure-stays-in-totals");
+
   /** Copies the collections. */
   public Erasure {
     skippedStreams = List.copyOf(skippedStreams);
@@ -41,6 +62,37 @@ public record Erasure(
     unbilled = Map.copyOf(unbilled);
     remaining = Map.copyOf(remaining);
     incompleteViews = List.copyOf(incompleteViews);
+    warnings = List.copyOf(warnings);
+    warningCodes = List.copyOf(warningCodes);
+  }
+
+  /** An erasure without warnings, whose corrections are known. */
+  public Erasure(
+      Instant time,
+      String reason,
+      long entries,
+      boolean more,
+      List<String> skippedStreams,
+      List<String> skippedPatterns,
+      Map<String, Long> unbilled,
+      Map<String, Long> remaining,
+      List<String> incompleteViews,
+      boolean copiesUnknown) {
+    this(
+        time,
+        reason,
+        entries,
+        more,
+        skippedStreams,
+        skippedPatterns,
+        unbilled,
+        remaining,
+        incompleteViews,
+        copiesUnknown,
+        false,
+        false,
+        List.of(),
+        List.of());
   }
 
   /** An erasure whose copies are known. */
@@ -104,7 +156,11 @@ public record Erasure(
         byView(erasure, "unbilled", "entries"),
         byView(erasure, "remaining", "count"),
         erasure.texts("incompleteViews"),
-        erasure.isTrue("copiesUnknown"));
+        erasure.isTrue("copiesUnknown"),
+        erasure.isTrue("correctionsUnknown"),
+        erasure.isTrue("incomplete"),
+        erasure.texts("warnings"),
+        erasure.texts("warningCodes"));
   }
 
   private static Map<String, Long> byView(JsonObject erasure, String list, String count) {
@@ -117,6 +173,22 @@ public record Erasure(
   Erasure plus(Erasure earlier) {
     Map<String, Long> both = new HashMap<>(unbilled);
     earlier.unbilled.forEach((view, count) -> both.merge(view, count, Long::sum));
+    List<String> messages = new ArrayList<>();
+    List<String> codes = new ArrayList<>();
+    BiConsumer<Erasure, Set<String>> addAllBut =
+        (result, outdated) -> {
+          for (int i = 0; i < result.warnings.size(); i++) {
+            String code = result.warningCodes.get(i);
+            String message = result.warnings.get(i);
+            if (!outdated.contains(code)
+                && (OF_ONE_REQUEST.contains(code) || !messages.contains(message))) {
+              messages.add(message);
+              codes.add(code);
+            }
+          }
+        };
+    addAllBut.accept(earlier, SUPERSEDED);
+    addAllBut.accept(this, Set.of("erasure-found-nothing"));
     return new Erasure(
         time,
         reason,
@@ -126,6 +198,11 @@ public record Erasure(
         skippedPatterns,
         both,
         remaining,
-        incompleteViews);
+        incompleteViews,
+        copiesUnknown,
+        correctionsUnknown || earlier.correctionsUnknown,
+        incomplete || codes.contains("erasure-site-versions-unknown"),
+        messages,
+        codes);
   }
 }

@@ -103,7 +103,7 @@ final class NodeComponents {
                 all -> NodeGauges.registerErasures(all, node.erasures::status, node.clock::time))
             .start(node.erasures::tick)
             .tick(node.erasures::tick)
-            .warnings("erasure-overdue", node.erasures::warnings)
+            .warnings(node.erasures::codedWarnings)
             .stop(node.erasures::stop),
         new Component("the archive")
             .metrics(all -> NodeGauges.registerArchive(all, node.archive::view))

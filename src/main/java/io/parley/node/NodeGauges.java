@@ -288,6 +288,11 @@ final class NodeGauges {
         "1 while an erasure is unfinished after parley.erasure.deadline",
         status,
         s -> s.overdue() ? 1 : 0);
+    metrics.gauge(
+        "parley.erasure.incomplete",
+        "Searches that erasures could not complete; parley erase --check lists them",
+        status,
+        s -> s.incomplete().size());
   }
 
   static void registerArchive(Metrics metrics, Supplier<ArchiveView> archive) {

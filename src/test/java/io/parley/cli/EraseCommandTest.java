@@ -49,19 +49,42 @@ class EraseCommandTest extends CommandFixture {
   }
 
   @Test
-  void itWarnsThatTheCopiesOfAnExpiredEntryAreUnknown() {
-    cluster.next(
-        "/log/entries/o/1/payload", json(200, "{'entries':0,'more':false,'copiesUnknown':true}"));
-    parley("erase --entry o/1 --reason r").expect(0, "warning: the entry had no body", "its key");
+  void whatAnOlderNodeCouldNotSearchIsNotFinishedEverywhere() {
+    for (String member : List.of("copiesUnknown", "correctionsUnknown")) {
+      cluster.next("/status", FINISHED, FINISHED);
+      cluster.next(
+          "/log/entries/o/1/payload",
+          json(200, "{'time':'2020-01-01T00:00:00Z','entries':1,'%s':true}".formatted(member)));
+      parley("erase --entry o/1 --reason r --wait")
+          .expect(
+              0, "warning: the node reports " + member, "except for what could not be searched");
+    }
   }
 
   @Test
-  void itWarnsThatTheArchiveMayKeepCorrections() {
-    cluster.next(
-        "/log/entries/o/1/payload",
-        json(200, "{'entries':1,'more':false,'correctionsUnknown':true}"));
-    parley("erase --entry o/1 --reason r")
-        .expect(0, "warning: the archive could not be searched", "its key");
+  void anIncompleteSearchIsNamedByACheckButNotByAnotherErasure() {
+    HttpHandler status =
+        json(
+            200,
+            """
+            {'erasures':{'finished':true,'incomplete':[
+              {'time':'1999-01-01T00:00:00.000000Z','warning':'no body','warningCode':'x'}]}}
+            """);
+    cluster.next("/status", status, status, status);
+    assertEquals(
+        List.of(
+            "Finished, except for what could not be searched",
+            "  erasure of 1999-01-01T00:00:00Z: no body"),
+        parley("erase --check --wait").expect(0).out().lines().toList());
+    parley("erase --key ann --reason r --wait").expect(0, "Finished everywhere");
+  }
+
+  @Test
+  void aKeyWithALeadingZeroGetsNoAdviceToEraseAnother() {
+    piped("{\"streams\":[\"a\"],\"key\":\"/k\",\"rules\":3}", "views define v").expect(0);
+    piped("{\"k\":\"077\"}\n{\"k\":\"77\"}\n", "append a --key-field k").expect(0);
+    assertEquals("", parley("erase --key 077 --dry-run").expect(0, "Found 1 entry").err());
+    parley("erase --key 77.0 --dry-run").expect(0, "with 0 decimals", "read it as 77");
   }
 
   @Test
@@ -75,8 +98,10 @@ class EraseCommandTest extends CommandFixture {
           .expect(0, "repeat this with --mentions and without --stream");
     }
     // Nodes in memory replicate and clean within the request, which takes long on a busy machine.
-    parley("erase --key ann --reason r --mentions --timeout 5m")
-        .expect(0, "Erased 1,001 entries", "takes 1,001 entries from period");
+    Run run =
+        parley("erase --key ann --reason r --mentions --timeout 5m")
+            .expect(0, "Erased 1,001 entries", "takes 1,000 entries from", "takes 1 entry from");
+    assertFalse(run.err().contains("still has the name"), run::err);
     assertEquals("", payloads());
   }
 

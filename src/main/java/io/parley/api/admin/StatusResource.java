@@ -51,7 +51,10 @@ public class StatusResource {
     Caller caller = RequestContext.of(request).caller();
     Rights rights = caller.rights();
     List<String> problems = monitor.get().problems();
-    JsonObjectBuilder progress = RetentionJson.progress(erasures.get().status());
+    String self = node.state().current().node();
+    JsonObjectBuilder progress =
+        RetentionJson.progress(
+            ArchiveOutage.addTo(erasures.get().status(), self, archive.get().view(), rights));
     progress.addAll(plugin.erasureStatus(rights, problems.isEmpty()));
     backups
         .get()

@@ -5,6 +5,7 @@ import io.parley.api.http.Cursor;
 import io.parley.api.http.Paging;
 import io.parley.api.text.Json;
 import io.parley.api.text.Times;
+import io.parley.api.text.WarningJson;
 import io.parley.node.DataServices;
 import io.parley.node.erasure.ErasureStatus;
 import io.parley.node.retention.AppliedPolicy;
@@ -131,12 +132,21 @@ public final class RetentionJson {
         .add("wipePending", wipePending);
   }
 
-  /** Whether the erasures are finished everywhere, and who holds them up. */
+  /** Whether the erasures are finished, who holds them up, and what they could not search. */
   public static JsonObjectBuilder progress(ErasureStatus status) {
     JsonObjectBuilder json =
         Json.object().add("finished", status.finished()).add("unfinished", status.unfinished());
     if (status.unfinished() > 0) {
       json.add("since", Times.rfc3339(status.since()));
+    }
+    if (!status.incomplete().isEmpty()) {
+      json.add(
+          "incomplete",
+          Json.array(
+              status.incomplete(),
+              one ->
+                  WarningJson.add(
+                      Json.object().add("time", Times.rfc3339(one.time())), one.warning())));
     }
     return json.add("overdue", status.overdue())
         .add(

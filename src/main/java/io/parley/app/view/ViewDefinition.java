@@ -289,7 +289,9 @@ public record ViewDefinition(
 
   /** The text that the view gives a JSON number which is written like this, if it is another. */
   public Optional<String> numberReadAs(String written) {
+    // JSON has no numbers such as 077 or +77, so those are texts, which a view leaves as they are.
     return rules < CANONICAL_RULES
+            || !written.matches("-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][+-]?[0-9]+)?")
         ? Optional.empty()
         : Optional.of(Decimals.canonical(written)).filter(text -> !text.equals(written));
   }

@@ -8,17 +8,16 @@ import io.parley.cli.support.Backoff;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
 import io.parley.cli.support.Units;
-import io.parley.replica.internal.StatementStreams;
 import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -89,7 +88,14 @@ public final class EraseCommand extends NodeCommand {
     requireOptions();
     if (check) {
       Fields progress = await(Instant.MAX);
-      print(progress, () -> show(progress, progress.flag("finished")));
+      print(
+          progress,
+          () ->
+              show(
+                  progress,
+                  progress.flag("finished"),
+                  progress.has("incomplete"),
+                  incomplete(progress, any -> true)));
       return progress.flag("finished") ? Exit.OK : Exit.NOT_READY;
     }
     if (dryRun) {
@@ -103,10 +109,8 @@ public final class EraseCommand extends NodeCommand {
                   .print(
                       "Found %s to erase at this node"
                           .formatted(Units.entries(preview.number("found"))));
-              warnIfNone(preview.number("found"));
             }
-            warnOfOtherDecimals(preview);
-            ErasureImpact.warnings(preview, mentions, stream != null).forEach(terminal()::error);
+            ErasureImpact.warnings(preview).forEach(terminal()::warn);
           });
       return Exit.OK;
     }
@@ -118,10 +122,10 @@ public final class EraseCommand extends NodeCommand {
       progress();
     }
     Fields result = erase();
-    warnOfOtherDecimals(result);
     if (!wantsJson()) {
       showErased(result);
     }
+    ErasureImpact.warnings(result).forEach(terminal()::warn);
     if (limit == null) {
       print(result, "To wait until it is finished everywhere, run: parley erase --check --wait");
       return Exit.OK;
@@ -131,12 +135,24 @@ public final class EraseCommand extends NodeCommand {
     boolean finished = isFinished(progress, time);
     result.json().addProperty("finished", finished);
     result.json().add("erasures", progress.json());
-    print(result, () -> show(progress, finished));
+    // A retry has the time of the first request, which may have left more than the retry can tell.
+    List<String> left = incomplete(progress, time::equals);
+    if (!left.isEmpty()) {
+      result.json().addProperty("incomplete", true);
+    }
+    print(
+        result,
+        () ->
+            show(
+                progress,
+                finished,
+                result.flag("incomplete") || isIncompleteAtOlderNode(result),
+                left));
     return finished ? Exit.OK : Exit.NOT_READY;
   }
 
   private Fields preview() {
-    HttpRequest.Builder request = request(Objects.requireNonNull(reason), true);
+    HttpRequest.Builder request = request(Objects.requireNonNullElse(reason, "dry run"), true);
     return api().retrying(() -> api().send(request)).body();
   }
 
@@ -151,7 +167,7 @@ public final class EraseCommand extends NodeCommand {
       }
       throw e;
     }
-    warnings.forEach(terminal()::error);
+    warnings.forEach(terminal()::warn);
     if (!warnings.isEmpty() && !terminal().confirm("Erase anyway?")) {
       throw new CommandException(
           Exit.REFUSED, "nothing was erased. To go on, repeat this with --yes");
@@ -171,7 +187,7 @@ public final class EraseCommand extends NodeCommand {
     if (mentions && key == null) {
       throw CommandException.usage("--mentions needs --key");
     }
-    if (check ? reason != null : reason == null || reason.isBlank()) {
+    if (check ? reason != null : reason == null ? !dryRun : reason.isBlank()) {
       throw CommandException.usage(check ? "--check takes no --reason" : "give a --reason");
     }
     if (entry != null && !entry.matches("[^/]+/[0-9]+")) {
@@ -235,42 +251,24 @@ public final class EraseCommand extends NodeCommand {
                 .formatted(
                     Units.entries(result.number("entries")),
                     result.flag("more") ? "; more may follow in the background" : ""));
-    warnIfNone(result.number("entries"));
-    List<String> skipped = new ArrayList<>(result.texts("skippedPatterns"));
-    skipped.addAll(result.texts("skippedStreams"));
-    List<String> statements = skipped.stream().filter(StatementStreams::holdsStatements).toList();
-    skipped.removeAll(statements);
-    // An older node does not say whether the statements have the key.
-    if (!statements.isEmpty() && !result.has("remaining")) {
-      terminal()
-          .error(
-              "warning: statements may keep the key's totals. To erase those too, repeat this with --stream and each of: "
-                  + String.join(", ", statements));
-    }
-    if (!skipped.isEmpty()) {
-      terminal().error("warning: these streams forbid erasure: " + String.join(", ", skipped));
-    }
-    ErasureImpact.warnings(result, mentions, stream != null).forEach(terminal()::error);
   }
 
-  private void warnOfOtherDecimals(Fields result) {
-    if (key != null) {
-      ErasureImpact.ofOtherDecimals(result, key).forEach(terminal()::error);
-    }
+  /** A node before 1.2.0 makes up for none of these in the background. */
+  private boolean isIncompleteAtOlderNode(Fields result) {
+    return !result.has("warnings")
+        && (result.flag("copiesUnknown")
+            || result.flag("correctionsUnknown")
+            || (mentions && !result.texts("incompleteViews").isEmpty()));
   }
 
-  private void warnIfNone(long entries) {
-    if (key == null || entries > 0) {
-      return;
-    }
-    terminal()
-        .warn(
-            "found no entry to erase, but archived ones are not counted. A key must match exactly, so check its spelling and case");
-    if (!mentions) {
-      terminal()
-          .error(
-              "note: --key is an entry's own key (Parley-Key or partitionkey), which a view's key need not be");
-    }
+  /** A line for each search that the erasures of some times could not complete. */
+  private static List<String> incomplete(Fields progress, Predicate<Instant> times) {
+    return progress.objects("incomplete").stream()
+        .filter(one -> times.test(Instant.parse(one.text("time"))))
+        .map(
+            one ->
+                "  erasure of %s: %s".formatted(Units.time(one.text("time")), one.text("warning")))
+        .toList();
   }
 
   private Fields progress() {
@@ -309,10 +307,12 @@ public final class EraseCommand extends NodeCommand {
         || (progress.has("since") && Instant.parse(progress.text("since")).isAfter(time));
   }
 
-  private void show(Fields progress, boolean finished) {
+  private void show(Fields progress, boolean finished, boolean incomplete, List<String> searches) {
     Optional<String> sites = unconfirmedSites(progress);
     boolean linked = progress.flag("linked");
-    if (finished) {
+    if (finished && incomplete) {
+      terminal().print("Finished, except for what could not be searched");
+    } else if (finished) {
       terminal()
           .print(
               sites.isEmpty() && !linked && !progress.has("otherBackups")
@@ -322,6 +322,7 @@ public final class EraseCommand extends NodeCommand {
       terminal().print(summary(progress));
       holds(progress).forEach(hold -> terminal().print("  held by " + hold));
     }
+    searches.forEach(terminal()::print);
     sites.ifPresent(terminal()::print);
     if (progress.has("backupsUntil")) {
       terminal()
@@ -362,7 +363,12 @@ public final class EraseCommand extends NodeCommand {
 
   static String summary(Fields progress) {
     if (!progress.has("since")) {
-      return progress.flag("finished") ? "all finished" : "not known yet";
+      if (!progress.flag("finished")) {
+        return "not known yet";
+      }
+      return progress.has("incomplete")
+          ? "finished, except for what could not be searched (see parley erase --check)"
+          : "all finished";
     }
     return "%s unfinished since %s%s"
         .formatted(

@@ -1,16 +1,42 @@
 package io.parley.cli.admin;
 
 import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
+import com.google.gson.JsonPrimitive;
 import io.parley.cli.remote.Fields;
-import io.parley.cli.support.Units;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /** What an erasure's result says about copies, views and statements. */
 final class ErasureImpact {
+  private static final Set<String> TOO_HIGH =
+      Set.of("erasure-loses-credit", "erasure-stays-in-totals");
+
+  /** These warnings are about what one request has erased, so a later one does not repeat them. */
+  private static final Set<String> OF_ONE_REQUEST =
+      Set.of("erasure-takes-unbilled", "erasure-loses-credit", "erasure-stays-in-totals");
+
+  /** A later request gives these again if they still apply. */
+  private static final Set<String> SUPERSEDED =
+      Set.of("erasure-leaves-mentions", "erasure-mentions-unknown");
+
+  private static final List<String> REPORTS =
+      List.of(
+          "skippedStreams",
+          "skippedPatterns",
+          "copiesUnknown",
+          "correctionsUnknown",
+          "incompleteViews",
+          "unbilled",
+          "uncredited",
+          "staysInTotals",
+          "remaining",
+          "otherCases",
+          "otherDecimals",
+          "numberReadAs");
+
   private ErasureImpact() {}
 
   /** How often the key is still held in places that allow erasure. */
@@ -30,7 +56,34 @@ final class ErasureImpact {
     earlier.objects("remaining").stream()
         .filter(place -> place.flag("summaries") && !remaining.contains(place.json()))
         .forEach(place -> remaining.add(place.json()));
+    if (earlier.has("warnings") && later.has("warnings")) {
+      sumWarnings(earlier, later);
+    }
     return addEntries(earlier, later);
+  }
+
+  private static void sumWarnings(Fields earlier, Fields later) {
+    JsonArray messages = new JsonArray();
+    JsonArray codes = new JsonArray();
+    for (Fields result : List.of(earlier, later)) {
+      List<String> texts = result.texts("warnings");
+      for (int i = 0; i < texts.size(); i++) {
+        String code = result.texts("warningCodes").get(i);
+        boolean outdated =
+            result.equals(later) ? code.equals("erasure-found-nothing") : SUPERSEDED.contains(code);
+        if (!outdated
+            && (OF_ONE_REQUEST.contains(code)
+                || !messages.contains(new JsonPrimitive(texts.get(i))))) {
+          messages.add(texts.get(i));
+          codes.add(code);
+        }
+      }
+    }
+    later.json().add("warnings", messages);
+    later.json().add("warningCodes", codes);
+    if (codes.contains(new JsonPrimitive("erasure-site-versions-unknown"))) {
+      later.json().addProperty("incomplete", true);
+    }
   }
 
   private static void sumPeriods(String member, Fields earlier, Fields later) {
@@ -51,110 +104,28 @@ final class ErasureImpact {
     return to;
   }
 
-  /**
-   * The lines to show.
-   *
-   * @param mentions whether the request has asked to erase those too
-   * @param oneStream whether the request was limited to a stream
-   */
-  static List<String> warnings(Fields result, boolean mentions, boolean oneStream) {
-    List<String> lines = new ArrayList<>();
-    for (String other : result.texts("otherCases")) {
-      lines.add(
-          "warning: entries that have this key in %s case are not erased. If it means the same, repeat this with that spelling"
-              .formatted(other));
-    }
-    if (result.flag("copiesUnknown")) {
-      lines.add(
-          "warning: the entry had no body any more, or its original had none, so this could not look for its equal copies or for its original at a site");
-      lines.add("note: to erase those, erase its key or a copy that still has its body");
-    }
-    if (result.flag("correctionsUnknown")) {
-      lines.add(
-          "warning: the archive could not be searched to the end for corrections of the entry. If it has any, erase its key too");
-    }
-    for (Fields count : result.objects("unbilled")) {
-      lines.add(
-          "warning: this takes %s from period %s of view %s that no statement has billed"
-              .formatted(
-                  Units.entries(count.number("entries")),
-                  count.text("period"),
-                  count.text("view")));
-    }
-    lines.addAll(ofFigures(result));
-    result.objects("remaining").forEach(place -> lines.add("warning: " + remaining(place)));
-    if ((!mentions || oneStream) && erasable(result) > 0) {
-      lines.add(
-          "note: to erase those too, repeat this with --mentions"
-              + (oneStream ? " and without --stream" : ""));
-    }
-    if (result.has("numberReadAs")) {
-      lines.add(
-          "warning: views read such a number as %1$s, which is another key. If it means the same, repeat this with --key %1$s --mentions"
-              .formatted(result.text("numberReadAs")));
-    }
-    List<String> incomplete = result.texts("incompleteViews");
-    if (!incomplete.isEmpty()) {
-      lines.add(
-          "warning: these views could not be searched completely: "
-              + String.join(", ", incomplete));
-    }
-    return lines;
-  }
-
-  /** The warnings about other spellings of a whole number, such as 501.0 for 501. */
-  static List<String> ofOtherDecimals(Fields result, String key) {
-    if (!result.has("otherDecimals")) {
-      return List.of();
-    }
-    String whole = key.replaceFirst("\\.0+$", "");
-    return result.json().getAsJsonArray("otherDecimals").asList().stream()
-        .map(JsonElement::getAsInt)
-        .map(decimals -> decimals == 0 ? whole : whole + "." + "0".repeat(decimals))
-        .map(
-            "warning: entries with the key %1$s are not erased. If it means the same, repeat this with --key %1$s"
-                ::formatted)
-        .toList();
+  /** The node's warnings. */
+  static List<String> warnings(Fields result) {
+    return result.has("warnings") ? result.texts("warnings") : unexplained(result, REPORTS);
   }
 
   /** The warnings about figures that the erasure leaves too high. */
   static List<String> ofFigures(Fields result) {
-    List<String> lines = new ArrayList<>();
-    for (Fields count : result.objects("uncredited")) {
-      lines.add(
-          "warning: period %s of view %s owes a credit for %s, which no statement can give after the erasure"
-              .formatted(
-                  count.text("period"),
-                  count.text("view"),
-                  Units.entries(count.number("entries"))));
+    if (!result.has("warnings")) {
+      return unexplained(result, List.of("uncredited", "staysInTotals"));
     }
-    for (Fields count : result.objects("staysInTotals")) {
-      lines.add(
-          "warning: once period %s of view %s expires, its totals include %s of this erasure again, and say includesErased"
-              .formatted(
-                  count.text("period"),
-                  count.text("view"),
-                  Units.entries(count.number("entries"))));
-    }
-    return lines;
+    List<String> codes = result.texts("warningCodes");
+    return IntStream.range(0, codes.size())
+        .filter(i -> TOO_HIGH.contains(codes.get(i)))
+        .mapToObj(result.texts("warnings")::get)
+        .toList();
   }
 
-  private static String remaining(Fields place) {
-    long count = place.number("count");
-    if (place.flag("summaries")) {
-      return "view %s keeps the key's text as the value %s in %s of an earlier release, which cannot be erased"
-          .formatted(
-              place.text("view"),
-              place.text("field"),
-              Units.number(count) + (count == 1 ? " statement summary" : " statement summaries"));
-    }
-    return "view %s still has the name as %s in %s%s"
-        .formatted(
-            place.text("view"),
-            place.has("field") ? "the field " + place.text("field") : "its key",
-            place.text("in").equals("statements")
-                ? Units.number(count) + (count == 1 ? " statement line" : " statement lines")
-                : Units.entries(count),
-            place.flag("erasable") ? "" : ", where erasure is forbidden");
+  /** A node before 1.2.0 gives only the members, which must not go unseen. */
+  private static List<String> unexplained(Fields result, List<String> members) {
+    return members.stream()
+        .filter(member -> result.has(member) && !new JsonArray().equals(result.json().get(member)))
+        .map(member -> "the node reports %s: %s".formatted(member, result.json().get(member)))
+        .toList();
   }
 }

@@ -179,7 +179,7 @@ final class MemoryNodes {
   private synchronized void replicate() {
     network.settle();
     cleanIfDue();
-    byHost.values().forEach(MemoryNode::advanceViews);
+    advanceViews();
     if (statements.settle() && needsCleaner()) {
       // Retention may have waited for a statement.
       clean();
@@ -189,6 +189,15 @@ final class MemoryNodes {
     streams.forEach(OpenStream::send);
     notifyAll();
     scheduleTick();
+  }
+
+  /** Views publish traces of erased and expired entries, which a write's level waits for too. */
+  private void advanceViews() {
+    List<VersionVector> before = versions();
+    byHost.values().forEach(MemoryNode::advanceViews);
+    if (!versions().equals(before)) {
+      network.settle();
+    }
   }
 
   /** It takes messages between all pairs of nodes, so requests skip it where no test could tell. */
@@ -205,7 +214,7 @@ final class MemoryNodes {
     if (!versions().equals(before)) {
       network.settle();
     }
-    byHost.values().forEach(MemoryNode::advanceViews);
+    advanceViews();
     cleanedVersions = versions();
     nextCleaning = network.time() + TimeUnit.MILLISECONDS.toMicros(CLEANER_TICK_MILLIS);
   }

@@ -14,6 +14,7 @@ import io.parley.replica.NamedCell;
 import io.parley.replica.PartitionCell;
 import io.parley.replica.Store;
 import io.parley.replica.StoreException;
+import io.parley.text.Warning;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiPredicate;
 import java.util.function.LongSupplier;
@@ -31,6 +33,9 @@ import java.util.stream.Collectors;
  */
 public final class NodeErasures {
   private static final System.Logger LOG = System.getLogger(NodeErasures.class.getName());
+
+  /** An incomplete search often has no remedy, and a warning for ever would hide new ones. */
+  private static final long WARNING_MICROS = TimeUnit.DAYS.toMicros(30);
 
   /**
    * What it needs from the rest of the node.
@@ -52,9 +57,12 @@ public final class NodeErasures {
   private final ErasureTracker tracker;
   private final SerialTask task;
   private final AtomicLong removals = new AtomicLong();
+  private final AtomicLong incompleteChanges = new AtomicLong();
 
   private volatile ErasureLedger ledger = ErasureLedger.EMPTY;
   private long loaded = -1;
+  private List<IncompleteSearches.Item> incomplete = List.of();
+  private long incompleteLoaded = -1;
   private volatile ErasureReport report = ErasureReport.NONE;
 
   // Guarded by this.
@@ -99,7 +107,7 @@ public final class NodeErasures {
         ErasureStep.each(
             Stage.LOG,
             "repeats",
-            "The node waits for equal copies and corrections of an erased entry that other nodes may have.",
+            "The node waits for equal copies and corrections of an erased entry that other nodes or the archive may have.",
             one -> one.entry() == null || parts.repeats().test(one, parts.stable().get())),
         ErasureStep.then(
             Stage.LOG,
@@ -117,6 +125,10 @@ public final class NodeErasures {
   public void committed(Changes changes) {
     if (changes.removed().stream().anyMatch(ErasureCell.class::isInstance)) {
       removals.incrementAndGet();
+    }
+    // This comes first, so that no erasure is finished before its incomplete search is listed.
+    if (changes.put().stream().anyMatch(IncompleteSearches::isRecord)) {
+      incompleteChanges.incrementAndGet();
     }
     for (NamedCell cell : changes.put()) {
       if (cell instanceof PartitionCell partition) {
@@ -150,10 +162,15 @@ public final class NodeErasures {
               ? ledger.with(added)
               : new ErasureLedger(parts.store().all(ErasureCell.KIND));
       loaded = loads;
+      long changes = loads + incompleteChanges.get();
+      if (changes != incompleteLoaded) {
+        incomplete = IncompleteSearches.stored(parts.store());
+        incompleteLoaded = changes;
+      }
       ErasureStatus next = tracker.tick(ledger, peers, parts.time().getAsLong());
       report = tracker.report();
       synchronized (this) {
-        status = next;
+        status = next.with(incomplete);
         arrived.subList(0, added.size()).clear();
       }
     } catch (StoreException e) {
@@ -174,7 +191,11 @@ public final class NodeErasures {
     return arrived.isEmpty()
         ? status
         : new ErasureStatus(
-            status.unfinished() + arrived.size(), since, status.overdue(), status.heldBy());
+            status.unfinished() + arrived.size(),
+            since,
+            status.overdue(),
+            status.heldBy(),
+            status.incomplete());
   }
 
   /** What to tell the peers. */
@@ -183,17 +204,38 @@ public final class NodeErasures {
   }
 
   public List<String> warnings() {
+    return codedWarnings().stream().map(Warning::message).toList();
+  }
+
+  public List<Warning> codedWarnings() {
+    List<Warning> warnings = new ArrayList<>();
     ErasureStatus now = status();
-    if (!now.overdue()) {
-      return List.of();
+    if (now.overdue()) {
+      warnings.add(
+          new Warning(
+              "erasure-overdue",
+              "erasure: the one of %s is overdue. It waits for %s"
+                  .formatted(
+                      seconds(now.since()),
+                      now.heldBy().stream()
+                          .map(hold -> hold.node() + " (" + hold.kind() + ")")
+                          .collect(Collectors.joining(", ")))));
     }
-    return List.of(
-        "erasure: the one of %s is overdue. It waits for %s"
-            .formatted(
-                Instant.EPOCH.plus(now.since(), ChronoUnit.MICROS).truncatedTo(ChronoUnit.SECONDS),
-                now.heldBy().stream()
-                    .map(hold -> hold.node() + " (" + hold.kind() + ")")
-                    .collect(Collectors.joining(", "))));
+    now.incomplete().stream()
+        .filter(one -> parts.time().getAsLong() - one.time() < WARNING_MICROS)
+        .reduce((earlier, later) -> later)
+        .ifPresent(
+            last ->
+                warnings.add(
+                    new Warning(
+                        "erasure-incomplete",
+                        "erasure: the one of %s is incomplete: %s. parley erase --check lists all such erasures"
+                            .formatted(seconds(last.time()), last.warning().message()))));
+    return warnings;
+  }
+
+  private static Instant seconds(long micros) {
+    return Instant.EPOCH.plus(micros, ChronoUnit.MICROS).truncatedTo(ChronoUnit.SECONDS);
   }
 
   public void stop(Duration deadline) {

@@ -4,8 +4,9 @@ import io.parley.archive.ArchiveException;
 import io.parley.crdt.Origin;
 import io.parley.entry.ErasureReach;
 import io.parley.json.DefinitionJson;
-import io.parley.merkle.Hash;
+import io.parley.node.erasure.IncompleteSearches;
 import io.parley.node.error.ReplicationException;
+import io.parley.node.retention.EventVersions.Finder;
 import io.parley.node.state.WholeLog;
 import io.parley.node.writer.Writes;
 import io.parley.replica.Absence;
@@ -20,10 +21,7 @@ import io.parley.replica.Store;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.StatementStreams;
 import java.nio.charset.StandardCharsets;
-import java.util.Collection;
 import java.util.HashSet;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,7 +29,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -68,6 +65,10 @@ public final class ErasureTargets {
     finder = search;
   }
 
+  EventVersions.Finder finder() {
+    return finder;
+  }
+
   /** An entry, its equal copies and its other versions, as they were read before their erasure. */
   public static final class Target {
     private final List<Found> found;
@@ -102,34 +103,38 @@ public final class ErasureTargets {
 
     /** Whether the archive may have corrections that the search has not reached. */
     public boolean hasUnknownCorrections() {
-      return found.stream().anyMatch(Found::mayHaveMoreVersions);
+      return found.stream().anyMatch(one -> !one.event().complete());
+    }
+
+    /** The requested entry as ORIGIN/SEQUENCE; empty if the log did not have it yet. */
+    public Optional<String> name() {
+      return found.stream()
+          .findFirst()
+          .map(Found::header)
+          .map(one -> one.origin() + "/" + one.sequence());
     }
   }
 
   /**
    * @param notes the further writes for the commit that erases it
    * @param isKeylessLine whether it is the line of a key that an entry cannot have as its own
-   * @param mayHaveMoreVersions whether the search for its event's corrections has ended early
+   * @param event what the search for its versions has found, if it was the requested entry
    */
   record Found(
-      Entry header,
-      Consumer<WriteBatch> notes,
-      boolean isKeylessLine,
-      boolean mayHaveMoreVersions) {
+      Entry header, Consumer<WriteBatch> notes, boolean isKeylessLine, EventVersions event) {
     Found(Entry header, Consumer<WriteBatch> notes) {
-      this(header, notes, false, false);
+      this(header, notes, false, EventVersions.UNCORRECTED);
     }
 
-    Found of(EventVersions event) {
-      return new Found(header, notes, isKeylessLine, !event.complete());
+    Found of(EventVersions versions) {
+      Consumer<WriteBatch> all =
+          versions.complete() ? notes : notes.andThen(batch -> LateVersions.defer(batch, header));
+      return new Found(header, all, isKeylessLine, versions);
     }
 
     Found reaching(ErasureReach reach) {
       return new Found(
-          header,
-          notes.andThen(batch -> reach.stage(batch, header)),
-          isKeylessLine,
-          mayHaveMoreVersions);
+          header, notes.andThen(batch -> reach.stage(batch, header)), isKeylessLine, event);
     }
   }
 
@@ -139,10 +144,17 @@ public final class ErasureTargets {
    * @param headers all that were found
    * @param now those that go in the erasure's own commit
    * @param deferred the replacements whose earlier versions are left to {@link KeyMoves}
+   * @param searched false if the search of the archive is left to the background
+   * @param cutOffFromSite see {@link EventVersions}
    */
-  public record Moved(List<Entry> headers, List<Target> now, List<Entry> deferred) {}
+  public record Moved(
+      List<Entry> headers,
+      List<Target> now,
+      List<Entry> deferred,
+      boolean searched,
+      boolean cutOffFromSite) {}
 
-  private static boolean mayHaveBody(Entry header) {
+  static boolean mayHaveBody(Entry header) {
     return header.absence() == null || header.isArchived();
   }
 
@@ -156,7 +168,12 @@ public final class ErasureTargets {
     return target(origin, sequence, absent, header -> withVersions(header, ErasureReach.EVENT));
   }
 
-  /** The same, for an entry that this node has had. */
+  /** What the erasure of a requested entry will leave unsearched, however long it runs. */
+  public List<IncompleteSearches.Cause> unsearched(Target target) {
+    return Unsearched.of(target.found, store, finder);
+  }
+
+  /** The same as {@link #target}, for an entry that this node has had. */
   public Target target(EntryRef entry) {
     return target(entry, header -> withVersions(header, ErasureReach.EVENT));
   }
@@ -184,8 +201,13 @@ public final class ErasureTargets {
    */
   public Moved earlierVersions(String key, List<Entry> erased) {
     List<Entry> corrections = erased.stream().filter(EventVersions::isCorrection).toList();
+    Moved unsearched = new Moved(List.of(), List.of(), corrections, false, false);
     try {
-      Map<EventVersions.Version, Entry> moved = movedBy(corrections, probe(key));
+      MovedVersions found = MovedVersions.of(finder, corrections, probe(key), Finder.SOME_HEADERS);
+      if (!found.complete()) {
+        return unsearched;
+      }
+      Map<EventVersions.Version, Entry> moved = found.versions();
       return new Moved(
           moved.keySet().stream().map(EventVersions.Version::header).toList(),
           moved.keySet().stream()
@@ -196,10 +218,12 @@ public final class ErasureTargets {
                           EntryRef.of(one.header()),
                           header -> following(one, ErasureReach.VERSION).toList()))
               .toList(),
-          moved.values().stream().skip(AT_ONCE).toList());
+          moved.values().stream().skip(AT_ONCE).toList(),
+          true,
+          found.cutOffFromSite());
     } catch (ArchiveException e) {
-      // The erasure of a key does not wait for the archive.
-      return new Moved(List.of(), List.of(), corrections);
+      // The request does not wait for the archive.
+      return unsearched;
     }
   }
 
@@ -209,86 +233,12 @@ public final class ErasureTargets {
     return new ErasureCell(last, "search", null, ErasureCell.hashOf(key), null, List.of(), null);
   }
 
-  /**
-   * The versions that go with these corrections of a key and have another key, each with its
-   * correction.
-   */
-  private Map<EventVersions.Version, Entry> movedBy(List<Entry> corrections, ErasureCell key) {
-    Map<EventVersions.Version, Entry> moved = new LinkedHashMap<>();
-    for (List<Entry> stream :
-        corrections.stream().collect(Collectors.groupingBy(Entry::stream)).values()) {
-      for (int from = 0; from < stream.size(); from += AT_ONCE) {
-        List<Entry> some = stream.subList(from, Math.min(stream.size(), from + AT_ONCE));
-        Iterator<EventVersions> events = finder.versionsOf(some, Map.of(), true).iterator();
-        for (Entry correction : some) {
-          events.next().takenWith(correction, ErasureReach.VERSION).stream()
-              .filter(one -> !one.isCoveredBy(key))
-              .forEach(one -> moved.put(one, correction));
-        }
-      }
-    }
-    return moved;
-  }
-
-  /** The versions from before an erasure that its own commit has not taken. */
-  List<Found> lateVersions(ErasureCell erasure) {
-    EntryRef entry = erasure.entry();
-    if (entry == null) {
-      List<Entry> corrections = KeyMoves.coveredBy(erasure, store, whole, writer.state());
-      return before(erasure, movedBy(corrections, erasure).keySet(), ErasureReach.VERSION);
-    }
-    Entry header =
-        entry.isCoveredBy(writer.state().version())
-            ? header(entry).filter(erasure::coversHeader).orElse(null)
-            : null;
-    if (header == null) {
-      return List.of();
-    }
-    ErasureReach reach = reachOf(header);
-    // A forgotten later replacement would make this one pass for the last.
-    boolean thorough = reach == ErasureReach.VERSION && EventVersions.isCorrection(header);
-    // Nobody has searched for the versions of an event that the other end of a link has erased.
-    thorough |= reach == ErasureReach.EVENT && String.valueOf(erasure.by()).startsWith("site:");
-    Map<EntryRef, String> described =
-        copies
-            .stored(entry)
-            .map(EqualCopies.Trace::event)
-            .map(event -> Map.of(entry, event))
-            .orElse(Map.of());
-    return before(
-        erasure,
-        finder.versionsOf(List.of(header), described, thorough).get(0).takenWith(header, reach),
-        reach);
-  }
-
-  /**
-   * An expired copy that only a table has found gets no record, and goes as its equal copies did.
-   */
-  private ErasureReach reachOf(Entry erased) {
-    ErasureReach reach = ErasureReach.stored(store, EntryRef.of(erased));
-    Hash identity = erased.header().identity();
-    if (reach != ErasureReach.UNRECORDED
-        || identity == null
-        || EventVersions.isCorrection(erased)) {
-      return reach;
-    }
-    return whole.local().locate(Set.of(identity)).getOrDefault(identity, List.of()).stream()
-        .map(copy -> ErasureReach.stored(store, new EntryRef(copy.origin(), copy.version())))
-        .filter(ErasureReach.VERSION::equals)
-        .findFirst()
-        .orElse(reach);
-  }
-
-  private List<Found> before(
-      ErasureCell erasure, Collection<EventVersions.Version> versions, ErasureReach reach) {
-    return versions.stream()
-        .filter(one -> one.header().timestamp() < erasure.absence().time())
-        .flatMap(one -> following(one, reach))
-        .toList();
-  }
-
   private List<Found> withVersions(Entry header, ErasureReach reach) {
-    EventVersions event = finder.versionsOf(List.of(header), Map.of(), true).get(0);
+    return withVersions(header, reach, Finder.SOME_HEADERS);
+  }
+
+  private List<Found> withVersions(Entry header, ErasureReach reach, long scan) {
+    EventVersions event = finder.versionsOf(List.of(header), Map.of(), scan).get(0);
     Set<Stamp> seen = new HashSet<>();
     return Stream.concat(
             withCopies(header).stream().map(one -> one.reaching(reach).of(event)),
@@ -300,7 +250,7 @@ public final class ErasureTargets {
   /**
    * A version that goes with another one. A correction that goes by a key takes nothing in turn.
    */
-  private Stream<Found> following(EventVersions.Version version, ErasureReach reach) {
+  Stream<Found> following(EventVersions.Version version, ErasureReach reach) {
     Entry header = version.header();
     return EventVersions.isCorrection(header)
         ? Stream.of(reach == ErasureReach.EVENT ? alone(header).reaching(reach) : alone(header))
@@ -322,8 +272,15 @@ public final class ErasureTargets {
         absent,
         header ->
             isErased(header) && reach == ErasureReach.EVENT
-                ? withVersions(header, reach)
+                ? withVersions(header, reach, scanFor(header))
                 : List.of(alone(header).reaching(reach)));
+  }
+
+  /** The background search follows an erasure of the whole event, but not one of its key. */
+  private long scanFor(Entry erased) {
+    return ErasureReach.stored(store, EntryRef.of(erased)) == ErasureReach.EVENT
+        ? Finder.SOME_HEADERS
+        : Finder.ALL_HEADERS;
   }
 
   private Target target(EntryRef entry, Function<Entry, List<Found>> read) {
@@ -368,10 +325,10 @@ public final class ErasureTargets {
                 .entry(EntryRef.of(header), EntryFilter.ALL)
                 .filter(one -> isErased(one) || keyInPayload(one) != null)
                 .isPresent();
-    return new Found(header, describer.apply(header), isKeylessLine, false);
+    return new Found(header, describer.apply(header), isKeylessLine, EventVersions.UNCORRECTED);
   }
 
-  private static boolean isErased(Entry entry) {
+  static boolean isErased(Entry entry) {
     Absence absence = entry.absence();
     return absence != null && absence.cause() == Absence.Cause.ERASED;
   }

@@ -32,9 +32,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param all the originals and then the corrections, each in the log's order
  * @param complete false if the archive may have corrections that were not found
+ * @param cutOffFromSite whether the event came from a site, and no version that the site has sent
+ *     still has a body. Only such a body leads to the site's original and its own corrections
  */
-public record EventVersions(List<Version> all, boolean complete) {
-  public static final EventVersions UNCORRECTED = new EventVersions(List.of(), true);
+public record EventVersions(List<Version> all, boolean complete, boolean cutOffFromSite) {
+  public static final EventVersions UNCORRECTED = new EventVersions(List.of(), true, false);
 
   /** What a version holds. */
   public enum Content {
@@ -55,18 +57,30 @@ public record EventVersions(List<Version> all, boolean complete) {
 
   /** Port: finds events, and may read the archive. */
   public interface Finder {
+    /** Asks only for the corrections whose identities the node remembers. */
+    long NO_HEADERS = 0;
+
+    /** The archive has no index, so a request reads at most this many of its headers (I8). */
+    long SOME_HEADERS = 1 << 18;
+
+    /** The search is complete, or else it fails. */
+    long ALL_HEADERS = Long.MAX_VALUE;
+
     /** For a node without corrections. */
-    Finder NONE =
-        (headers, described, thorough) -> Collections.nCopies(headers.size(), UNCORRECTED);
+    Finder NONE = (headers, described, scan) -> Collections.nCopies(headers.size(), UNCORRECTED);
 
     /**
      * Finds the event of each of these entries, which are in one stream.
      *
      * @param described what {@link #describe} gave for those of them that are erased by now
-     * @param thorough whether to search the archive for corrections that the node has forgotten
+     * @param scan how many archived headers to read for corrections that the node has forgotten
      */
-    List<EventVersions> versionsOf(
-        List<Entry> headers, Map<EntryRef, String> described, boolean thorough);
+    List<EventVersions> versionsOf(List<Entry> headers, Map<EntryRef, String> described, long scan);
+
+    /** Whether a site may have sent entries, which a header does not say. */
+    default boolean hasSites() {
+      return false;
+    }
 
     /**
      * What only its body says about an entry's event; null if nothing is needed. A concurrent
@@ -86,12 +100,11 @@ public record EventVersions(List<Version> all, boolean complete) {
    * tables.
    */
   List<Version> takenWith(Entry erased, ErasureReach reach) {
-    int at = all.stream().map(one -> one.header().stamp()).toList().indexOf(erased.stamp());
+    int at = indexOf(erased);
     if (at < 0) {
       return List.of();
     }
-    List<Version> later =
-        all.stream().skip(at + 1L).filter(one -> isCorrection(one.header())).toList();
+    List<Version> later = correctionsAfter(at);
     List<Version> taken =
         switch (reach) {
           case EVENT -> all;
@@ -105,6 +118,20 @@ public record EventVersions(List<Version> all, boolean complete) {
     return taken.stream()
         .filter(one -> one.content() != Content.ERASED && !one.equals(all.get(at)))
         .toList();
+  }
+
+  /** Whether the erasure of this correction's key takes the whole event. */
+  boolean belongsTo(Entry correction) {
+    int at = indexOf(correction);
+    return at >= 0 && takenByKey(all.get(at), correctionsAfter(at)).size() == all.size();
+  }
+
+  private int indexOf(Entry version) {
+    return all.stream().map(one -> one.header().stamp()).toList().indexOf(version.stamp());
+  }
+
+  private List<Version> correctionsAfter(int index) {
+    return all.stream().skip(index + 1L).filter(one -> isCorrection(one.header())).toList();
   }
 
   private List<Version> takenByKey(Version erased, List<Version> later) {

@@ -249,7 +249,8 @@ public final class RetentionService {
 
   /** Returns whether none is left. */
   private boolean eraseLateVersions(ErasureCell erasure) {
-    List<Found> all = targets.lateVersions(erasure);
+    LateVersions.Result found = new LateVersions(writer, store, whole, copies, targets).of(erasure);
+    List<Found> all = found.versions();
     for (int from = 0; from < all.size(); from += IN_A_COMMIT) {
       List<Found> late = all.subList(from, Math.min(all.size(), from + IN_A_COMMIT));
       Write<Boolean> write =
@@ -264,7 +265,7 @@ public final class RetentionService {
         return false;
       }
     }
-    return true;
+    return !found.wasLong() || submit(writing(batch -> LateVersions.searched(batch, erasure)));
   }
 
   private boolean submit(Write<Boolean> write) {

@@ -9,13 +9,17 @@ import io.parley.access.Caller;
 import io.parley.access.Role;
 import io.parley.app.correction.http.CorrectionWrites;
 import io.parley.archive.MemoryObjects;
+import io.parley.node.retention.EventVersions.Finder;
 import io.parley.node.retention.RetentionService;
 import io.parley.node.state.Appended;
 import io.parley.node.state.WholeLog;
 import io.parley.replica.EntryAttributes;
+import io.parley.replica.ErasureCell;
 import io.parley.replica.Identity;
 import io.parley.replica.NewEntry;
 import jakarta.json.JsonObject;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -94,6 +98,56 @@ class ArchivedCorrectionsTest {
     erase(event);
     WholeLog log = node.data.wholeLog();
     assertFalse(log.resolve(log.cutHeader(event.origin(), correction).orElseThrow()).hasBody());
+  }
+
+  /** Makes the archive too large for every search that has a limit. */
+  private List<Long> shortenSearches() {
+    List<Long> scans = new ArrayList<>();
+    node.data
+        .retention()
+        .targets()
+        .findVersionsWith(
+            (headers, described, scan) -> {
+              scans.add(scan);
+              return node.apps
+                  .corrections()
+                  .versionsOf(headers, described, scan == Finder.SOME_HEADERS ? -1 : scan);
+            });
+    return scans;
+  }
+
+  private boolean hasBody(Appended event, long sequence) {
+    WholeLog log = node.data.wholeLog();
+    return log.resolve(log.cutHeader(event.origin(), sequence).orElseThrow()).hasBody();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theBackgroundReadsAllOfAnArchiveThatIsTooLargeForARequestOnce(boolean byKey) {
+    Appended event = append("1", "ann");
+    long correction = send(false, "'id':'1','key':'bob','json':8").getInt("sequence");
+    archive(true);
+    List<Long> scans = shortenSearches();
+    RetentionService retention = node.data.retention();
+    if (byKey) {
+      node.turn(retention.erasingKey("bob", null, "asked", null).operation());
+    } else {
+      var write =
+          retention.erasing(
+              event.origin(),
+              event.sequence(),
+              "asked",
+              null,
+              state -> new IllegalStateException());
+      node.turn(write.operation());
+    }
+    assertTrue(hasBody(event, byKey ? event.sequence() : correction));
+    ErasureCell erasure = retention.erasures().get(0);
+    for (int i = 0; i < 2; i++) {
+      assertTrue(retention.eraseLateCopies(erasure, node.state().version()));
+    }
+    assertFalse(hasBody(event, event.sequence()) || hasBody(event, correction));
+    assertEquals(1, Collections.frequency(scans, Finder.ALL_HEADERS));
   }
 
   @Test

@@ -120,6 +120,10 @@ record Answers(Server node) {
         .map(one -> parse(view(one.name(), "by=sale,key,site").totals()));
   }
 
+  static boolean saysTooHigh(JsonObject totals) {
+    return String.valueOf(totals.get("warnings")).contains("may be too high");
+  }
+
   List<JsonObject> rejected() {
     return list(parse(view("").rejected()), "items");
   }

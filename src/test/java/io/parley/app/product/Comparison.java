@@ -206,17 +206,18 @@ final class Comparison {
       boolean voided = model.isVoided(event.get(0));
       if (model.isInDoubt(event.get(0))) {
         unless(sale.isEmpty() || first.isPresent(), where + " has the log's events", event, totals);
-      } else if (!voided
-          || present.containsAll(model.versionsOf(event.get(0)))
-          || first.isEmpty()) {
+      } else if (voided && first.isPresent() && sale.isPresent()) {
+        unless(
+            Answers.saysTooHigh(totals) && !present.containsAll(model.versionsOf(event.get(0))),
+            where + " has no voided sale, or says that it may be too high",
+            event,
+            totals);
+      } else {
         unless(
             sale.isPresent() == (first.isPresent() && !voided),
             where + " has the log's events",
             event,
             totals);
-      } else if (sale.isPresent()) {
-        excuses.use(
-            "a view without periods counts a voided event, of which versions are gone", event);
       }
     }
   }

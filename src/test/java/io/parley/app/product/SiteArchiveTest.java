@@ -122,8 +122,15 @@ class SiteArchiveTest {
                   .build();
 
       company.hq.archive.down = true;
-      assertTrue(erase.get().getBoolean("correctionsUnknown", false));
+      JsonObject result = erase.get();
+      assertTrue(result.getBoolean("correctionsUnknown", false));
+      assertTrue(result.get("warningCodes").toString().contains("erasure-archive-pending"));
+      company.run(6);
+      assertTrue(node.erasures.report().heldBy().contains("repeats"));
       company.hq.archive.down = false;
+      company.rest();
+      assertEquals(List.of(), node.erasures.report().heldBy());
+      assertEquals(List.of(), node.erasures.status().incomplete());
       assertFalse(erase.get().containsKey("correctionsUnknown"));
     }
   }

@@ -208,6 +208,9 @@ public interface RetentionContract extends ClientContract {
     Erasure rest = parley.erasures().eraseKey(name("ada"), "asked");
     assertEquals(2, rest.entries());
     assertTrue(rest.skippedStreams().contains(name("audit")));
+    String warning = rest.warnings().get(rest.warningCodes().indexOf("erasure-skips-streams"));
+    assertTrue(warning.contains(name("audit")), warning);
+    assertFalse(rest.incomplete() || rest.correctionsUnknown());
     Appended later = parley.stream(name("a")).append("x", TEXT, keyed);
     awaitReplication();
     assertEquals(

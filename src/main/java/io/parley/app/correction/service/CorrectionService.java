@@ -45,7 +45,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Voids and replaces events. Its methods may read the archive. Thread-safe. */
 public final class CorrectionService implements EventVersions.Finder, EventChanges {
-  private static final System.Logger LOG = System.getLogger(CorrectionService.class.getName());
   private static final int LINE_BYTES = 2000;
 
   private final Writes writer;
@@ -170,39 +169,40 @@ public final class CorrectionService implements EventVersions.Finder, EventChang
 
   @Override
   public List<EventVersions> versionsOf(
-      List<Entry> headers, Map<EntryRef, String> described, boolean thorough) {
+      List<Entry> headers, Map<EntryRef, String> described, long scan) {
     String stream = headers.get(0).stream();
     KnownEntries known = new KnownEntries(whole, stream, entry -> {});
+    known.limitScans(scan);
     described.forEach((entry, event) -> known.describe(entry, Correction.named(event)));
     EventFinder finder = new EventFinder(store, whole, writer.state(), stream, known);
     try {
-      List<EventVersions> events = finder.versionsOf(headers, thorough);
-      return finder.isComplete() ? events : incomplete(events, stream, "it has too many entries");
+      List<EventVersions> events = finder.versionsOf(headers, scan != NO_HEADERS);
+      return finder.isComplete() ? events : incomplete(events);
     } catch (ArchiveException e) {
       // The erasure of an entry that has no known correction need not wait for the archive.
       Set<Hash> identities =
           headers.stream()
               .map(one -> Version.correctionsOf(Originals.subject(one), stream))
               .collect(Collectors.toSet());
-      if (thorough
+      if (scan != NO_HEADERS
+          && scan != ALL_HEADERS
           && headers.stream().allMatch(one -> Correction.in(one).isEmpty())
           && whole.local().locate(identities).isEmpty()) {
-        return incomplete(
-            Collections.nCopies(headers.size(), EventVersions.UNCORRECTED), stream, e.toString());
+        return incomplete(Collections.nCopies(headers.size(), EventVersions.UNCORRECTED));
       }
       throw e;
     }
   }
 
-  /** It logs the cause, because an erasure that has come from a site has no response to warn in. */
-  private static List<EventVersions> incomplete(
-      List<EventVersions> events, String stream, String cause) {
-    LOG.log(
-        System.Logger.Level.WARNING,
-        "An erasure in the stream {0} may leave archived corrections, because the search of the archive ended early: {1}. Erase the key of the entry to remove them.",
-        stream,
-        cause);
-    return events.stream().map(one -> new EventVersions(one.all(), false)).toList();
+  private static List<EventVersions> incomplete(List<EventVersions> events) {
+    return events.stream()
+        .map(one -> new EventVersions(one.all(), false, one.cutOffFromSite()))
+        .toList();
+  }
+
+  @Override
+  public boolean hasSites() {
+    return !sites(store.all(CellKinds.definitions().kind())).isEmpty();
   }
 
   @Override

@@ -74,9 +74,11 @@ record Event(List<Version> copies, List<Version> corrections) {
     Stream<Version> originals =
         related.stream()
             .filter(one -> !one.isCorrection() && (one.equals(named) || event.hasSettled(one)));
+    List<Version> all = Stream.concat(originals, event.corrections.stream()).toList();
     return new EventVersions(
-        Stream.concat(originals, event.corrections.stream()).map(Version::forErasure).toList(),
-        true);
+        all.stream().map(Version::forErasure).toList(),
+        true,
+        event.site() != null && all.stream().noneMatch(Version::leadsToSite));
   }
 
   /**

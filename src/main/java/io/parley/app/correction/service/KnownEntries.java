@@ -5,6 +5,7 @@ import io.parley.app.view.Correction;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.merkle.Hash;
+import io.parley.node.retention.EventVersions;
 import io.parley.node.state.WholeLog;
 import io.parley.replica.Deduplicator;
 import io.parley.replica.Entry;
@@ -28,9 +29,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The entries of one stream that a request has read, by their identities. */
 final class KnownEntries {
-  /** The archive has no index, so a search in it ends after this many headers (I8). */
-  private static final int MAX_SCANNED = 1 << 18;
-
   private static final int SCAN_PAGE = 1024;
   private static final int PAGE_BYTES = 1 << 20;
 
@@ -44,6 +42,7 @@ final class KnownEntries {
   private final Map<EntryRef, Version> byPlace = new HashMap<>();
   private final Map<EntryRef, Correction> described = new HashMap<>();
   private final Map<EntryRef, RuntimeException> refusals = new HashMap<>();
+  private long maxScanned = EventVersions.Finder.SOME_HEADERS;
 
   /**
    * @param guard throws if an entry may not be corrected here
@@ -58,6 +57,11 @@ final class KnownEntries {
   /** Supplies what the body of an erased entry has said about its event, before that is read. */
   void describe(EntryRef entry, Correction event) {
     described.put(entry, event);
+  }
+
+  /** Sets after how many headers a {@link #scan} ends. */
+  void limitScans(long headers) {
+    maxScanned = headers;
   }
 
   /** In the order of the log. */
@@ -103,10 +107,10 @@ final class KnownEntries {
   boolean scan(Set<Hash> identities, long from, VersionVector cuts) {
     EntryFilter filter =
         new EntryFilter(List.of(List.of(new StreamPattern(stream))), null, from, Long.MAX_VALUE);
-    int scanned = 0;
+    long scanned = 0;
     for (Map.Entry<Origin, Long> cut : cuts.asMap().entrySet()) {
       for (long after = 0; after < cut.getValue(); ) {
-        if (scanned >= MAX_SCANNED) {
+        if (scanned >= maxScanned) {
           return false;
         }
         List<Entry> page =

@@ -130,6 +130,13 @@ record Version(
             || (event.original() != null && event.original().equals(other.event.original())));
   }
 
+  /** Whether a site has sent it, and its body still says which of the site's entries it is. */
+  boolean leadsToSite() {
+    return site != null
+        && !(isCorrection
+            && correctionsOf(event.subject(), header.stream()).equals(header.header().identity()));
+  }
+
   boolean hasContent(@Nullable String itsKey, @Nullable String itsType, @Nullable Hash payload) {
     return Objects.equals(key, itsKey)
         && Objects.equals(mediaType, itsType)

@@ -6,6 +6,7 @@ import io.parley.api.log.RetentionJson;
 import io.parley.api.problem.RequestException;
 import io.parley.api.response.DataWrite;
 import io.parley.api.text.Json;
+import io.parley.api.text.WarningJson;
 import io.parley.app.erasure.service.AssessedErasures;
 import io.parley.app.erasure.service.Impact;
 import io.parley.app.erasure.service.KeyRequest;
@@ -22,7 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,7 +62,7 @@ public final class ErasureWrites {
                         state.of(origin), data.wholeLog().firstSequence(origin), sequence));
     AssessedErasures.Assessed erasure = erasures.ofEntry(target, reason, by);
     return prepared(
-        erasure,
+        new ErasureWarnings(erasure, null, ErasureWarnings.Spellings.NONE),
         json(erasure.impact()).build(),
         reason,
         List.of("erase", origin, sequence, reason));
@@ -81,15 +82,16 @@ public final class ErasureWrites {
     if (mentions) {
       request.add("mentions");
     }
-    AssessedErasures.Assessed erasure =
-        erasures.ofKey(new KeyRequest(key, stream.orElse(null), mentions), reason, by);
+    KeyRequest asked = new KeyRequest(key, stream.orElse(null), mentions);
+    AssessedErasures.Assessed erasure = erasures.ofKey(asked, reason, by);
     Impact impact = erasure.impact();
     JsonObjectBuilder members =
         json(impact)
             .add(
                 "remaining",
                 Json.array(List.copyOf(impact.remaining().entrySet()), ErasureWrites::remaining));
-    erasures.numberReadAs(key).ifPresent(text -> members.add("numberReadAs", text));
+    Optional<String> numberReadAs = erasures.numberReadAs(key);
+    numberReadAs.ifPresent(text -> members.add("numberReadAs", text));
     List<String> otherCases = erasures.otherCases(key, stream.orElse(null));
     if (!otherCases.isEmpty()) {
       members.add("otherCases", Json.strings(otherCases));
@@ -98,16 +100,27 @@ public final class ErasureWrites {
     if (!otherDecimals.isEmpty()) {
       members.add("otherDecimals", Json.PROVIDER.createArrayBuilder(otherDecimals));
     }
-    return prepared(erasure, members.build(), reason, request);
+    var spellings = new ErasureWarnings.Spellings(otherCases, otherDecimals, numberReadAs);
+    return prepared(
+        new ErasureWarnings(erasure, asked, spellings), members.build(), reason, request);
   }
 
   private Prepared prepared(
-      AssessedErasures.Assessed erasure, JsonObject impact, String reason, List<?> request) {
-    Function<Erasures.Result, JsonObjectBuilder> json =
-        result -> RetentionJson.result(result).addAll(Json.PROVIDER.createObjectBuilder(impact));
+      ErasureWarnings warnings, JsonObject impact, String reason, List<?> request) {
+    AssessedErasures.Assessed erasure = warnings.erasure();
+    BiFunction<Erasures.Result, Long, JsonObjectBuilder> json =
+        (result, entries) -> {
+          JsonObjectBuilder all =
+              RetentionJson.result(result).addAll(Json.PROVIDER.createObjectBuilder(impact));
+          if (!erasure.unsearched().isEmpty()) {
+            all.add("incomplete", true);
+          }
+          return WarningJson.addAlways(all, warnings.of(result, entries));
+        };
     return new Prepared(
-        new DataWrite<>(erasure.write(), json, request),
-        json.apply(data.retention().nothingErased(reason))
+        new DataWrite<>(
+            erasure.write(), result -> json.apply(result, (long) result.entries()), request),
+        json.apply(data.retention().nothingErased(reason), erasure.found())
             .add("dryRun", true)
             .add("found", erasure.found()));
   }

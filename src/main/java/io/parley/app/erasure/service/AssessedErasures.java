@@ -14,6 +14,7 @@ import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
 import io.parley.replica.internal.StatementStreams;
 import io.parley.retention.Erasures;
+import io.parley.text.Warning;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -45,6 +46,9 @@ public record AssessedErasures(
   private static final Pattern INITIAL = Pattern.compile("(?<!\\S)\\p{L}");
   private static final Pattern WHOLE = Pattern.compile("(-?[0-9]+)(\\.0+)?");
 
+  /** Programs write an exponent with a sign or after a fraction, so 12e3 is somebody's own key. */
+  private static final Pattern CODE = Pattern.compile("-?[0-9]+[eE][0-9]+");
+
   /** How exports end a whole number, by its number of decimals. */
   private static final List<String> FRACTIONS = List.of("", ".0", ".00");
 
@@ -52,8 +56,10 @@ public record AssessedErasures(
    * An erasure that is ready for the writer.
    *
    * @param found how many of its entries this node has found; the archive may have more
+   * @param unsearched what it cannot search, not even in the background
    */
-  public record Assessed(Write<Erasures.Result> write, Impact impact, long found) {}
+  public record Assessed(
+      Write<Erasures.Result> write, Impact impact, long found, List<Warning> unsearched) {}
 
   /** The erasure of an entry, its equal copies and all versions of its event. */
   public Assessed ofEntry(Target target, String reason, @Nullable String by) {
@@ -72,10 +78,13 @@ public record AssessedErasures(
                   impact.addAll(entries);
                   impact.forEachLine(line -> impact.countReturning(line, views.removals()));
                 }));
+    SearchReport report = SearchReport.ofEntry(target, retention.targets().unsearched(target));
     return new Assessed(
-        retention.erasing(target, reason, by),
-        impact(billing, Map.of(), search, target),
-        entries.size());
+        report.addTo(retention.erasing(target, reason, by)),
+        impact(
+            billing, Map.of(), search, target.hasUnknownCopies(), target.hasUnknownCorrections()),
+        entries.size(),
+        report.warnings());
   }
 
   /** The erasure of a key and, if the request says so, of its mentions. */
@@ -145,12 +154,18 @@ public record AssessedErasures(
         mentions.afterKey.stream()
             .map(line -> retention.erasing(targetOf.apply(line), reason, by))
             .toList();
+    boolean searched =
+        moved.searched() && targets.values().stream().noneMatch(Target::hasUnknownCorrections);
+    Impact impact = impact(billing, mentions.remaining(further), search, false, !searched);
+    SearchReport report =
+        SearchReport.ofKey(request, moved.cutOffFromSite(), impact.incomplete().isEmpty());
     return new Assessed(
-        later.isEmpty() ? write : followed(write, later),
-        impact(billing, mentions.remaining(further), search, null),
+        report.addTo(later.isEmpty() ? write : followed(write, later)),
+        impact,
         Stream.concat(erased.keySet().stream(), further.stream().map(EntryRef::of))
             .distinct()
-            .count());
+            .count(),
+        report.warnings());
   }
 
   /**
@@ -198,6 +213,9 @@ public record AssessedErasures(
 
   /** The other text under which views have a key that a payload writes as a JSON number. */
   public Optional<String> numberReadAs(String key) {
+    if (CODE.matcher(key).matches()) {
+      return Optional.empty();
+    }
     return views.all().stream()
         .map(View::definition)
         .filter(view -> view.key() != null || !view.fields().isEmpty())
@@ -224,7 +242,8 @@ public record AssessedErasures(
       Map<View, BillingImpact> billing,
       Map<Impact.Place, Long> remaining,
       Search search,
-      @Nullable Target entry) {
+      boolean copiesUnknown,
+      boolean correctionsUnknown) {
     Map<ViewPeriod, Long> unbilled = new LinkedHashMap<>();
     Map<ViewPeriod, Long> uncredited = new LinkedHashMap<>();
     Map<ViewPeriod, Long> staysInTotals = new LinkedHashMap<>();
@@ -239,8 +258,8 @@ public record AssessedErasures(
         staysInTotals,
         remaining,
         search.incomplete,
-        entry != null && entry.hasUnknownCopies(),
-        entry != null && entry.hasUnknownCorrections());
+        copiesUnknown,
+        correctionsUnknown);
   }
 
   private static Write<Erasures.Result> followed(

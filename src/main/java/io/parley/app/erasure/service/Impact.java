@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param incomplete the views that could not be searched to the end, whose numbers may be too low
  * @param copiesUnknown whether the named entry or its original has no body, so that its copies
  *     cannot be recognised
- * @param correctionsUnknown whether the archive could not be searched to the end for corrections of
- *     the named entry
+ * @param correctionsUnknown whether the archive could not be searched to the end for other versions
+ *     of the erased events
  */
 public record Impact(
     Map<ViewPeriod, Long> unbilled,

@@ -95,6 +95,9 @@ public interface ExchangeHost {
   /** Erases one entry, but not its equal copies. */
   CompletableFuture<?> erase(Entry entry, ErasureReach reach, String reason, @Nullable String by);
 
+  /** Records that an erasure may have left this correction, given as ORIGIN/SEQUENCE. */
+  void reportDoubtful(WriteBatch batch, String correction);
+
   /** Erases the expired entries whose rows are selected. Returns false if it must be repeated. */
   boolean eraseRows(List<RowQuery> queries, String reason, String by);
 

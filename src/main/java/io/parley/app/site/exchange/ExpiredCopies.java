@@ -158,6 +158,15 @@ record ExpiredCopies(Source source, EntryErasure erasure, List<Entry> copies) {
         .toList();
   }
 
+  /** The copies without a body that it may have repeated, at any distance in time. */
+  List<Entry> possiblePredecessors() {
+    Written written = erasure.getWritten();
+    return copies.stream()
+        .filter(one -> !one.hasBody() && fits(one, written))
+        .filter(one -> one.timestamp() < earliest(written.getTime()))
+        .toList();
+  }
+
   static boolean isErased(Entry entry) {
     Absence absence = entry.absence();
     return absence != null && absence.cause() == Absence.Cause.ERASED;

@@ -5,7 +5,9 @@ import io.parley.app.site.proto.EntryErasure;
 import io.parley.app.site.proto.ErasedContent;
 import io.parley.app.site.proto.ErasureBatch;
 import io.parley.app.site.proto.KeyErasure;
+import io.parley.app.site.proto.Reach;
 import io.parley.app.site.proto.Relayed;
+import io.parley.app.view.Correction;
 import io.parley.crdt.Origin;
 import io.parley.entry.ErasureReach;
 import io.parley.entry.Original;
@@ -20,6 +22,7 @@ import io.parley.replica.UnknownKindException;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Patterns;
 import io.parley.replica.internal.Provenance;
+import io.parley.retention.internal.Originals;
 import io.parley.retention.internal.RowQuery;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -72,6 +75,9 @@ final class ExpiredCopyErasure {
   private final String by;
   private final List<ErasedEntry> headers = new ArrayList<>();
   private final List<PendingErasure> pendingErasures = new ArrayList<>();
+
+  /** The corrections that may be of an erased event, as ORIGIN/SEQUENCE. */
+  private final List<String> doubtful = new ArrayList<>();
 
   /**
    * @param patterns the streams that the sender has sent
@@ -186,7 +192,13 @@ final class ExpiredCopyErasure {
       }
       Entry header = copies.header(scopedRecordOf(one)).orElse(null);
       if (header == null) {
-        copies.erasedPredecessors(host.identityRetention()).forEach(first -> addHeader(first, one));
+        List<Entry> repeated = copies.erasedPredecessors(host.identityRetention());
+        repeated.forEach(first -> addHeader(first, one));
+        if (source.isSite()
+            && one.getReach() == Reach.EVENT
+            && !repeated.containsAll(copies.possiblePredecessors())) {
+          findDoubtful(one, patterns);
+        }
       }
       if (header == null && mayHaveRowsWithoutBodies(host)) {
         addScoped(
@@ -200,6 +212,26 @@ final class ExpiredCopyErasure {
         addForForwarding(one);
       }
     }
+  }
+
+  /**
+   * Finds the last correction of an earlier event with the erased entry's id. A header cannot tell
+   * whether the entry has repeated that event or reused its id, so an administrator must decide.
+   */
+  private void findDoubtful(EntryErasure erasure, Set<String> patterns) {
+    String stream = erasure.getStream();
+    Hash there = Correction.identityOf(Wire.hash(erasure.getWritten().getSubject())).hash(stream);
+    Set<Hash> identities =
+        Set.of(
+            Correction.identityOf(Wire.hash(erasure.getSubject())).hash(stream),
+            Originals.identity(source.name(), there).hash(stream));
+    long written = erasure.getWritten().getTime();
+    Search search = new Search(host);
+    search.withIdentities(identities, patterns).stream()
+        .flatMap(ref -> search.withBody(ref).stream())
+        .filter(one -> Correction.in(one).filter(event -> event.appended() < written).isPresent())
+        .max(Comparator.comparingLong(Entry::timestamp))
+        .ifPresent(one -> doubtful.add(one.origin() + "/" + one.sequence()));
   }
 
   /** The scoped erasure that an earlier application of this request has written, or null. */
@@ -292,12 +324,13 @@ final class ExpiredCopyErasure {
 
   /** Writes the erasures for which the log has no entry to name, and waits for that. */
   void commit() {
-    if (!pendingErasures.isEmpty()) {
+    if (!pendingErasures.isEmpty() || !doubtful.isEmpty()) {
       host.commit(this::stage);
     }
   }
 
   private boolean stage(WriteBatch batch) {
+    doubtful.forEach(one -> host.reportDoubtful(batch, one));
     try {
       batch.require(Provenance.Scope.SINCE);
     } catch (UnknownKindException e) {

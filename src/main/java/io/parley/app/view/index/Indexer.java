@@ -236,12 +236,13 @@ public final class Indexer {
     return Step.MORE;
   }
 
+  /** A view without periods has no statement for which retention would wait. */
   private long unguarded() {
-    return view.period() == null ? 0 : source.unguarded().applyAsLong(name);
+    return view.period() == null ? Long.MAX_VALUE : source.unguarded().applyAsLong(name);
   }
 
   private void reportCoverage(Build now, RemovalSet removals, VersionVector cursor) {
-    if (view.period() != null && Backlog.EXPIRED.includes(now.backlog)) {
+    if (Backlog.EXPIRED.includes(now.backlog)) {
       RemovalSet applied =
           now.backlog == Backlog.NONE
               ? removals
@@ -280,7 +281,11 @@ public final class Indexer {
     Build inherited = inherit(basis);
     ReplicaState logs = source.state().get();
     String space = Tracing.spaceOf(name, view, erasures.narrowed);
-    Tracing tracing = new Tracing(space, source.traces().apply(space));
+    TraceReplica replica = source.traces().apply(space);
+    if (view.period() == null) {
+      replica.markWithoutPeriods();
+    }
+    Tracing tracing = new Tracing(space, replica);
     ViewIndex index =
         source
             .directory()

@@ -118,20 +118,26 @@ final class Intake {
   private void takeGone(Entry entry) {
     Part part = new Part(entry.origin(), entry.stream());
     Correction correction = Correction.in(entry).orElse(null);
+    boolean kept = true;
     if (correction != null && !removals.expiries().covers(EntryRef.of(entry), entry.stream())) {
       added.add(ViewRow.ofCorrection(entry));
     } else if (correction != null
         && correction.appended() <= unguarded.getAsLong()
         && !build.traces().covers(Coverage.Removal.expiry(part), entry.version())) {
-      build.kept.keep(ViewRow.ofCorrection(entry), "");
+      kept = build.kept.keep(ViewRow.ofCorrection(entry), "");
     }
-    if (build.view.period() == null || StatementStreams.includes(entry.stream())) {
+    boolean hasPeriods = build.view.period() != null;
+    // Without periods, only a lost correction matters, or an event that can have a rival.
+    boolean matters = correction == null ? entry.header().identity() != null : !kept;
+    if (!(hasPeriods || matters) || StatementStreams.includes(entry.stream())) {
       return;
     }
     uncounted = true;
     ErasureCell erasure = entry.hasBody() ? removals.erasures().covering(entry).orElse(null) : null;
     Absence absence = entry.absence();
-    if (erasure != null) {
+    if (erasure != null && !hasPeriods) {
+      build.tracing.erasedUnread(entry.stamp(), erasure.absence().time());
+    } else if (erasure != null) {
       reader
           .read(entry)
           .ifPresent(one -> erased.put(ViewRow.of(build.view, entry, one, windows), erasure));
@@ -151,8 +157,7 @@ final class Intake {
         .forEach(
             (part, expiry) -> {
               long last = Math.min(expiry.upTo().version(), start.get(part.origin()));
-              if (build.view.period() != null
-                  && RemovalSet.Expiries.isOf(build.view, expiry)
+              if (RemovalSet.Expiries.isOf(build.view, expiry)
                   && last > build.cursor.get(part.origin())) {
                 uncounted = true;
                 build.tracing.expiredUnread(

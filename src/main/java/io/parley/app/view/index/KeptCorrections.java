@@ -5,6 +5,7 @@ import io.parley.app.view.Fate;
 import io.parley.app.view.Period;
 import io.parley.app.view.rows.Bytes;
 import io.parley.app.view.rows.Key;
+import io.parley.app.view.trace.Coverage;
 import io.parley.app.view.trace.Trace;
 import io.parley.app.view.trace.Traces;
 import io.parley.merkle.Hash;
@@ -175,6 +176,9 @@ final class KeptCorrections {
         if (expired && row.status() != ViewRow.Status.CORRECTION) {
           keptAll &= keep(row, periods.periodOf(row).name());
         }
+      }
+      if (!keptAll && build.view.period() == null) {
+        build.tracing.expiredUnread(row.part(), Coverage.Gap.of(row.stamp()));
       }
       periods.creditsAtRisk |= erased && row.hasEvent();
       if (!tracesOf(row.ref()).isEmpty()) {

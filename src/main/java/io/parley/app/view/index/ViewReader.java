@@ -92,6 +92,16 @@ public final class ViewReader {
     return build.rereading.allows(time);
   }
 
+  /**
+   * Whether a voided event from this time on may be counted, because a version of it was gone
+   * before any node had read it. A view with periods says that in its accounts.
+   */
+  public boolean mayCountVoided(long from) {
+    long erased = build.hasCorrections ? build.traces().unreadErased() : 0;
+    return view.period() == null
+        && Math.max(erased, build.traces().unreadExpired()) >= Math.max(1, from);
+  }
+
   /** Whether some rows have the words of an earlier release, so that a search may miss them. */
   public boolean hasOldWords() {
     return build.rereading.hasOldWords();

@@ -40,6 +40,9 @@ final class TraceRecords {
   /** The first protocol version whose nodes read traces. Until all do, each keeps its own. */
   private static final int SINCE = 18;
 
+  /** The same for views without periods, whose earlier nodes do not report what they have read. */
+  private static final int WITHOUT_PERIODS_SINCE = 19;
+
   private final Writes writer;
   private final Store store;
   private final LongSupplier generation;
@@ -143,7 +146,8 @@ final class TraceRecords {
     boolean more = false;
     for (Map.Entry<String, TraceReplica> view : replicas.entrySet()) {
       TraceReplica.Outgoing next = view.getValue().outgoing(RECORDS_AT_ONCE);
-      if (!next.names().isEmpty() && commit(prefixOf(view.getKey()), next)) {
+      int since = view.getValue().isWithoutPeriods() ? WITHOUT_PERIODS_SINCE : SINCE;
+      if (!next.names().isEmpty() && commit(prefixOf(view.getKey()), next, since)) {
         view.getValue().published(next);
         more |= next.names().size() == RECORDS_AT_ONCE;
       }
@@ -152,9 +156,9 @@ final class TraceRecords {
   }
 
   /** Returns false if the changes must wait, as during a drain or an upgrade. */
-  private boolean commit(String prefix, TraceReplica.Outgoing changes) {
+  private boolean commit(String prefix, TraceReplica.Outgoing changes, int since) {
     GossipStatus status = writer.status();
-    if (!status.writable() || status.importing() || status.protocol() < SINCE) {
+    if (!status.writable() || status.importing() || status.protocol() < since) {
       return false;
     }
     try {

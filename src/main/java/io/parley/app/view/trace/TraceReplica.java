@@ -18,6 +18,16 @@ public final class TraceReplica {
   private Traces all = Traces.NONE;
   private Traces added = Traces.NONE;
   private Traces dropped = Traces.NONE;
+  private volatile boolean withoutPeriods;
+
+  /** Takes note that its view has no periods, which decides when its changes may be published. */
+  public void markWithoutPeriods() {
+    withoutPeriods = true;
+  }
+
+  public boolean isWithoutPeriods() {
+    return withoutPeriods;
+  }
 
   /** It is the same object until something changes. */
   public synchronized Traces all() {

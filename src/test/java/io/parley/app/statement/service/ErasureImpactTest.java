@@ -197,7 +197,10 @@ class ErasureImpactTest extends SalesFixture {
     assertEquals(List.of(), entriesWith("as a string"));
     assertEquals(1, entriesWith("as a number").size());
     assertEquals(Optional.of("42"), erasures().numberReadAs("42.0"));
-    assertEquals(Optional.empty(), erasures().numberReadAs("42"));
+    assertEquals(Optional.of("42"), erasures().numberReadAs("4.2e1"));
+    for (String own : List.of("42", "077", "00.50", "+4917012", "77.", ".5", "12e3", " 77")) {
+      assertEquals(Optional.empty(), erasures().numberReadAs(own), own);
+    }
   }
 
   @Test

@@ -13,6 +13,7 @@ import io.parley.head.HeadsState;
 import io.parley.head.LogTiles;
 import io.parley.node.DataServices;
 import io.parley.node.config.LimitSettings;
+import io.parley.node.erasure.IncompleteSearches;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.retention.CorrectionLocks;
 import io.parley.node.state.WholeLog;
@@ -217,6 +218,11 @@ public record Host(
                 reason,
                 by,
                 state -> new ReplicationException("An entry was cut during its erasure")));
+  }
+
+  @Override
+  public void reportDoubtful(WriteBatch batch, String correction) {
+    IncompleteSearches.add(batch, now(), IncompleteSearches.Cause.REPEAT, correction);
   }
 
   @Override

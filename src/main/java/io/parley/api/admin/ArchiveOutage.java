@@ -1,0 +1,27 @@
+package io.parley.api.admin;
+
+import io.parley.access.Rights;
+import io.parley.archive.format.Layout;
+import io.parley.node.archive.ArchiveView;
+import io.parley.node.erasure.ErasureStatus;
+import org.jspecify.annotations.NullMarked;
+
+/** Names a failing archive among what erasures wait for, because several of their steps need it. */
+@NullMarked
+final class ArchiveOutage {
+  private ArchiveOutage() {}
+
+  /** It is a hold and not a warning, so that the commands of earlier releases show it too. */
+  static ErasureStatus addTo(ErasureStatus status, String node, ArchiveView view, Rights rights) {
+    String problem = view.problem();
+    if (status.unfinished() == 0 || !view.state().isFailure() || problem == null) {
+      return status;
+    }
+    return status.alsoHeldBy(
+        new ErasureStatus.Hold(
+            node,
+            "archive-failure",
+            "An erasure that needs the archive waits until that works again. "
+                + Layout.hidingStreams(problem, rights::mayReadStream)));
+  }
+}

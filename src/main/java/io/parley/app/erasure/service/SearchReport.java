@@ -1,0 +1,62 @@
+package io.parley.app.erasure.service;
+
+import io.parley.node.erasure.IncompleteSearches;
+import io.parley.node.erasure.IncompleteSearches.Cause;
+import io.parley.node.retention.ErasureTargets.Target;
+import io.parley.node.writer.Write;
+import io.parley.replica.ErasureCell;
+import io.parley.retention.Erasures;
+import io.parley.text.Warning;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * How one request changes the list of {@link IncompleteSearches}.
+ *
+ * @param subject what the request has searched for
+ * @param incomplete the searches that it could not finish
+ * @param madeUp those that an earlier request may have left, and that this one has finished
+ */
+record SearchReport(String subject, List<Cause> incomplete, List<Cause> madeUp) {
+  static SearchReport ofEntry(Target target, List<Cause> incomplete) {
+    return new SearchReport(
+        target.name().orElse("-"),
+        incomplete,
+        target.hasUnknownCorrections()
+            ? List.of(Cause.REPEAT)
+            : List.of(Cause.REPEAT, Cause.ARCHIVE));
+  }
+
+  /** Without {@code mentions}, a view that was not searched leaves only the counts too low. */
+  static SearchReport ofKey(KeyRequest request, boolean cutOffFromSite, boolean searchedViews) {
+    List<Cause> incomplete = new ArrayList<>();
+    if (cutOffFromSite) {
+      incomplete.add(Cause.SITE);
+    }
+    if (request.mentions() && !searchedViews) {
+      incomplete.add(Cause.MENTIONS);
+    }
+    return new SearchReport(
+        ErasureCell.hashOf(request.key()).hex() + Objects.toString(request.stream(), ""),
+        incomplete,
+        request.mentions() && searchedViews ? List.of(Cause.MENTIONS) : List.of());
+  }
+
+  List<Warning> warnings() {
+    return incomplete.stream().map(cause -> cause.warning(subject)).toList();
+  }
+
+  /** Changes the list in the commit of an erasure. */
+  Write<Erasures.Result> addTo(Write<Erasures.Result> erasure) {
+    return new Write<>(
+        batch -> {
+          Erasures.Result result = erasure.operation().stage(batch);
+          long time = result.absence().time();
+          madeUp.forEach(cause -> IncompleteSearches.remove(batch, cause, subject));
+          incomplete.forEach(cause -> IncompleteSearches.add(batch, time, cause, subject));
+          return result;
+        },
+        erasure.bytes());
+  }
+}

@@ -1,0 +1,13 @@
+package io.parley.app.view.http;
+
+import io.parley.text.Warning;
+
+/** What a view without periods says if it may lack corrections. */
+final class VoidWarning {
+  static final Warning TOO_HIGH =
+      new Warning(
+          "may-count-voided",
+          "the result may be too high: entries were gone before the view could read them, so an event that was voided or replaced may still count. To avoid that, ask for a later time");
+
+  private VoidWarning() {}
+}

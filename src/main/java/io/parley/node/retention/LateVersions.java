@@ -1,0 +1,147 @@
+package io.parley.node.retention;
+
+import io.parley.entry.ErasureReach;
+import io.parley.merkle.Hash;
+import io.parley.node.retention.ErasureTargets.Found;
+import io.parley.node.retention.EventVersions.Finder;
+import io.parley.node.state.WholeLog;
+import io.parley.node.writer.Writes;
+import io.parley.replica.CellKind;
+import io.parley.replica.CellKinds;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryRef;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.NamedCell;
+import io.parley.replica.Stamp;
+import io.parley.replica.Store;
+import io.parley.replica.UnknownKindException;
+import io.parley.replica.WriteBatch;
+import io.parley.replica.internal.Corrections;
+import io.parley.replica.internal.RecordKind;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Finds the versions from before a stable erasure that its own commit has not taken. Thread-safe.
+ *
+ * <p>A request reads only a part of the archive, and none while that is unavailable. This search
+ * reads all of it if need be, or fails, so the erasure stays unfinished until it has succeeded. One
+ * record says that a request has left it the search. Another says that a long search is done, so
+ * that a new node does not repeat it.
+ */
+record LateVersions(
+    Writes writer, Store store, WholeLog whole, EqualCopies copies, ErasureTargets targets) {
+  private static final RecordKind<CellKind<?>, NamedCell, Stamp> RECORDS = CellKinds.records();
+  private static final String DEFERRED = "archive-search-due/";
+  private static final String SEARCHED = "archive-searched/";
+
+  /**
+   * @param wasLong whether it took the whole archive. Call {@link #searched} once all are erased
+   */
+  record Result(List<Found> versions, boolean wasLong) {}
+
+  private record Attempt(List<Found> versions, boolean complete) {}
+
+  /** Leaves the search to the background. Call it in the commit that erases the entry. */
+  static void defer(WriteBatch batch, Entry entry) {
+    mark(batch, DEFERRED + EntryRef.of(entry));
+  }
+
+  static boolean isDeferred(Store store, EntryRef entry) {
+    return !store.named(RECORDS.kind(), DEFERRED + entry).isEmpty();
+  }
+
+  /** Returns true, as the result of a write. */
+  static boolean searched(WriteBatch batch, ErasureCell erasure) {
+    mark(batch, searchedRecord(erasure));
+    return true;
+  }
+
+  private static String searchedRecord(ErasureCell erasure) {
+    return SEARCHED + erasure.origin() + "/" + erasure.version();
+  }
+
+  private static void mark(WriteBatch batch, String name) {
+    try {
+      batch.require(Corrections.SINCE);
+    } catch (UnknownKindException e) {
+      // A cluster with such a node has no corrections.
+      return;
+    }
+    List<? extends NamedCell> present = batch.named(RECORDS.kind(), name);
+    batch.writeImplied(stamp -> RECORDS.cell(stamp, name, present, new byte[] {1}));
+  }
+
+  Result of(ErasureCell erasure) {
+    Attempt first = search(erasure, Finder.SOME_HEADERS);
+    if (first.complete()) {
+      return new Result(first.versions(), false);
+    }
+    return store.named(RECORDS.kind(), searchedRecord(erasure)).isEmpty()
+        ? new Result(search(erasure, Finder.ALL_HEADERS).versions(), true)
+        : new Result(List.of(), false);
+  }
+
+  private Attempt search(ErasureCell erasure, long scan) {
+    EntryRef entry = erasure.entry();
+    if (entry == null) {
+      List<Entry> corrections = KeyMoves.coveredBy(erasure, store, whole, writer.state());
+      MovedVersions moved = MovedVersions.of(targets.finder(), corrections, erasure, scan);
+      return new Attempt(
+          before(erasure, moved.versions().keySet(), ErasureReach.VERSION), moved.complete());
+    }
+    Entry header =
+        entry.isCoveredBy(writer.state().version())
+            ? targets.header(entry).filter(erasure::coversHeader).orElse(null)
+            : null;
+    if (header == null) {
+      return new Attempt(List.of(), true);
+    }
+    ErasureReach reach = reachOf(header);
+    // A forgotten later replacement would make this one pass for the last.
+    boolean thorough = reach == ErasureReach.VERSION && EventVersions.isCorrection(header);
+    // Nobody has searched for the versions of an event that the other end of a link has erased.
+    thorough |= reach == ErasureReach.EVENT && String.valueOf(erasure.by()).startsWith("site:");
+    thorough |= isDeferred(store, entry);
+    Map<EntryRef, String> described =
+        copies
+            .stored(entry)
+            .map(EqualCopies.Trace::event)
+            .map(event -> Map.of(entry, event))
+            .orElse(Map.of());
+    EventVersions event =
+        targets
+            .finder()
+            .versionsOf(List.of(header), described, thorough ? scan : Finder.NO_HEADERS)
+            .get(0);
+    return new Attempt(before(erasure, event.takenWith(header, reach), reach), event.complete());
+  }
+
+  /**
+   * An expired copy that only a table has found gets no record, and goes as its equal copies did.
+   */
+  private ErasureReach reachOf(Entry erased) {
+    ErasureReach reach = ErasureReach.stored(store, EntryRef.of(erased));
+    Hash identity = erased.header().identity();
+    if (reach != ErasureReach.UNRECORDED
+        || identity == null
+        || EventVersions.isCorrection(erased)) {
+      return reach;
+    }
+    return whole.local().locate(Set.of(identity)).getOrDefault(identity, List.of()).stream()
+        .map(copy -> ErasureReach.stored(store, new EntryRef(copy.origin(), copy.version())))
+        .filter(ErasureReach.VERSION::equals)
+        .findFirst()
+        .orElse(reach);
+  }
+
+  private List<Found> before(
+      ErasureCell erasure, Collection<EventVersions.Version> versions, ErasureReach reach) {
+    return versions.stream()
+        .filter(one -> one.header().timestamp() < erasure.absence().time())
+        .flatMap(one -> targets.following(one, reach))
+        .toList();
+  }
+}

@@ -1,0 +1,47 @@
+package io.parley.node.retention;
+
+import io.parley.entry.ErasureReach;
+import io.parley.node.erasure.IncompleteSearches.Cause;
+import io.parley.node.retention.ErasureTargets.Found;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryRef;
+import io.parley.replica.Store;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Decides what the erasure of a requested entry cannot search, not even in the background. */
+final class Unsearched {
+  private Unsearched() {}
+
+  /** {@code found} has the requested entry first, and then its copies and versions. */
+  static List<Cause> of(List<Found> found, Store store, EventVersions.Finder finder) {
+    List<Cause> causes = new ArrayList<>();
+    if (found.isEmpty()) {
+      return causes;
+    }
+    Entry entry = found.get(0).header();
+    EventVersions event = found.get(0).event();
+    boolean erased = ErasureTargets.isErased(entry);
+    boolean isRetry = ErasureReach.stored(store, EntryRef.of(entry)) == ErasureReach.EVENT;
+    boolean hasOriginal =
+        found.stream()
+            .map(Found::header)
+            .anyMatch(one -> !EventVersions.isCorrection(one) && ErasureTargets.mayHaveBody(one));
+    // An earlier erasure has taken the equal copies, and a correction describes its original.
+    boolean mayHaveCopies = !erased && !EventVersions.isCorrection(entry);
+    if (event.cutOffFromSite()) {
+      causes.add(Cause.SITE);
+    } else if (!ErasureTargets.mayHaveBody(entry)
+        && entry.header().identity() != null
+        && !hasOriginal
+        && !isRetry
+        && (mayHaveCopies || finder.hasSites())) {
+      causes.add(Cause.NO_BODY);
+    }
+    // An entry that is erased already gets no new erasure that could go on with the search.
+    if (!event.complete() && erased && !LateVersions.isDeferred(store, EntryRef.of(entry))) {
+      causes.add(Cause.ARCHIVE);
+    }
+    return causes;
+  }
+}
