@@ -11444,7 +11444,7 @@ components:
           required: [rejected, conflicts, expired]
           properties:
             rejected: {type: integer, format: int64, description: The entries that the view cannot read and that may belong to the selection}
-            conflicts: {type: integer, format: int64, description: The entries that have the identity of a counted entry and other content}
+            conflicts: {type: integer, format: int64, description: 'The entries that have the identity of a counted entry and other content, and the corrections that have lost their credit'}
             expired: {type: boolean, description: True if entries of the selection may have expired or been lost}
         includesErased: {type: boolean, description: 'True if figures from a statement may include entries that were erased. Otherwise absent'}
         warnings: {type: array, items: {type: string}, description: Why the result may not be what was meant}
@@ -11522,7 +11522,8 @@ components:
         statements: {type: array, items: {$ref: '#/components/schemas/Statement'}}
         definition: {$ref: '#/components/schemas/ViewDefinition'}
         unbilledValues: {$ref: '#/components/schemas/StatementValues'}
-        warnings: {type: array, items: {type: string}, description: 'Those of its next statement. Like `definition` and `unbilledValues`, they are absent in a list and for a link'}
+        warnings: {type: array, items: {type: string}, description: 'What its account leaves out, and what else to know before its next statement. Like `definition` and `unbilledValues`, they are absent in a list. A link gets only those about its own figures'}
+        warningCodes: {type: array, items: {type: string}, description: 'The stable code of each of the `warnings`, in the same order'}
     FormulaDefinition:
       type: object
       required: [formula]
@@ -11618,7 +11619,8 @@ components:
         values: {$ref: '#/components/schemas/StatementValues'}
         origin: {$ref: '#/components/schemas/Origin'}
         sequence: {type: integer, format: int64, description: Of the entry with its summary}
-        warnings: {type: array, items: {type: string}, description: 'The definitions that were dropped before it, and the entries that lack what the filter reads. They are not signed, and are absent in a list and for a link'}
+        warnings: {type: array, items: {type: string}, description: 'What to know before billing it. They are not signed. A list and a link get only those that follow from its flags and its account'}
+        warningCodes: {type: array, items: {type: string}, description: 'The stable code of each of the `warnings`, in the same order'}
         supplements: {type: array, items: {type: object, additionalProperties: true, description: The fields of a Statement}, description: 'Only in the response to a closing. The supplements of other periods that it has made first, to credit events that were moved out of them'}
     StatementValues:
       type: object

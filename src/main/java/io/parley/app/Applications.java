@@ -106,6 +106,7 @@ public final class Applications {
                 transfers == null ? SiteReports.NONE : transfers.sites(),
                 restores::latest));
     corrections.checkReplacementsWith(views::all, node.time());
+    corrections.checkExpiryWith(statements);
     VoidedEvents voided = new VoidedEvents(views, statements);
     corrections.checkGoneEventsWith(
         (stream, entries) -> voided.warnings(stream, () -> entries.apply(node.time().getAsLong())));

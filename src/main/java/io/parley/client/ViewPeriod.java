@@ -75,10 +75,16 @@ public final class ViewPeriod {
   }
 
   /**
-   * The {@link ViewStatement#warnings} of its next statement. Only {@link View#period} gives them.
+   * What its account leaves out, and what else to know before its next statement. Only {@link
+   * View#period} gives them.
    */
   public List<String> warnings() {
     return period.texts("warnings");
+  }
+
+  /** The stable code of each of the {@link #warnings}, such as {@code entries-rejected}. */
+  public List<String> warningCodes() {
+    return period.texts("warningCodes");
   }
 
   /** What has become of all its entries. */
@@ -165,6 +171,11 @@ public final class ViewPeriod {
   /** For JSON-B. */
   public List<String> getWarnings() {
     return warnings();
+  }
+
+  /** For JSON-B. */
+  public List<String> getWarningCodes() {
+    return warningCodes();
   }
 
   /** For JSON-B. */

@@ -77,9 +77,17 @@ public final class ViewStatement {
     return statement.isTrue("partial");
   }
 
-  /** Sentences about dropped prices and skipped entries. Only the result of a closing has them. */
+  /**
+   * What to know before billing it, such as the entries that it leaves out. Only the result of a
+   * closing also has the warnings about dropped prices, skipped entries and sites.
+   */
   public List<String> warnings() {
     return statement.texts("warnings");
+  }
+
+  /** The stable code of each of the {@link #warnings}, such as {@code entries-rejected}. */
+  public List<String> warningCodes() {
+    return statement.texts("warningCodes");
   }
 
   /**
@@ -266,6 +274,11 @@ public final class ViewStatement {
   /** For JSON-B. */
   public List<String> getWarnings() {
     return warnings();
+  }
+
+  /** For JSON-B. */
+  public List<String> getWarningCodes() {
+    return warningCodes();
   }
 
   /** For JSON-B. */

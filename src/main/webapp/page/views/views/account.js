@@ -4,7 +4,7 @@ import {get, path} from '../../client.js';
 import {el} from '../../dom.js';
 import {table} from '../../table.js';
 import {capitalised, count, number} from '../../text.js';
-import {hint, notice} from '../../ui.js';
+import {notice} from '../../ui.js';
 
 /** @import {Column} from '../../table.js' */
 /** @import {Period} from './periods.js' */
@@ -19,15 +19,10 @@ const LOSSES = /** @type {const} */ (['conflicts', 'erased', 'lost']);
 const MEANINGS = {
   rejected: 'that the view cannot read',
   conflicts: 'with the identity of a counted entry but other content, or without a credit',
-  erased: 'that an erasure took before billing',
-  lost: 'that a hard limit or a gap took before billing or crediting',
 };
 
 /** @param {number} amount */
 const entries = amount => count(amount, 'entry', 'entries');
-
-/** @type {(title: string, texts: (string | false | undefined)[]) => HTMLElement | false} */
-const warning = (title, texts) => texts.some(Boolean) && notice('warning', el('strong', {}, title), texts.map(text => text && el('p', {}, text)));
 
 /**
  * The counts are rows where there are no sites, so that the table fits a dialog and a phone.
@@ -76,53 +71,13 @@ export function needsSupplement({unbilled, rejected, partial, account, statement
  * @type {(view: string, listed: Period, signal: AbortSignal) => Promise<{period: Period, content: unknown[]}>}
  */
 export async function readAccount(view, listed, signal) {
-  if (!listed.account) {
-    // A node of an earlier release has only three of the counts.
-    return {period: listed, content: describe(listed, {billed: listed.billed, unbilled: listed.unbilled, rejected: listed.rejected}, 0)};
-  }
-  // Only the totals count the entries without a readable time. Those of one hour cost least.
-  const range = new URLSearchParams({from: listed.start, to: listed.end, window: 'hour', limit: '1'});
-  /** @type {[Period, Omissions | undefined]} */
-  const [period, totals] = await Promise.all([
-    get(path('views', view, 'periods', listed.period), {signal}),
-    get(`${path('views', view, 'totals')}?${range}`, {signal}).catch(() => undefined),
-  ]);
-  const unchecked = !totals && hint('The entries without a readable time could not be counted.');
-  return {period, content: [describe(period, period.account ?? {}, totals?.omitted?.rejected ?? 0), unchecked]};
+  // A node of an earlier release has only three of the counts.
+  /** @type {Period} */
+  const period = listed.account ? await get(path('views', view, 'periods', listed.period), {signal}) : listed;
+  const {billed, unbilled, rejected, account = {billed, unbilled, rejected}, warnings = []} = period;
+  const texts = warnings.map(text => el('p', {}, `${capitalised(text)}.`));
+  return {period, content: [accountTable(account), texts.length > 0 && notice('warning', el('strong', {}, 'Check this before you bill'), texts)]};
 }
-
-/**
- * Where a count is unknown, those of single sites may still be known.
- * @type {(account: Account, name: typeof LOSSES[number]) => string[]}
- */
-function lossWarnings(account, name) {
-  const total = account[name];
-  if (total !== null) {
-    return total ? [`The period has ${entries(total)} ${MEANINGS[name]}.`] : [];
-  }
-  const sites = account.sites ?? [];
-  const source = (/** @type {{site: string | null}} */ {site}) => (site === null ? 'this cluster' : `site ${site}`);
-  const known = sites.filter(one => one[name]).map(one => `The period has ${entries(one[name] ?? 0)} from ${source(one)} ${MEANINGS[name]}.`);
-  // An unknown loss makes the period partial, and a statement of an earlier release counts only what it has billed.
-  if (name === 'lost' || (sites.length === 0 && account.billed)) {
-    return known;
-  }
-  const unknown = sites.filter(one => one[name] === null);
-  const from = unknown.length > 0 && unknown.length < sites.length ? ` from ${unknown.map(source).join(', ')}` : '';
-  return [...known, `The period may have an unknown number of entries${from} ${MEANINGS[name]}.`];
-}
-
-/** @type {(period: Period, account: Account, rejectedInTotals: number) => unknown[]} */
-const describe = ({rejected, partial, warnings = []}, account, rejectedInTotals) => [
-  warning('Check this before you bill', warnings.map(text => `${capitalised(text)}.`)),
-  accountTable(account),
-  warning('Not every entry is billed', [
-    rejected > 0 && `The period has ${entries(rejected)} ${MEANINGS.rejected}.`,
-    rejectedInTotals > rejected && `It may lack ${entries(rejectedInTotals - rejected)} that the view rejected, perhaps for an unreadable time.`,
-    ...LOSSES.flatMap(name => lossWarnings(account, name)),
-    partial && !account.lost && 'An unknown number of its entries may have been lost to a hard limit or a gap.',
-  ]),
-];
 
 /**
  * A note on a page of totals, or false if there is nothing to say.

@@ -15,6 +15,7 @@ import {addressOf} from './query.js';
  * @property {number} number
  * @property {string} status
  * @property {string[]} [warnings]
+ * @property {string[]} [warningCodes]
  * @property {string} id
  * @property {string} start
  * @property {string} end
@@ -54,8 +55,12 @@ export function missingList(missing) {
   return [...nodes, ...sites.slice(0, MAX_SITES)].join(', ') + more;
 }
 
+/** The node's warnings that have a mark of their own. */
+const MARKED = ['statement-provisional', 'statement-forced', 'statement-partial', 'statement-lines-gone'];
+
 /** @type {(statement: Statement, erased?: number) => Mark[]} */
-export function marksOf({status, forced, missing, partial, warnings = []}, erased = 0) {
+export function marksOf({status, forced, missing, partial, warnings: all = [], warningCodes = []}, erased = 0) {
+  const warnings = all.filter((_, index) => !MARKED.includes(warningCodes[index]));
   const without = missing.length > 0 ? `It was closed without waiting for ${missingList(missing)}.` : 'It was closed without waiting for the period’s end or for other nodes.';
   /** @type {(Mark | false)[]} */
   const marks = [

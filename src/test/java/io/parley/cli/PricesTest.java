@@ -157,6 +157,21 @@ class PricesTest extends CommandFixture {
   }
 
   @Test
+  void anErasureSaysBeforehandThatTheOldKeyOfAMovedEventNeedsASupplement() {
+    define(TWO);
+    piped("{\"id\":\"1\",\"t\":\"2020-01-05\",\"n\":5}\n", "append s --id-field id --key a")
+        .expect(0);
+    parley("close bill 2020-01").expect(0, "due 10 EUR");
+    parley("correct s --id 1 --key b --keep-payload --reason moved").expect(0);
+    String erase = "erase --key b --reason asked";
+    parley(erase + " --dry-run").expect(0, "2020-01 of view bill owes a credit");
+    typed("n\n", erase).expect(6, "owes a credit");
+    parley("close bill 2020-01").expect(0);
+    assertFalse(parley(erase).expect(0).err().contains("owes a credit"));
+    parley("statement bill 2020-01 2 --key a").expect(0, "-10");
+  }
+
+  @Test
   void aClosingShowsWhatItBills() {
     raiseThePrice();
     Run closing = parley("close bill 2020-01").expect(0, "due 2 EUR");
@@ -209,6 +224,24 @@ class PricesTest extends CommandFixture {
       parley("recompute", cluster.url("n1") + "/parley", "bill", period, "--policy", policy)
           .expect(0, "ok");
     }
+  }
+
+  @Test
+  void aLoadSaysWhyACorrectedFileDoesNotCountOnceItsBilledRowsHaveExpired() throws IOException {
+    define(TWO);
+    String load = "append s --csv --id-field id";
+    Path undone = file("id,t,n\na,2020-01-05,1\nb,2020-01-05,10\nc,2020-01-05,100\n");
+    parley(load, undone).expect(0);
+    sell("kept", "01", "'n':5");
+    parley("close bill 2020-01 --url", cluster.url("n2")).expect(0);
+    parley("append s --undo", undone).expect(0);
+    parley("close bill 2020-01 --url", cluster.url("n2")).expect(0);
+    parley("streams set s --retention 1s --yes").expect(0);
+    cluster.advance(Duration.ofHours(1));
+    cluster.advance(Duration.ofDays(8));
+    Path changed =
+        file("id,t,n\na,2020-01-05,1\nb,2020-01-05,10\nc,2020-01-05,200\nkept,2020-01-05,6\n");
+    parley(load, changed).expect(0, "as voided", "3 rows", "line 5: a statement has billed");
   }
 
   @Test

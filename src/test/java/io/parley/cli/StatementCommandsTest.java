@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpHandler;
+import io.parley.cli.remote.Fields;
 import io.parley.client.testing.LoopbackCluster;
 import java.io.IOException;
 import java.io.InputStream;
@@ -131,7 +132,7 @@ class StatementCommandsTest extends CommandFixture {
             "berlin unknown 0 5 0 0 2 3 unknown",
             "(all) unknown 0 5 0 0 2 3 unknown"),
         rows(run));
-    run.expect(0, "2 entries in conflict", "3 entries that an erasure", "an unknown number");
+    run.expect(0, "the figures of 2020-01 may lack entries", "upgraded node");
     assertEquals(
         "2020-01 unknown 1 2 unknown 3 unknown unknown unknown",
         rows(parley("close usage 2020-01 --dry-run")).get(1));
@@ -139,21 +140,26 @@ class StatementCommandsTest extends CommandFixture {
   }
 
   @Test
-  void anUnknownCountIsWarnedOfWithThoseThatAreKnown() {
-    String period = "{'period':'2020-01','start':'2020-01-01','end':'2020-02-01','account':%s}";
-    cluster.next(
-        "/views/usage/periods/2020-01",
-        json(
-            200,
-            period.formatted(
-                "{'erased':null,'sites':[{'site':null,'erased':1},{'site':'york','erased':null}]}")),
-        json(200, period.formatted("{'billed':4,'erased':null,'conflicts':null,'sites':[]}")));
-    parley("close usage 2020-01 --dry-run")
-        .expect(
-            0,
-            "has 1 entry from this cluster that an erasure took",
-            "may have an unknown number of entries from site york that an erasure took");
-    assertEquals("", parley("close usage 2020-01 --dry-run").expect(0).err());
+  void theNodeGivesTheWarningsOfEveryFormWithTheirCodes() {
+    reject("2020-01-06");
+    reject("soon");
+    assertEquals(
+        List.of("entries-undated", "entries-rejected"), codes("close usage 2020-01 --dry-run"));
+    assertEquals(List.of("entries-undated", "entries-rejected"), codes("close usage 2020-01"));
+    assertEquals(List.of("entries-rejected"), codes("statement usage 2020-01"));
+    cluster.next(STATEMENTS + "/1", csv("period;number;status;key\r\n"));
+    parley("statement usage 2020-01 --csv").expect(0, "statement 1 leaves out 1 entry");
+    parley("erase --key zeta --reason asked --mentions").expect(0);
+    assertEquals(
+        List.of("statement-lines-gone", "entries-rejected"), codes("statement usage 2020-01"));
+    String shown = parley("statement usage 2020-01").expect(0).err();
+    assertEquals(1, shown.lines().filter(line -> line.contains("of its lines")).count(), shown);
+  }
+
+  private List<String> codes(String command) {
+    return Fields.parse(parley(command + " --json").expect(0).out())
+        .orElseThrow()
+        .texts("warningCodes");
   }
 
   @Test
@@ -226,16 +232,6 @@ class StatementCommandsTest extends CommandFixture {
     parley(save, folder.resolve("whole")).expect(0, "names or prices (price, filter)");
     assertFalse(
         parley(save, folder.resolve("bare"), "--totals-only").expect(0).err().contains("prices"));
-  }
-
-  @Test
-  void aSiteIsNotCalledMissingFromAPeriodThatHasNotEnded() {
-    String closed =
-        "{'missing':['site:berlin'],'partial':true,'end':'2020-02-01T00:00:00+01:00','opened':'2020-01-31THH:30:00.000000Z'}";
-    cluster.next(
-        STATEMENTS, json(201, closed.replace("HH", "22")), json(201, closed.replace("HH", "23")));
-    parley("close usage 2020-01 --force").expect(0, "before its period ended", "were set aside");
-    parley("close usage 2020-01 --force").expect(0, "closed without site berlin");
   }
 
   @Test

@@ -10,7 +10,6 @@ import io.parley.app.view.index.PeriodRows;
 import io.parley.app.view.index.ViewRow;
 import io.parley.app.view.trace.Trace;
 import io.parley.replica.EntryRef;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -28,12 +27,20 @@ record MissedCredits(
     History history, PeriodRows rows, Function<Statement, List<IdentityBlock>> lists) {
   /** For the row of a correction, the period that owes such a credit. */
   Optional<Period> periodOf(ViewRow row) {
-    return history.lacking().stream()
-        .filter(one -> owesOriginal(one, row) || owesReplacement(one, row))
+    List<Statement> billing = history.lacking().stream().filter(one -> bills(one, row)).toList();
+    Set<Long> corrected = billing.isEmpty() ? Set.of() : corrected(row);
+    return billing.stream()
+        .filter(one -> owesOriginal(one, row, corrected) || owesReplacement(one, row, corrected))
         .map(Statement::period)
         .findFirst()
         .or(() -> owingUnlisted(row))
         .or(() -> owingRivalOfGoneConflict(row));
+  }
+
+  private boolean bills(Statement statement, ViewRow row) {
+    List<IdentityBlock> its = lists.apply(statement);
+    return !IdentityBlock.find(its, row.event()).isEmpty()
+        || IdentityBlock.sightings(its, Kind.REPLACEMENTS, row.event()).findAny().isPresent();
   }
 
   /**
@@ -63,26 +70,23 @@ record MissedCredits(
             one -> one.stamp().timestamp() > time && history.chain().mayHaveNewConflicts(one));
   }
 
-  private boolean owesOriginal(Statement statement, ViewRow row) {
+  /** The correction of a conflict also takes the place of the entry that had won. */
+  private boolean owesOriginal(Statement statement, ViewRow row, Set<Long> corrected) {
     return IdentityBlock.find(lists.apply(statement), row.event()).stream()
         .map(Listed::sighting)
         .filter(
             billed ->
-                billed == null || correction(row).covers(billed) || correctsRivalOf(row, billed))
+                billed == null
+                    || correction(row).covers(billed)
+                    || (precedes(billed, row) && corrected.contains(billed.event())))
         .anyMatch(
             billed ->
                 Stream.concat(listed(Kind.VOIDED, row), originals(row))
                     .noneMatch(other -> billed == null || billed.isSameAppend(other)));
   }
 
-  /** The correction of a conflict also takes the place of the entry that had won. */
-  private boolean correctsRivalOf(ViewRow row, Sighting billed) {
-    return billed.appended() < row.stamp().timestamp() && corrected(row).contains(billed.event());
-  }
-
-  /** A replacement of the event's rival gives way to the correction too. */
-  private boolean hasVoidedOriginalOf(ViewRow row, Sighting replacement) {
-    return corrected(row).contains((long) replacement.content());
+  private static boolean precedes(Sighting entry, ViewRow correction) {
+    return entry.appended() < correction.stamp().timestamp();
   }
 
   /**
@@ -90,21 +94,17 @@ record MissedCredits(
    * has met, so the statements' lists add the voided ones that were gone before it came.
    */
   private Set<Long> corrected(ViewRow row) {
-    Set<Long> all = new HashSet<>(Objects.requireNonNull(row.revision()).corrected());
-    List<Sighting> voided =
-        listed(Kind.VOIDED, row).filter(one -> one.appended() < row.stamp().timestamp()).toList();
-    voided.stream().filter(correction(row)::covers).forEach(one -> all.add(one.event()));
-    voided.stream()
-        .filter(one -> all.contains(one.event()))
-        .forEach(one -> all.add((long) one.content()));
-    return all;
+    return Objects.requireNonNull(row.revision())
+        .correctedAmong(
+            listed(Kind.VOIDED, row).filter(one -> precedes(one, row)).toList(), List.of());
   }
 
-  private boolean owesReplacement(Statement statement, ViewRow row) {
+  /** A replacement of the event's rival gives way to the correction too. */
+  private boolean owesReplacement(Statement statement, ViewRow row, Set<Long> corrected) {
     return IdentityBlock.sightings(lists.apply(statement), Kind.REPLACEMENTS, row.event())
         .filter(
             billed ->
-                (correction(row).covers(billed) || hasVoidedOriginalOf(row, billed))
+                (correction(row).covers(billed) || corrected.contains((long) billed.content()))
                     && billed.event() < row.stamp().timestamp())
         .filter(billed -> listed(Kind.VOIDED_REPLACEMENTS, row).noneMatch(billed::equals))
         .anyMatch(

@@ -2,6 +2,7 @@ package io.parley.app.view;
 
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +64,31 @@ public record DroppedVersion(PeriodRange periods, Map<String, String> terms, lon
         .map(one -> new DroppedVersion(one.getKey(), termsOf(one.getValue()), time))
         .filter(one -> next == null || one.warning(next).isPresent())
         .toList();
+  }
+
+  /**
+   * Lets each version of a deleted view begin where it did. The statements show only the first
+   * period that it has closed, and an open one before that would get the price before it.
+   *
+   * @param billed the view as its statements show it
+   * @param dropped the view's dropped versions
+   */
+  public static ViewDefinition withFirstPeriods(
+      ViewDefinition billed, List<DroppedVersion> dropped) {
+    List<Versions.Earlier> earlier = new ArrayList<>();
+    for (Versions.Earlier one : billed.earlier()) {
+      Map<String, String> next = termsOf(Versions.get(billed, earlier.size() + 1));
+      String first =
+          dropped.stream()
+              .filter(its -> its.time == 0 && its.terms.equals(next))
+              .map(DroppedVersion::periods)
+              .filter(periods -> periods.has(one.until()) && !periods.from().isEmpty())
+              .map(PeriodRange::from)
+              .findFirst()
+              .orElse(one.until());
+      earlier.add(new Versions.Earlier(first, one.definition()));
+    }
+    return billed.withEarlier(List.copyOf(earlier));
   }
 
   private static Map<String, String> termsOf(ViewDefinition view) {

@@ -9,6 +9,7 @@ import io.parley.cli.support.Exit;
 import io.parley.cli.support.Units;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -86,9 +87,10 @@ public final class CloseCommand extends OnePeriod {
                       StatementTables.title(supplement),
                       StatementTables.values(supplement.object("values"), Fields.of())));
     }
+    List<String> shown = StatementTables.warnings(known);
     StatementTables.warnings(statement).stream()
-        .filter(one -> known.texts("warnings").stream().noneMatch(one::endsWith))
-        .forEach(terminal()::error);
+        .filter(one -> !shown.contains(one))
+        .forEach(terminal()::warn);
   }
 
   /** Empty if the period has no account to show. */
@@ -113,27 +115,7 @@ public final class CloseCommand extends OnePeriod {
               "note: the next statement credits %s that a correction has voided or replaced"
                   .formatted(Units.entries(status.number("credits"))));
     }
-    status.texts("warnings").forEach(terminal()::warn);
-    Accounts.warnings(name, status, status.has("account") ? rejectedInTotals(status) : 0)
-        .forEach(terminal()::error);
-  }
-
-  /** Only the totals count the entries without a readable time. Those of one hour cost least. */
-  private long rejectedInTotals(Fields status) {
-    Query query = new Query();
-    query.add("from", status.text("start"));
-    query.add("to", status.text("end"));
-    try {
-      return get(path() + "/totals?window=hour&limit=1&" + query)
-          .object("omitted")
-          .number("rejected");
-    } catch (ApiException e) {
-      terminal()
-          .error(
-              "warning: the entries without a readable time cannot be counted: "
-                  + CommandException.reason(e));
-      return 0;
-    }
+    StatementTables.warnings(status).forEach(terminal()::warn);
   }
 
   private Closed close() {

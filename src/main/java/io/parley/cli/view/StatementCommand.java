@@ -227,9 +227,20 @@ public final class StatementCommand extends OnePeriod {
     noteUnbilled(status);
   }
 
+  /** The node counts the gone lines of one page, so their sum takes the place of its warning. */
   private void warn(Fields statement, long erasedLines) {
-    statement.json().addProperty("erased", erasedLines);
-    StatementTables.warnings(statement).forEach(terminal()::error);
+    List<String> warnings = new ArrayList<>(StatementTables.warnings(statement));
+    int ofOnePage = statement.texts("warningCodes").indexOf("statement-lines-gone");
+    if (ofOnePage >= 0) {
+      warnings.remove(ofOnePage);
+    }
+    warnings.forEach(terminal()::warn);
+    if (erasedLines > 0) {
+      terminal()
+          .warn(
+              "statement %s has lost %s of its lines to an erasure or to expiry"
+                  .formatted(statement.text("number"), Units.number(erasedLines)));
+    }
   }
 
   /** The response for one key does not count them, although that key's line may be among them. */

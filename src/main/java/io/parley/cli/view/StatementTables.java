@@ -4,7 +4,6 @@ import io.parley.cli.remote.Fields;
 import io.parley.cli.support.Table;
 import io.parley.cli.support.Units;
 import io.parley.cli.view.column.ValueColumn;
-import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -107,50 +106,25 @@ final class StatementTables {
                     .formatted(names));
   }
 
-  /** Even a connected site cannot report a period that has not ended. */
-  private static boolean isTooEarlyForSites(Fields statement) {
-    return statement.has("opened")
-        && statement.texts("missing").stream().allMatch(one -> one.startsWith("site:"))
-        && OffsetDateTime.parse(statement.text("opened"))
-            .isBefore(OffsetDateTime.parse(statement.text("end")));
-  }
-
-  /** What a bookkeeper must know before using its figures. */
-  static List<String> warnings(Fields statement) {
-    List<String> warnings = new ArrayList<>();
-    if (statement.text("status").equals("provisional")) {
-      warnings.add("is provisional, so another one may still supersede it");
-    }
-    if (!statement.texts("missing").isEmpty()) {
+  /**
+   * The node's warnings about a period or a statement. A node of 1.1.0 or earlier gives none about
+   * the account and the flags, and its silence must not pass for a complete bill.
+   */
+  static List<String> warnings(Fields about) {
+    List<String> warnings = new ArrayList<>(about.texts("warnings"));
+    boolean doubtful =
+        about.flag("partial")
+            || about.number("rejected") > 0
+            || about.text("status").equals("provisional")
+            || (about.has("status") && !about.texts("missing").isEmpty())
+            || Stream.of("conflicts", "erased", "lost")
+                .anyMatch(count -> about.object("account").number(count) > 0);
+    if (doubtful && !about.has("warningCodes")) {
       warnings.add(
-          isTooEarlyForSites(statement)
-              ? "was closed before its period ended, so further entries of %s go into a supplement"
-                  .formatted(nodes(statement))
-              : "was closed without %s, whose entries go into a supplement"
-                  .formatted(nodes(statement)));
+          "the figures of %s may lack entries or not be final, and this node's release does not say why. See --json, or ask an upgraded node"
+              .formatted(about.text("period")));
     }
-    if (statement.flag("partial")) {
-      warnings.add("may lack entries that expired, were lost or were set aside before it was made");
-    }
-    if (statement.number("rejected") > 0) {
-      warnings.add(
-          "leaves out %s of its period that the view rejected; see parley views rejected %s"
-              .formatted(Units.entries(statement.number("rejected")), statement.text("view")));
-    }
-    warnings.addAll(
-        Accounts.losses(
-            statement.text("view"), statement.object("account"), "leaves out", "may leave out"));
-    if (statement.number("erased") > 0) {
-      warnings.add(
-          "has lost %s of its lines to an erasure or to expiry"
-              .formatted(Units.number(statement.number("erased"))));
-    }
-    return Stream.concat(
-            warnings.stream()
-                .map(warning -> "statement " + statement.text("number") + " " + warning),
-            statement.texts("warnings").stream())
-        .map(warning -> "warning: " + warning)
-        .toList();
+    return warnings;
   }
 
   /**

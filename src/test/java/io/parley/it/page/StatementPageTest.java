@@ -100,8 +100,9 @@ class StatementPageTest {
         {'period':'2027-01','start':'2027-01-01','end':'2027-02-01','state':'waiting','billed':0,
          'unbilled':4,'rejected':0,'partial':true,'missing':[],'statements':[],'account':{%s}}""";
     respond("periods", "{'items':[" + period.formatted(counts) + "]}");
-    respond("2027-01", period.formatted(counts + ",'sites':[{'site':'berlin'," + counts + "}]"));
-    respond("totals", "{'items':[],'omitted':{'rejected':3,'conflicts':2,'expired':true}}");
+    String warnings = "{'warnings':['2027-01 may lack 3 entries','it has an unknown number'],";
+    String bySite = period.formatted(counts + ",'sites':[{'site':'berlin'," + counts + "}]");
+    respond("2027-01", warnings + bySite.substring(1));
     logIn("&show=periods");
     page.see(keyed("2027-01"), "Not billed: 2 conflicting");
     page.press(keyed("2027-01"), "Close");
@@ -111,22 +112,15 @@ class StatementPageTest {
   }
 
   @Test
-  void anUnknownCountIsWarnedOfWithThoseThatAreKnown() throws IOException {
+  void anUnknownCountIsNamedInTheList() throws IOException {
     String period =
         """
         {'period':'2027-01','start':'2027-01-01','end':'2027-02-01','state':'waiting','billed':0,
          'unbilled':4,'rejected':0,'partial':false,'missing':[],'statements':[],
          'account':{'repeated':0,'erased':null%s}}""";
     respond("periods", "{'items':[" + period.formatted("") + "]}");
-    respond(
-        "2027-01",
-        period.formatted(",'sites':[{'site':null,'erased':1},{'site':'york','erased':null}]"));
-    respond("totals", "{'items':[]}");
     logIn("&show=periods");
     page.see(keyed("2027-01"), "Not billed: an unknown number erased");
-    page.press(keyed("2027-01"), "Close");
-    page.seeMatch(
-        "dialog", ".*1 entry from this cluster.*unknown number of entries from site york.*");
   }
 
   @Test

@@ -31,6 +31,7 @@ import io.parley.replica.internal.IdWindow;
 import io.parley.replica.internal.StatementStreams;
 import io.parley.retention.internal.Originals;
 import java.time.Instant;
+import io.parley.retention.internal.StatementHolds;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +59,7 @@ public final class CorrectionService implements EventVersions.Finder, EventChang
   private volatile GoneEvents.Check goneEvents = (stream, entries) -> Map.of();
   private volatile Supplier<List<View>> views = List::of;
   private volatile LongSupplier time = () -> 0;
+  private volatile StatementHolds holds = StatementHolds.NONE;
 
   /** {@code siteKind} is the kind of the definitions of sites. */
   public CorrectionService(
@@ -90,7 +92,12 @@ public final class CorrectionService implements EventVersions.Finder, EventChang
       String stream, List<Change> changes, String by, int bytes) {
     Plan plan = plan(stream, changes, by, true);
     return new Write<>(
-        batch -> plan.stage(batch, log, permission(stream, CorrectionLocks.read(batch::named))),
+        batch ->
+            plan.stage(
+                batch,
+                log,
+                permission(stream, CorrectionLocks.read(batch::named)),
+                Expiry.in(batch, !writer.status().peers().isEmpty(), holds)),
         bytes + LINE_BYTES * changes.size());
   }
 
@@ -100,6 +107,11 @@ public final class CorrectionService implements EventVersions.Finder, EventChang
   public List<Outcome> dryRun(String stream, List<Change> changes, String by) {
     return plan(stream, changes, by, false)
         .dryRun(permission(stream, CorrectionLocks.read(store::named)));
+  }
+
+  /** Sets what tells the entries that retention keeps for a statement. */
+  public void checkExpiryWith(StatementHolds statements) {
+    holds = statements;
   }
 
   public void checkGoneEventsWith(GoneEvents.Check check) {

@@ -57,7 +57,7 @@ record Plan(
    *
    * @param permission throws if the stream may not be corrected
    */
-  List<Outcome> stage(WriteBatch batch, EventLog log, Runnable permission) {
+  List<Outcome> stage(WriteBatch batch, EventLog log, Runnable permission, Expiry expiry) {
     Set<Hash> identities = new HashSet<>();
     events.forEach(all -> all.forEach(event -> identities.addAll(event.correctionIdentities())));
     known.catchUp(identities);
@@ -75,6 +75,7 @@ record Plan(
                     i,
                     recent,
                     permission,
+                    expiry,
                     entry -> log.stageCorrection(batch, entry),
                     moved -> KeyMoves.stage(batch, moved));
             if (outcome.refusal() != null) {
@@ -96,6 +97,7 @@ record Plan(
               i,
               recent,
               permission,
+              Expiry.NONE,
               entry -> entry.at(last, 0, new byte[Entry.SALT_BYTES]),
               moved -> {}));
     }
@@ -109,6 +111,7 @@ record Plan(
       int index,
       Map<Hash, List<Version>> recent,
       Runnable permission,
+      Expiry expiry,
       Function<NewEntry, Entry> append,
       Consumer<Entry> onMove) {
     List<Event> found = events.get(index);
@@ -133,6 +136,7 @@ record Plan(
       if (entry != null) {
         permission.run();
         requireCorrectable(event, entry);
+        requireCreditable(current, expiry);
         requireKnownKey(changes.get(index), current);
       }
     } catch (RuntimeException e) {
@@ -221,6 +225,22 @@ record Plan(
       throw new TooLargeException(
           "The correction has %d bytes with its reason and its encoded payload, and an entry holds at most %d."
               .formatted(correction.payload().length, Limits.MAX_VALUE_BYTES));
+    }
+  }
+
+  /** The entries were read before the writer came to this request, and retention has gone on. */
+  private void requireCreditable(Version current, Expiry expiry) {
+    Entry entry = current.header();
+    if (current.content() == null || !mayBeBilled.test(entry.timestamp())) {
+      return;
+    }
+    if (expiry.isDecided(entry)) {
+      throw gone(current, "has expired");
+    }
+    if (expiry.isImminent(entry)) {
+      throw new MergeConflictException(
+          "Entry %s is reaching the end of its retention, and another node may expire it before it can be credited. If it is still there in ten seconds, try again."
+              .formatted(name(current)));
     }
   }
 

@@ -2,9 +2,11 @@ package io.parley.app.statement.http;
 
 import io.parley.api.text.Json;
 import io.parley.api.text.Times;
+import io.parley.api.text.WarningJson;
 import io.parley.app.statement.Records;
 import io.parley.app.statement.Statement;
 import io.parley.app.statement.Summary;
+import io.parley.app.statement.service.AccountWarnings;
 import io.parley.app.statement.service.ClosingNotes;
 import io.parley.app.statement.service.PeriodStatus;
 import io.parley.app.statement.service.Statements;
@@ -13,7 +15,9 @@ import io.parley.app.view.Period;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.http.ScopedJson;
 import io.parley.app.view.http.ViewJson;
+import io.parley.text.Warning;
 import jakarta.json.JsonObjectBuilder;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -53,35 +57,43 @@ enum StatementJson {
     return period(view, status).addAll(account(AccountJson.bySite(status.account())));
   }
 
-  /** What a period's next statement would bill, and what to know before it is made. */
-  static JsonObjectBuilder next(ViewDefinition view, PeriodStatus status, ClosingNotes notes) {
+  /**
+   * What a period's next statement would bill, and what to know before it is made.
+   *
+   * @param notes null for a link, which gets only the warnings about its own figures
+   */
+  static JsonObjectBuilder next(
+      String name, ViewDefinition view, PeriodStatus status, @Nullable ClosingNotes notes) {
     if (status.state() == PeriodStatus.State.EXCLUDED) {
       return Json.object();
     }
-    ViewDefinition version = view.at(status.period());
-    return ViewJson.warnings(
-            Stream.concat(
-                    notes.warnings(status.period()).stream(),
-                    notes.supplements(status.period()).stream())
+    List<Warning> ofAccount = AccountWarnings.of(name, status);
+    if (notes == null) {
+      return WarningJson.add(Json.object(), ofAccount);
+    }
+    Period period = status.period();
+    ViewDefinition version = view.at(period);
+    return WarningJson.add(
+            Json.object(),
+            Stream.of(notes.warnings(period), notes.supplements(period), ofAccount)
+                .flatMap(List::stream)
                 .toList())
         .add("definition", version.json())
-        .add(
-            "unbilledValues",
-            Records.values(version.values(), notes.unbilledValues(status.period())));
+        .add("unbilledValues", Records.values(version.values(), notes.unbilledValues(period)));
   }
 
   static JsonObjectBuilder closed(Statements.Closed closed, ClosingNotes notes) {
-    Set<String> warnings = new LinkedHashSet<>(notes.warnings(closed.statement()));
+    Set<Warning> warnings = new LinkedHashSet<>(notes.warnings(closed.statement()));
     if (!closed.created()) {
       warnings.addAll(notes.warnings(closed.statement().period()));
     } else {
       warnings.addAll(notes.ofTheMoment(closed.statement()));
     }
-    JsonObjectBuilder json = WHOLE.statement(closed.statement());
+    JsonObjectBuilder json = WHOLE.statement(closed.statement(), warnings);
     if (!closed.supplements().isEmpty()) {
       json.add("supplements", Json.array(closed.supplements(), WHOLE::statement));
     }
-    return json.addAll(ViewJson.warnings(List.copyOf(warnings)));
+    return json;
   }
 
   static JsonObjectBuilder bounds(ViewDefinition view, Period period) {
@@ -94,7 +106,18 @@ enum StatementJson {
     return statement.isSealed() ? "final" : "provisional";
   }
 
+  /** With only the warnings that follow from its summary, which cost no query. */
   JsonObjectBuilder statement(Statement statement) {
+    return statement(statement, List.of());
+  }
+
+  private JsonObjectBuilder statement(Statement statement, Collection<Warning> further) {
+    return WarningJson.add(
+        summary(statement),
+        Stream.concat(further.stream(), AccountWarnings.of(statement).stream()).toList());
+  }
+
+  private JsonObjectBuilder summary(Statement statement) {
     Summary summary = statement.summary();
     ViewDefinition view = statement.heading().definition();
     JsonObjectBuilder json =
@@ -126,13 +149,13 @@ enum StatementJson {
   }
 
   JsonObjectBuilder superseded(Statement statement) {
-    return statement(statement).add("status", "superseded");
+    return summary(statement).add("status", "superseded");
   }
 
   /** With what it takes to compute the statement again. */
-  JsonObjectBuilder detailed(Statement statement, boolean showsPayloads) {
+  JsonObjectBuilder detailed(Statement statement, boolean showsPayloads, List<Warning> further) {
     ViewDefinition view = statement.heading().definition();
-    return statement(statement)
+    return statement(statement, further)
         .addAll(account(AccountJson.bySite(statement.summary().account())))
         .add(
             "definition",

@@ -13,6 +13,7 @@ import io.parley.app.statement.Heading;
 import io.parley.app.statement.Line;
 import io.parley.app.statement.Statement;
 import io.parley.app.statement.Tally;
+import io.parley.app.statement.service.AccountWarnings;
 import io.parley.app.statement.service.Books;
 import io.parley.app.statement.service.ClosingNotes;
 import io.parley.app.statement.service.ClosingRefusedException;
@@ -24,7 +25,6 @@ import io.parley.app.statement.service.VisibleBooks;
 import io.parley.app.view.Period;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.ViewLimits;
-import io.parley.app.view.http.ViewJson;
 import io.parley.app.view.http.ViewType;
 import io.parley.app.view.index.ViewRow;
 import io.parley.app.view.query.PageToken;
@@ -34,8 +34,10 @@ import io.parley.app.view.service.View;
 import io.parley.app.view.service.ViewBehindException;
 import io.parley.app.view.service.Views;
 import io.parley.replica.EntryFilter;
+import io.parley.text.Warning;
 import jakarta.json.JsonObjectBuilder;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -161,8 +163,8 @@ public final class StatementQuery {
   public Supplier<byte[]> period(String name) {
     PeriodStatus status = read(() -> books().status(named(name)));
     JsonObjectBuilder next =
-        read(() -> notes().map(all -> StatementJson.next(view.definition(), status, all)))
-            .orElseGet(Json::object);
+        read(
+            () -> StatementJson.next(view.name(), view.definition(), status, notes().orElse(null)));
     return () -> Json.bytes(json.detailed(view.definition(), status).addAll(next));
   }
 
@@ -188,16 +190,18 @@ public final class StatementQuery {
     Statement statement = find(period, number);
     Breakdown breakdown = breakdown(statement.heading().definition());
     int limit = limit(DEFAULT_KEYS);
-    List<String> warnings = notes().map(all -> all.warnings(statement)).orElse(List.of());
+    List<Warning> noted = notes().map(all -> all.warnings(statement)).orElse(List.of());
     return () -> {
       Page page = lines(statement, breakdown, parameter("after"), limit);
+      List<Warning> warnings = new ArrayList<>(noted);
+      if (page.erased() > 0) {
+        warnings.add(AccountWarnings.ofGoneLines(statement, page.erased()));
+      }
       return json(
           breakdown,
           statement.period(),
           page,
-          json.detailed(statement, showsPayloads())
-              .add("erased", page.erased())
-              .addAll(ViewJson.warnings(warnings)));
+          json.detailed(statement, showsPayloads(), warnings).add("erased", page.erased()));
     };
   }
 

@@ -1,17 +1,19 @@
 package io.parley.app.statement.service;
 
+import io.parley.app.view.TimeRules;
 import io.parley.app.statement.Chain;
 import io.parley.app.statement.OwedCredits;
 import io.parley.app.statement.ProducerProgress;
 import io.parley.app.statement.Statement;
 import io.parley.app.view.DroppedVersion;
 import io.parley.app.view.EventTime;
+import io.parley.app.view.Fate;
 import io.parley.app.view.Measure;
 import io.parley.app.view.Period;
 import io.parley.app.view.PeriodRange;
 import io.parley.app.view.ViewDefinition;
-import io.parley.app.view.columns.IndexClosedException;
 import io.parley.app.view.index.Observations;
+import io.parley.app.view.index.PeriodRows;
 import io.parley.app.view.index.Sums;
 import io.parley.app.view.index.Tolerance;
 import io.parley.app.view.index.ViewReader;
@@ -20,7 +22,6 @@ import io.parley.app.view.query.Total;
 import io.parley.app.view.query.TotalsQuery;
 import io.parley.app.view.service.DroppedVersions;
 import io.parley.app.view.service.SiteReports;
-import io.parley.crdt.VersionVector;
 import io.parley.replica.RegisterCell;
 import io.parley.replica.StreamPattern;
 import io.parley.text.Warning;
@@ -90,8 +91,7 @@ public final class ClosingNotes {
             .filter(i -> values.get(i).kind() != Measure.Kind.UNIQUE)
             .boxed()
             .toList();
-    Selection all =
-        new Selection(stream -> true, period.start(), period.end(), null, Map.of(), Set.of());
+    Selection all = during(period);
     List<@Nullable String> texts =
         new ArrayList<>(Sums.net(values, new Sums(values), new Sums(values)));
     for (Total total :
@@ -115,7 +115,7 @@ public final class ClosingNotes {
   /**
    * Announces the {@link OwedCredits} that a closing would issue. It blocks as {@link Books} does.
    */
-  public List<String> supplements(Period period) {
+  public List<Warning> supplements(Period period) {
     return ledger
         .read(
             chain,
@@ -127,36 +127,44 @@ public final class ClosingNotes {
         .stream()
         .map(
             owing ->
-                "the closing also makes a supplement of %s, to credit events that were moved out of it"
-                    .formatted(owing.name()))
+                new Warning(
+                    "supplement-first",
+                    "the closing also makes a supplement of %s, to credit events that were moved out of it"
+                        .formatted(owing.name())))
         .toList();
   }
 
   /** For a period's next statement. It does not wait for the view. */
-  public List<String> warnings(Period period) {
+  public List<Warning> warnings(Period period) {
     return Stream.concat(
             warnings(period, Long.MAX_VALUE).stream(), ofTheMoment(period, Long.MAX_VALUE))
         .toList();
   }
 
   /** For a statement, which may be later than these books. */
-  public List<String> warnings(Statement statement) {
+  public List<Warning> warnings(Statement statement) {
     return warnings(statement.period(), statement.summary().place().opened());
   }
 
-  private List<String> warnings(Period period, long opened) {
+  private List<Warning> warnings(Period period, long opened) {
     return Stream.of(
             // The conflict may arrive while the closing waits for the other nodes.
             ConflictHolds.warnings(ledger, opened),
-            dropped.stream()
-                .filter(one -> isDue(one, period.name(), opened))
-                .flatMap(one -> one.warning(ledger.definition()).stream()),
-            skipped(period).stream().map(ClosingNotes::warning),
-            lossesAtSites(period, opened),
-            omissions(period, opened))
+            coded(
+                "definition-dropped",
+                dropped.stream()
+                    .filter(one -> isDue(one, period.name(), opened))
+                    .flatMap(one -> one.warning(ledger.definition()).stream())),
+            coded("entries-skipped", skipped(period).stream().map(ClosingNotes::warning)),
+            coded("site-restored", lossesAtSites(period, opened)),
+            coded("site-entries-missing", omissions(period, opened)))
         .flatMap(some -> some)
         .distinct()
         .toList();
+  }
+
+  private static Stream<Warning> coded(String code, Stream<String> messages) {
+    return messages.map(message -> new Warning(code, message));
   }
 
   private Stream<String> lossesAtSites(Period period, long opened) {
@@ -199,34 +207,38 @@ public final class ClosingNotes {
   }
 
   /** Only for the closing that has made a statement, because they change afterwards. */
-  public List<String> ofTheMoment(Statement made) {
+  public List<Warning> ofTheMoment(Statement made) {
     return ofTheMoment(made.period(), made.summary().place().opened()).toList();
   }
 
-  private Stream<String> ofTheMoment(Period period, long opened) {
+  private Stream<Warning> ofTheMoment(Period period, long opened) {
     SiteReports sites = ledger.siteReports();
     return Stream.of(
-            afterRestore(period, opened),
+            undated(period),
+            coded("closing-after-restore", afterRestore(period, opened)),
             producers(period),
+            TimeRules.warnings(ledger.definition().at(period)).stream(),
             notAwaited("are revoked", sites.revoked(ledger.definition())),
             notAwaited("have never enrolled", sites.unenrolled(ledger.definition())))
         .flatMap(some -> some);
   }
 
-  private static Stream<String> notAwaited(String reason, List<String> sites) {
+  private static Stream<Warning> notAwaited(String reason, List<String> sites) {
     if (sites.isEmpty()) {
       return Stream.empty();
     }
     return Stream.of(
-        "a closing does not wait for sites that %s, so their entries may be missing: %s%s"
-            .formatted(
-                reason,
-                String.join(", ", sites.subList(0, Math.min(sites.size(), SHOWN))),
-                sites.size() > SHOWN ? " and " + (sites.size() - SHOWN) + " more" : ""));
+        new Warning(
+            "sites-not-awaited",
+            "a closing does not wait for sites that %s, so their entries may be missing: %s%s"
+                .formatted(
+                    reason,
+                    String.join(", ", sites.subList(0, Math.min(sites.size(), SHOWN))),
+                    sites.size() > SHOWN ? " and " + (sites.size() - SHOWN) + " more" : "")));
   }
 
   /** A stream that has no entries yet is found only if the view names it. */
-  private Stream<String> producers(Period period) {
+  private Stream<Warning> producers(Period period) {
     ViewDefinition view = ledger.definition();
     long now = parts.time().getAsLong();
     return Stream.concat(
@@ -242,8 +254,7 @@ public final class ClosingNotes {
                     .filter(cell -> !cell.isExpired(now))
                     .map(RegisterCell::value)
                     .stream()
-                    .flatMap(value -> ProducerProgress.warnings(stream, value, period, now))
-                    .map(Warning::message));
+                    .flatMap(value -> ProducerProgress.warnings(stream, value, period, now)));
   }
 
   /** For the view's first closing after a restore, and the first of each period that had ended. */
@@ -278,16 +289,27 @@ public final class ClosingNotes {
   }
 
   private List<Observations.Skipped> skipped(Period period) {
-    try {
-      return ledger
-          .view
-          .reached(VersionVector.EMPTY)
-          .map(rows -> Observations.skipped(rows, period))
-          .orElse(List.of());
-    } catch (IndexClosedException e) {
-      // A statement stays readable while its view is built again.
-      return List.of();
-    }
+    return ledger.view.peek(rows -> Observations.skipped(rows, period)).orElse(List.of());
+  }
+
+  /** An entry without a readable time is rejected in the period of its append. */
+  private Stream<Warning> undated(Period period) {
+    return ledger
+        .view
+        .peek(
+            rows ->
+                rows.omitted(during(period)).rejected()
+                    - new PeriodRows(rows)
+                        .spans(period).stream()
+                            .mapToLong(span -> span.present().count(Fate.REJECTED))
+                            .sum())
+        .filter(count -> count > 0)
+        .map(count -> AccountWarnings.ofUndated(ledger.view.name(), period, count))
+        .stream();
+  }
+
+  private static Selection during(Period period) {
+    return new Selection(stream -> true, period.start(), period.end(), null, Map.of(), Set.of());
   }
 
   private static String warning(Observations.Skipped skipped) {

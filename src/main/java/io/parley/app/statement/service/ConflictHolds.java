@@ -3,6 +3,7 @@ package io.parley.app.statement.service;
 import io.parley.app.view.service.ViewConflicts;
 import io.parley.app.view.service.Views;
 import io.parley.node.state.DefinitionConflict;
+import io.parley.text.Warning;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -23,8 +24,10 @@ final class ConflictHolds {
   }
 
   /** For a statement that is begun at this time. */
-  static Stream<String> warnings(Ledger ledger, long opened) {
-    return of(ledger).filter(one -> one.since() < opened).map(one -> warning(ledger, one));
+  static Stream<Warning> warnings(Ledger ledger, long opened) {
+    return of(ledger)
+        .filter(one -> one.since() < opened)
+        .map(one -> new Warning("definition-conflict", warning(ledger, one)));
   }
 
   private static Stream<DefinitionConflict> of(Ledger ledger) {

@@ -8,24 +8,30 @@ import io.parley.app.statement.Statement;
 import io.parley.app.view.EntryReader;
 import io.parley.app.view.Period;
 import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.index.Revision;
 import io.parley.app.view.index.ViewRow;
+import io.parley.app.view.rows.Key;
 import io.parley.app.view.service.View;
 import io.parley.app.view.service.ViewBehindException;
 import io.parley.app.view.service.Views;
 import io.parley.archive.ArchiveException;
 import io.parley.node.error.ReplicationException;
 import io.parley.replica.Entry;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Tells a sender beforehand that a view will not count an event. A statement lists the events that
  * were voided, so that no retry brings one back. The log forgets their ids after they have expired,
- * and then accepts them again as if they were new.
+ * and then accepts them again as if they were new. The same goes for a billed event that comes back
+ * with other content, which is a conflict.
  */
 public final class VoidedEvents {
   private final Views views;
@@ -40,16 +46,24 @@ public final class VoidedEvents {
    * The warnings about some entries that are not appended yet, by their sequences. They name no
    * view, because a sender may have no right to read. It may block for seconds.
    *
-   * @param entries is asked only if a statement lists voided events that may be gone
+   * @param entries is asked only if entries that a view has read may be gone
    */
   public Map<Long, String> warnings(String stream, Supplier<List<Entry>> entries) {
     Map<Long, String> warnings = new HashMap<>();
     for (View view : views.all()) {
-      if (view.hasPeriods()
-          && view.definition().reads(stream)
-          && views.removals().expiries().latestOf(view.definition(), stream::equals) > 0) {
+      long expired =
+          view.isServed() && view.definition().reads(stream)
+              ? views.removals().expiries().latestOf(view.definition(), stream::equals)
+              : 0;
+      if (expired > 0) {
+        List<ViewRow> rows = rowsOf(view.definition(), entries.get());
+        findKept(view, rows, warnings);
         try {
-          find(statements.books(view), entries, warnings);
+          if (view.hasPeriods()) {
+            Books books = statements.books(view);
+            findBilled(books, expired, rows, warnings);
+            findVoided(books, rows, warnings);
+          }
         } catch (ViewBehindException | ReplicationException | ArchiveException e) {
           entries
               .get()
@@ -64,31 +78,66 @@ public final class VoidedEvents {
     return warnings;
   }
 
-  private static void find(Books books, Supplier<List<Entry>> entries, Map<Long, String> warnings) {
-    List<Statement> corrected =
-        books.chain().all().stream()
-            .filter(one -> one.heading().rules() >= Heading.CORRECTION_RULES)
-            .toList();
-    if (corrected.isEmpty()) {
+  private static List<ViewRow> rowsOf(ViewDefinition view, List<Entry> entries) {
+    EntryReader reader = new EntryReader(view);
+    return entries.stream()
+        .flatMap(
+            entry -> reader.read(entry).map(reading -> ViewRow.of(view, entry, reading)).stream())
+        .toList();
+  }
+
+  /** A view keeps a correction in force that expired before a statement could list its event. */
+  private static void findKept(View view, List<ViewRow> rows, Map<Long, String> warnings) {
+    Set<Key> events = rows.stream().map(ViewRow::event).collect(Collectors.toSet());
+    Map<Key, List<ViewRow>> known = view.peek(reader -> reader.events(events)).orElse(Map.of());
+    for (ViewRow row : rows) {
+      List<ViewRow> versions = new ArrayList<>(List.of(row));
+      versions.addAll(known.getOrDefault(row.event(), List.of()));
+      ViewRow revised = Revision.apply(versions).get(0);
+      if (!revised.voidedBy().isEmpty() || Revision.isRival(revised)) {
+        warnings.put(
+            row.sequence(),
+            "an expired correction of this event is still in force, so a view will not count it. To count it, give it another id");
+      }
+    }
+  }
+
+  /** Without a time, a conflict has the values of the billed entry, and so changes no figure. */
+  private static void findBilled(
+      Books books, long expired, List<ViewRow> rows, Map<Long, String> warnings) {
+    if (books.definition().time() == null) {
       return;
     }
-    ViewDefinition view = books.definition();
-    EntryReader reader = new EntryReader(view);
-    List<ViewRow> rows =
-        entries.get().stream()
-            .flatMap(
-                entry ->
-                    reader.read(entry).map(reading -> ViewRow.of(view, entry, reading)).stream())
-            .toList();
-    Set<Period> periods =
-        rows.stream().map(row -> view.periodAt(row.reading().time())).collect(Collectors.toSet());
-    List<IdentityBlock> near =
+    List<IdentityBlock> billed =
         lists(
             books,
-            corrected.stream()
-                .filter(one -> view.time() == null || periods.contains(one.period()))
-                .toList(),
+            near(books, rows).filter(one -> one.summary().figures().earliest() <= expired).toList(),
             rows);
+    for (ViewRow row : rows) {
+      if (IdentityBlock.sightings(billed, Kind.BILLED, row.event())
+          .anyMatch(
+              one ->
+                  one.event() == row.sighting().event()
+                      && one.content() != row.sighting().content())) {
+        warnings.put(
+            row.sequence(),
+            "a statement has billed this event with other content, and that entry has expired, so its view will take this one for a conflict. Bill the difference under another id");
+      }
+    }
+  }
+
+  /** The statements that can list the events of these rows. */
+  private static Stream<Statement> near(Books books, List<ViewRow> rows) {
+    ViewDefinition view = books.definition();
+    Set<Period> periods =
+        rows.stream().map(row -> view.periodAt(row.reading().time())).collect(Collectors.toSet());
+    return books.chain().all().stream()
+        .filter(one -> view.time() == null || periods.contains(one.period()));
+  }
+
+  private static void findVoided(Books books, List<ViewRow> rows, Map<Long, String> warnings) {
+    Predicate<Statement> corrected = one -> one.heading().rules() >= Heading.CORRECTION_RULES;
+    List<IdentityBlock> near = lists(books, near(books, rows).filter(corrected).toList(), rows);
     List<ViewRow> voided =
         rows.stream()
             .filter(
@@ -100,7 +149,8 @@ public final class VoidedEvents {
                                     || one.content() == row.sighting().content()))
             .toList();
     // A replacement may have moved its event to any period.
-    List<IdentityBlock> all = lists(books, corrected, voided);
+    List<IdentityBlock> all =
+        lists(books, books.chain().all().stream().filter(corrected).toList(), voided);
     for (ViewRow row : voided) {
       boolean replaced =
           IdentityBlock.sightings(all, Kind.REPLACEMENTS, row.event())
@@ -118,6 +168,9 @@ public final class VoidedEvents {
 
   private static List<IdentityBlock> lists(
       Books books, List<Statement> statements, List<ViewRow> rows) {
+    if (rows.isEmpty()) {
+      return List.of();
+    }
     IdentitySet events = new IdentitySet();
     rows.forEach(row -> events.add(row.event()));
     return statements.stream()

@@ -7,6 +7,7 @@ import io.parley.app.view.TimeRules;
 import io.parley.app.view.Versions;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.service.BilledPeriods;
+import io.parley.app.view.service.DroppedVersions;
 import io.parley.app.view.service.View;
 import io.parley.app.view.service.Views;
 import io.parley.json.DefinitionJson;
@@ -68,7 +69,11 @@ final class Redefinition {
     ViewDefinition before =
         present
             .filter(one -> billed.stream().allMatch(one::continues))
-            .or(() -> billed)
+            .or(
+                () ->
+                    billed.map(
+                        one ->
+                            DroppedVersion.withFirstPeriods(one, DroppedVersions.of(views, name))))
             .orElse(null);
     if (before == null) {
       if (from != null) {

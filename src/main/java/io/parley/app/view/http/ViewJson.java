@@ -128,13 +128,6 @@ public final class ViewJson {
         Json.object().add("outcome", Json.label(row.status())).add("reason", reason(row)));
   }
 
-  /** The member of a response, unless there are none. */
-  public static JsonObjectBuilder warnings(List<String> warnings) {
-    return warnings.isEmpty()
-        ? Json.object()
-        : Json.object().add("warnings", Json.strings(warnings));
-  }
-
   /** Why a listed row is not counted. */
   static String reason(ViewRow row) {
     if (row.status() == ViewRow.Status.CONFLICT && row.correction() != null) {

@@ -8,6 +8,7 @@ import io.parley.app.view.rows.Key;
 import io.parley.app.view.trace.Coverage;
 import io.parley.app.view.trace.Trace;
 import io.parley.app.view.trace.Traces;
+import io.parley.crdt.VersionVector;
 import io.parley.merkle.Hash;
 import io.parley.replica.EntryRef;
 import io.parley.replica.Stamp;
@@ -33,6 +34,12 @@ import java.util.stream.Stream;
 final class KeptCorrections {
   private static final int AT_ONCE = 4096;
 
+  /**
+   * Marks the trace of a superseded replacement, so that it outranks the first one and survives a
+   * drop of that one which is still on its way.
+   */
+  private static final Key SUPERSEDED = new Key(new byte[] {1});
+
   private final Build build;
 
   /** The traces that have been queued. */
@@ -51,6 +58,7 @@ final class KeptCorrections {
    * @param period the name of the one that lists it if it is a conflict, or empty
    */
   boolean keep(ViewRow row, String period) {
+    Fate fate = !period.isEmpty() && row.hasEvent() ? row.status().fate() : Fate.VOIDED;
     Revision revision = Objects.requireNonNull(row.revision());
     Bytes.Writer header =
         new Bytes.Writer()
@@ -63,7 +71,7 @@ final class KeptCorrections {
         new Trace(
             Trace.Kind.CORRECTION,
             row.ref(),
-            new Trace.Facts(Fate.VOIDED, period, row.stream(), row.site(), header.toKey())),
+            new Trace.Facts(fate, period, row.stream(), row.site(), header.toKey())),
         1);
   }
 
@@ -204,7 +212,8 @@ final class KeptCorrections {
     for (ViewRow row : rows) {
       if (row.isUncreditedVoid()) {
         all.find(Trace.Kind.UNSETTLED, row.ref()).stream()
-            .filter(trace -> trace.facts().fate() != Fate.ERASED)
+            .filter(trace -> !Set.of(Fate.ERASED, Fate.VOIDED).contains(trace.facts().fate()))
+            .filter(trace -> !trace.facts().detail().equals(SUPERSEDED))
             .forEach(counted::add);
       }
       if (isConflict(row) || row.status() == ViewRow.Status.VOIDED) {
@@ -216,6 +225,48 @@ final class KeptCorrections {
       build.tracing.drop(obsolete);
       build.show(all.minus(obsolete));
     }
+    traceSuperseded(rows);
+  }
+
+  /**
+   * An expired replacement that has lost its credit counts only through its kept row, as a
+   * conflict. A later correction takes that conflict over, so the replacement needs a trace again.
+   */
+  private void traceSuperseded(List<ViewRow> rows) {
+    Map<Key, List<ViewRow>> events =
+        rows.stream()
+            .filter(row -> row.correction() != null)
+            .collect(Collectors.groupingBy(ViewRow::event));
+    for (List<ViewRow> corrections : events.values()) {
+      corrections.stream()
+          .filter(row -> row.status() == ViewRow.Status.CORRECTION)
+          .flatMap(
+              row ->
+                  tracesOf(row.ref()).stream()
+                      .filter(this::isUnsettledEvent)
+                      .filter(any -> !Revision.isLast(row, corrections)))
+          .forEach(kept -> build.tracing.add(superseded(kept), 1));
+    }
+    build.share();
+  }
+
+  /** One that counted when it expired stays lost, as its first trace has said. */
+  private static Trace superseded(Trace kept) {
+    Trace.Facts its = kept.facts();
+    Fate fate = its.fate() == Fate.UNBILLED ? Fate.LOST : Fate.VOIDED;
+    return new Trace(
+        Trace.Kind.UNSETTLED,
+        kept.ref(),
+        new Trace.Facts(fate, its.period(), its.stream(), its.site(), SUPERSEDED));
+  }
+
+  /** Whether a kept correction had an event, which no final statement has counted. */
+  private boolean isUnsettledEvent(Trace kept) {
+    if (kept.facts().fate() == Fate.VOIDED) {
+      return false;
+    }
+    long period = build.view.periodNamed(kept.facts().period()).start();
+    return !kept.ref().isCoveredBy(build.settled.getOrDefault(period, VersionVector.EMPTY));
   }
 
   /**

@@ -93,15 +93,42 @@ public record Revision(
     return result;
   }
 
+  /**
+   * What {@link #corrected} becomes once this correction has met some entries with its identity. It
+   * takes back the earlier ones that describe its event, which include the rivals of those that it
+   * covers.
+   *
+   * @param earlier the entries that precede it
+   * @param later those that follow it. They only tell which event it is about
+   */
+  public Set<Long> correctedAmong(List<Sighting> earlier, List<Sighting> later) {
+    Set<Long> events = new HashSet<>(corrected);
+    Stream.concat(earlier.stream(), later.stream())
+        .filter(Objects.requireNonNull(correction)::covers)
+        .forEach(one -> events.add(one.event()));
+    Set<Long> all = new HashSet<>(corrected);
+    earlier.stream()
+        .filter(one -> events.contains(one.event()))
+        .forEach(one -> all.addAll(List.of(one.event(), (long) one.content())));
+    return all;
+  }
+
+  private static Set<Long> correctedBy(ViewRow own, List<ViewRow> rows) {
+    List<Sighting> earlier = new ArrayList<>();
+    List<Sighting> later = new ArrayList<>();
+    rows.stream()
+        .filter(row -> row.identified() != null)
+        .forEach(row -> (precedes(row, own) ? earlier : later).add(row.sighting()));
+    return Objects.requireNonNull(own.revision()).correctedAmong(earlier, later);
+  }
+
+  private static boolean precedes(ViewRow one, ViewRow other) {
+    return LOG_ORDER.compare(one.stamp(), other.stamp()) < 0;
+  }
+
   /** A correction's header lacks its event's time, so its row keeps what tells a rival. */
   private static void markRivals(List<ViewRow> rows, int correction, BitSet covered) {
-    ViewRow own = rows.get(correction);
-    Set<Long> events = new HashSet<>(Objects.requireNonNull(own.revision()).corrected);
-    covered.stream()
-        .mapToObj(rows::get)
-        .filter(row -> row.identified() != null && LOG_ORDER.compare(row.stamp(), own.stamp()) < 0)
-        .forEach(
-            row -> events.addAll(List.of(row.sighting().event(), (long) row.sighting().content())));
+    Set<Long> events = correctedBy(rows.get(correction), rows);
     for (int i = 0; i < rows.size(); i++) {
       ViewRow row = rows.get(i);
       if (i == correction
@@ -140,7 +167,7 @@ public record Revision(
   private static boolean follows(ViewRow later, ViewRow earlier, boolean shareRows) {
     Correction one = Objects.requireNonNull(later.correction());
     Correction other = Objects.requireNonNull(earlier.correction());
-    return LOG_ORDER.compare(earlier.stamp(), later.stamp()) < 0
+    return precedes(earlier, later)
         && (shareRows
             || one.isOfEventOf(other)
             || other.isOfEventOf(one)
@@ -159,24 +186,17 @@ public record Revision(
   /** The positions of the rows that describe a correction's event. */
   private static BitSet covered(Correction correction, ViewRow own, List<ViewRow> rows) {
     BitSet found = new BitSet();
-    Set<Long> events = new HashSet<>(Objects.requireNonNull(own.revision()).corrected);
+    Set<Long> events = correctedBy(own, rows);
     for (int i = 0; i < rows.size(); i++) {
       ViewRow row = rows.get(i);
-      if (row.correction() == null
-          && (row.identified() == null || correction.covers(row.sighting()))) {
-        found.set(i);
-        Stream.ofNullable(row.identified()).forEach(one -> events.add(one.sighting().event()));
-      }
-    }
-    // A conflict that arrives after the correction is news to the user, so it stays in the list of
-    // conflicts.
-    for (int i = 0; i < rows.size(); i++) {
-      ViewRow row = rows.get(i);
-      if (row.identified() != null
-          && events.contains(row.sighting().event())
-          && LOG_ORDER.compare(row.stamp(), own.stamp()) < 0) {
-        found.set(i);
-      }
+      // A conflict that arrives after the correction is news to the user, so it stays in the list
+      // of conflicts.
+      found.set(
+          i,
+          row.identified() == null
+              ? row.correction() == null
+              : correction.covers(row.sighting())
+                  || (events.contains(row.sighting().event()) && precedes(row, own)));
     }
     return found;
   }

@@ -113,9 +113,9 @@ final class Tracing {
             trace ->
                 trace.ref().isCoveredBy(upTo)
                     && switch (trace.kind()) {
-                      case UNSETTLED, CREDIT -> true;
+                      case UNSETTLED -> true;
                       case ERASED -> trace.facts().fate() == Fate.ERASED && leftOut.test(trace);
-                      case ORIGINAL, CORRECTION -> false;
+                      case ORIGINAL, CORRECTION, CREDIT -> false;
                     }));
   }
 

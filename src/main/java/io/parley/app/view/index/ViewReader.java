@@ -17,6 +17,7 @@ import io.parley.app.view.query.Slice;
 import io.parley.app.view.query.Total;
 import io.parley.app.view.query.TotalsQuery;
 import io.parley.app.view.rows.Key;
+import io.parley.app.view.trace.Trace;
 import io.parley.crdt.InvalidInputException;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
@@ -165,6 +166,26 @@ public final class ViewReader {
    * are too many to read, it counts those of all times.
    */
   public Counts omitted(Selection selection) {
+    return listed(selection).plus(new Counts(0, 0, lostCredits(selection), 0));
+  }
+
+  /** The conflicts that no row shows; see {@link Ruling.Uncredited}. Their keys are unknown. */
+  private long lostCredits(Selection selection) {
+    return build
+        .traces()
+        .matching(
+            Trace.Kind.CREDIT,
+            facts -> {
+              Period owing = view.periodNamed(facts.period());
+              return selection.streams().test(facts.stream())
+                  && selection.slice().has(null, facts.site())
+                  && owing.start() < selection.to()
+                  && selection.from() < owing.end();
+            })
+        .count();
+  }
+
+  private Counts listed(Selection selection) {
     Predicate<ViewRow> inTime =
         row ->
             EntryReader.isUndated(view, row.reading())

@@ -213,6 +213,15 @@ public final class View {
     return indexer.reader(cursor).filter(reader -> indexer.isFilled());
   }
 
+  /** Queries the rows as they are, without waiting. Empty while the view is being built. */
+  public <T> Optional<T> peek(Function<ViewReader, T> query) {
+    try {
+      return reached(VersionVector.EMPTY).map(query);
+    } catch (IndexClosedException e) {
+      return Optional.empty();
+    }
+  }
+
   private ViewBehindException behind(IndexClosedException cause) {
     ViewBehindException behind = new ViewBehindException(about(cause.getMessage()));
     behind.initCause(cause);

@@ -29,9 +29,15 @@ public record Trace(Kind kind, EntryRef ref, Facts facts) {
      * has no id.
      */
     ORIGINAL,
-    /** It is a correction that must stay in force. Its detail is what its header has said. */
+    /**
+     * It is a correction that must stay in force. Its detail is what its header has said. Its fate
+     * is that of its event when it expired, or voided if it had none.
+     */
     CORRECTION,
-    /** It is a billed or rejected replacement, whose credit is lost. */
+    /**
+     * It is a billed or rejected replacement, whose credit is lost. The trace outlasts the
+     * statement that records the loss, because totals go on counting it as a conflict.
+     */
     CREDIT
   }
 

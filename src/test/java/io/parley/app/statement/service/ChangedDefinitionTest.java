@@ -11,12 +11,15 @@ import io.parley.app.view.http.ViewType;
 import io.parley.crdt.InvalidInputException;
 import io.parley.node.error.MergeConflictException;
 import io.parley.replica.EntryFilter;
+import io.parley.text.Warning;
 import jakarta.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A billed view that is changed from a later period on. */
 class ChangedDefinitionTest extends SalesFixture {
@@ -79,6 +82,22 @@ class ChangedDefinitionTest extends SalesFixture {
     assertEquals(List.of("none 1", "acme@example.org 20"), byMonth(a));
   }
 
+  @ParameterizedTest
+  @CsvSource({"2027-02, 20", "2027-03, 2"})
+  void anOpenPeriodBetweenTwoStatementsKeepsItsPriceWhenTheViewIsDefinedAnew(
+      String from, String february) {
+    put(a, NEW, from);
+    close("2027-03");
+    for (int i = 0; i < 2; i++) {
+      a.node.write(a.node.views.deleting(VIEW));
+      pass(Duration.ZERO);
+      put(a, NEW, null);
+    }
+    Summary summary = close(FEBRUARY);
+    assertEquals(february, summary.figures().values().get(0));
+    assertEquals(List.of(), a.books().notes().warnings(summary.heading().period()));
+  }
+
   @Test
   void whatCannotChangeIsNamed() {
     assertTrue(
@@ -134,9 +153,12 @@ class ChangedDefinitionTest extends SalesFixture {
     pass(Duration.ZERO);
     a.node.views.flush();
     a.restart();
-    List<String> warnings = a.books().notes().warnings(a.close(FEBRUARY, true).statement());
-    assertEquals(2, warnings.size());
-    assertTrue(warnings.get(0).contains("n * 10"), warnings::toString);
-    assertTrue(warnings.get(1).contains("up to 1002 entries without n,"), warnings::toString);
+    List<Warning> warnings = a.books().notes().warnings(a.close(FEBRUARY, true).statement());
+    assertEquals(
+        List.of("definition-dropped", "entries-skipped"),
+        warnings.stream().map(Warning::code).toList());
+    assertTrue(warnings.get(0).message().contains("n * 10"), warnings::toString);
+    assertTrue(
+        warnings.get(1).message().contains("up to 1002 entries without n,"), warnings::toString);
   }
 }

@@ -155,6 +155,48 @@ class LostCreditsTest extends SalesFixture {
     assertEquals(a.status(FEBRUARY).account(), b.status(FEBRUARY).account());
   }
 
+  private int omittedConflicts(String query) {
+    return totals(a, query).getJsonObject("omitted").getInt("conflicts");
+  }
+
+  @ParameterizedTest
+  @NullSource
+  @ValueSource(strings = "1")
+  void totalsCountTheLostCreditOfARejectedReplacementOnceAndForGood(String id) {
+    Entry wrong = sale(id, "2027-01-05", 7);
+    close(JANUARY);
+    correct(wrong, "bob", "{'t':'2027-01-05T10:00:00Z','n':'many'}");
+    a.node.erase("acme");
+    pass(Duration.ZERO);
+    assertEquals("billed 1, rejected 1, conflicts 1", account(JANUARY));
+    assertEquals(1, omittedConflicts("values=n"));
+    assertFalse(totals(a, "from=2027-02-01").containsKey("omitted"));
+    close(JANUARY);
+    rebuild();
+    assertEquals("billed 1, rejected 1, conflicts 1", account(JANUARY));
+    assertEquals(1, omittedConflicts("to=2027-02-01"));
+    expire("use.a");
+    assertEquals(0, stored("use.a"));
+    assertEquals("billed 1, rejected 1, conflicts 1", account(JANUARY));
+    assertEquals(1, omittedConflicts("values=n"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"8, lost 1", "true, voided 1"})
+  void aLostReplacementStaysInTheAccountWhenALaterOneTakesOverItsConflict(
+      String amount, String fate) {
+    Entry wrong = sale("1", "2027-01-05", 7);
+    close(JANUARY);
+    correct(wrong, "acme", "{'t':'2027-02-05T10:00:00Z','n':%s}".formatted(amount));
+    overrun();
+    assertEquals("conflicts 1", account(FEBRUARY));
+    correct(wrong, "acme", "{'t':'2027-01-05T10:00:00Z','n':9}");
+    assertEquals(fate, account(FEBRUARY));
+    rebuild();
+    assertEquals(fate, account(FEBRUARY));
+    assertEquals("billed 1, conflicts 1", account(JANUARY));
+  }
+
   @ParameterizedTest
   @NullSource
   @ValueSource(strings = "1")

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.text.Warning;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,7 +23,11 @@ class ProducerProgressTest extends SalesFixture {
     String json = "{\"completeUntil\":\"%s\",\"nextDue\":\"%sT00:00:00Z\"}".formatted(until, due);
     a.node.local.write(
         batch -> batch.put("producers/use.a", "application/json", json.getBytes(UTF_8)));
-    List<String> found = a.books().notes().ofTheMoment(a.close(JANUARY, true).statement());
+    List<String> found =
+        a.books().notes().ofTheMoment(a.close(JANUARY, true).statement()).stream()
+            .filter(one -> one.code().equals("producer-behind"))
+            .map(Warning::message)
+            .toList();
     assertEquals(warnings, found.size());
     found.forEach(one -> assertTrue(one.contains("complete only until " + until), one));
     found.forEach(one -> assertEquals(due.endsWith("01"), one.contains("overdue since " + due)));

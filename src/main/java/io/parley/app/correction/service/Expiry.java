@@ -1,0 +1,55 @@
+package io.parley.app.correction.service;
+
+import io.parley.replica.Entry;
+import io.parley.replica.ExpiryCell;
+import io.parley.replica.WriteBatch;
+import io.parley.retention.StreamPolicy;
+import io.parley.retention.internal.StatementHolds;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Tells whether an entry that still has its body would be gone before a statement could credit it.
+ * Retention keeps a corrected entry, but only if it learns of the correction before it decides.
+ */
+interface Expiry {
+  /** For a dry run, which cannot know the moment of the write. */
+  Expiry NONE = new Expiry() {};
+
+  /** A node decides once a second, and its peers normally hear of that within another. */
+  long MARGIN = TimeUnit.SECONDS.toMicros(3);
+
+  /** Whether its expiry is decided. The body goes a moment later. */
+  default boolean isDecided(Entry entry) {
+    return false;
+  }
+
+  /** Whether another node may decide it before a correction gets there. */
+  default boolean isImminent(Entry entry) {
+    return false;
+  }
+
+  /** As the writer sees it, including what its batch has staged. */
+  static Expiry in(WriteBatch batch, boolean hasPeers, StatementHolds holds) {
+    return new Expiry() {
+      @Override
+      public boolean isDecided(Entry entry) {
+        return batch.named(ExpiryCell.KIND, entry.stream()).stream()
+            .anyMatch(
+                one -> one.upTo().origin().equals(entry.origin()) && one.covers(entry.stamp()));
+      }
+
+      @Override
+      public boolean isImminent(Entry entry) {
+        if (!hasPeers) {
+          return false;
+        }
+        long limit = StreamPolicy.read(batch::named, entry.stream()).retention().age();
+        // An entry that is long overdue is being held, and must stay correctable.
+        return limit > 0
+            && Math.abs(batch.now() - entry.timestamp() - limit) <= MARGIN
+            && holds.views(entry, Set.of()).isEmpty();
+      }
+    };
+  }
+}
