@@ -265,6 +265,13 @@ groups:
         annotations:
           summary: "Entries expired or were lost before sink {{ $labels.sink }} delivered them."
 
+      - alert: ParleyTableUnverified
+        expr: max by (sink) (parley_sink_unverified) > 0
+        for: 1m
+        labels: {severity: ticket}
+        annotations:
+          summary: "The table of sink {{ $labels.sink }} may be wrong. GET /sinks/{{ $labels.sink }} says how to repair it."
+
       - alert: ParleySiteFailing
         expr: max by (site) (parley_site_failing) > 0
         for: 5m

@@ -335,6 +335,20 @@ tests:
             exp_annotations: {summary: "Entries expired or were lost before sink hook delivered them."}
       - {eval_time: 24h10m, alertname: ParleySinkOverrun, exp_alerts: []}
 
+  - name: a table is unverified until its repair
+    interval: 1m
+    input_series:
+      - {series: 'parley_sink_unverified{instance="n1",sink="dwh"}', values: 0x4 1x4 0x4}
+      - {series: 'parley_sink_unverified{instance="n2",sink="dwh"}', values: 0x4 1x4 0x4}
+    alert_rule_test:
+      - {eval_time: 4m, alertname: ParleyTableUnverified, exp_alerts: []}
+      - eval_time: 6m
+        alertname: ParleyTableUnverified
+        exp_alerts:
+          - exp_labels: {severity: ticket, sink: dwh}
+            exp_annotations: {summary: "The table of sink dwh may be wrong. GET /sinks/dwh says how to repair it."}
+      - {eval_time: 10m, alertname: ParleyTableUnverified, exp_alerts: []}
+
   - name: a site fails for long, and another briefly
     interval: 1m
     input_series:

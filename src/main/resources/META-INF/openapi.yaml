@@ -7832,9 +7832,12 @@ paths:
       operationId: checkSink
       tags: [sinks]
       summary: Compare a sink's table with its view at this node
-      description: Needs `parley-admin`, and is audited. It reads all rows, changes nothing, and can take nine minutes. A sink without a view gets 400, and a database that cannot be read 503.
+      description: Needs `parley-admin`, and is audited. It reads all rows, changes nothing without `repair`, and can take nine minutes. A sink without a view gets 400 unless its table is repaired, and a database that cannot be read 503.
       parameters:
       - $ref: '#/components/parameters/sink'
+      - {name: repair, in: query, description: 'Rewinds the sink and waits for it first. If the check then passes, the table is no longer unverified. A paused sink gets 409', schema: {type: boolean, default: false}}
+      - {name: deleteLost, in: query, description: 'With `repair`, deletes the rows whose entries the log has lost', schema: {type: boolean, default: false}}
+      - {name: acceptExpired, in: query, description: 'With `repair`, takes the rows of expired entries as they are, although no check can prove them', schema: {type: boolean, default: false}}
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
       responses:
@@ -11807,6 +11810,9 @@ components:
           properties:
             rows: {type: integer, format: int64, description: The rows whose entries the log no longer has}
             erasures: {type: boolean, description: Whether the log has lost erasures. The next rewind resets it}
+        unverified: {type: boolean, description: 'Present while the table may be wrong, until a check with `repair` has passed'}
+        warnings: {type: array, items: {type: string}, description: 'Why the table is unverified, and what to do'}
+        warningCodes: {type: array, items: {type: string}, description: The codes of `warnings` in the same order}
     SkippedEntries:
       type: object
       description: Unhandled entries before the start. A group reports those of one rewind in its response, and a sink shows them until a rewind includes them
@@ -11855,6 +11861,9 @@ components:
         parked: {type: integer, format: int64, description: Counted entries that are parked}
         pending: {type: integer, format: int64, description: Entries and rows that the sink or this node has yet to reach}
         beforeStart: {type: integer, format: int64, description: Counted entries from before the sink's earliest start}
+        unverified: {type: boolean, description: 'Whether the table may be wrong in a way that `ok` does not show'}
+        warnings: {type: array, items: {type: string}, description: 'Why the table is unverified, and what to do'}
+        warningCodes: {type: array, items: {type: string}, description: The codes of `warnings` in the same order}
     SinkFindings:
       type: object
       required: [count, examples]

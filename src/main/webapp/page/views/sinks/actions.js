@@ -3,7 +3,7 @@
 import {Refusal, path, send} from '../../client.js';
 import {el} from '../../dom.js';
 import {number} from '../../text.js';
-import {button, keyed} from '../../ui.js';
+import {button, checkbox, keyed} from '../../ui.js';
 import {startFields, startOf} from '../start.js';
 import {edit} from './form.js';
 
@@ -13,7 +13,7 @@ import {edit} from './form.js';
 
 /** @type {(view: View, api: GroupApi, sink: Sink) => unknown[]} */
 export function adminTools(view, api, sink) {
-  const {name, state, error, stoppedAt, definition: {streams, webhook, view: source} = {}} = sink;
+  const {name, state, error, stoppedAt, definition: {streams, webhook, sql, view: source} = {}} = sink;
 
   /** @type {(label: string, onclick: (event: Event) => unknown, attributes?: object) => HTMLElement} keyed, so that none turns into another under the focus */
   const tool = (label, onclick, attributes) => keyed(label, button(label, onclick, attributes));
@@ -28,6 +28,7 @@ export function adminTools(view, api, sink) {
     keyed('/pause', isPaused ? button('Resume', post('/resume', `Resumed ${name}.`), {class: 'primary'}) : button('Pause', post('/pause', `Paused ${name}.`))),
     tool('Test', view.action(() => test(api)), {title: 'Sends one made-up entry from this node. A table does not keep it.'}),
     source && tool('Check', view.action(() => check(api)), {title: 'Compares the table with its view, and changes nothing.'}),
+    sql && tool('Repair', () => repair(view, api, name)),
     webhook && tool('Edit', () => edit(view, api, {name, streams, webhook})),
     tool('Rewind', () => rewind(view, api, sink), {class: 'danger'}),
     tool('Delete', () => remove(view, sink), {class: 'danger'}),
@@ -48,9 +49,13 @@ async function test(api) {
 /** @param {Example} example */
 const exampleText = ({origin, sequence, row, columns}) => (origin ? `entry ${origin}/${sequence}` : `_id ${row}`) + (columns ? ` in ${columns.join(', ')}` : '');
 
-/** @param {GroupApi} api */
-async function check(api) {
-  const report = await api.change('POST', '/check');
+/**
+ * @param {GroupApi} api
+ * @param {URLSearchParams} [repair] the options of a check that repairs the table
+ */
+async function check(api, repair) {
+  const report = await api.change('POST', repair ? `/check?${repair}` : '/check');
+  const {warnings = []} = report;
   const counts = Object.entries({matching: 'Matching rows', expired: 'Rows of expired entries', parked: 'Parked entries', pending: 'Still to be delivered or erased', beforeStart: 'Entries before the start'})
     .filter(([kind]) => kind === 'matching' || report[kind] > 0)
     .map(([kind, label]) => `${label}: ${number(report[kind])}.`);
@@ -58,9 +63,24 @@ async function check(api) {
     const findings = Object.entries({missing: 'Missing', extra: 'Extra', different: 'Different'})
       .filter(([kind]) => report[kind].count > 0)
       .map(([kind, label]) => `${label} rows: ${number(report[kind].count)}, such as ${report[kind].examples.slice(0, 2).map(exampleText).join(' and ')}.`);
-    throw new Error(['The table differs from its view.', ...findings, ...counts].join(' '));
+    throw new Error([repair ? 'The table still has wrong rows.' : 'The table differs from its view.', ...findings, ...counts, ...warnings].join(' '));
   }
-  return ['The table agrees with its view.', ...counts].join(' ');
+  if (report.unverified) {
+    throw new Error(['No difference was found.', ...counts, ...warnings].join(' '));
+  }
+  return [repair ? 'The table is verified.' : 'The table agrees with its view.', ...counts].join(' ');
+}
+
+/** @type {(view: View, api: GroupApi, name: string) => void} */
+function repair(view, api, name) {
+  const content = [
+    el('p', {}, 'The sink delivers all of its entries again, and the node then checks the table. That can take minutes.'),
+    checkbox('Delete the rows whose entries the log has lost', {name: 'deleteLost'}),
+    checkbox('Accept the rows of expired entries as they are', {name: 'acceptExpired'}),
+  ];
+  view.dialog({title: `Repair ${name}`, verb: 'Repair', content}, form =>
+    check(api, new URLSearchParams({repair: 'true', deleteLost: String(form.has('deleteLost')), acceptExpired: String(form.has('acceptExpired'))})),
+  );
 }
 
 /** @type {(view: View, api: GroupApi, entry: NonNullable<Sink['stoppedAt']>) => void} */

@@ -53,16 +53,17 @@ const sinkTable = all =>
   });
 
 /** @param {Sink} sink */
-function lastError({error, problem, overrun, skipped, lost}) {
+function lastError({error, problem, overrun, skipped, lost, unverified}) {
   const hasRecovered = !problem && error?.current === false;
   const text = problem ?? error?.message;
   const marks = [
+    unverified && [badge('warning', 'Unverified'), ' '],
     overrun && [badge('warning', 'Entries missed'), ' '],
     skipped && [badge('warning', 'Entries skipped'), ' '],
     lost && [badge('warning', 'Log has lost writes'), ' '],
     hasRecovered && [badge('neutral', 'Recovered'), ' '],
   ];
-  return text || overrun || skipped || lost ? el('span', {class: 'excerpt', title: text}, marks, text) : '–';
+  return text || overrun || skipped || lost || unverified ? el('span', {class: 'excerpt', title: text}, marks, text) : '–';
 }
 
 /** @param {boolean} isAdmin */

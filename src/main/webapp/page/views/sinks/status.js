@@ -33,6 +33,8 @@ import {badge, keyed, notice, timestamp} from '../../ui.js';
  * @property {{ref: string, stream: string, origin: string, sequence: number}} [stoppedAt]
  * @property {{entries: number, exact: boolean, oldest: string}} [skipped]
  * @property {{rows: number, erasures: boolean}} [lost]
+ * @property {boolean} [unverified]
+ * @property {string[]} [warnings]
  */
 
 /** @type {Record<string, Tone>} */
@@ -62,11 +64,12 @@ const note = (key, tone, title, ...paragraphs) => keyed(key, notice(tone, el('st
  * @param {Sink} sink
  * @param {string} self the node that has responded
  */
-export function notices({state, error, problem, overrun, stoppedAt, skipped, lost}, self) {
+export function notices({state, error, problem, overrun, stoppedAt, skipped, lost, unverified, warnings = []}, self) {
   const isPaused = state === 'paused';
   return [
     isPaused && note('/paused', 'info', 'The sink is paused', 'New entries wait in the log until an administrator resumes it.'),
     error?.current && outage(error, isPaused),
+    unverified && note('/unverified', 'warning', 'The table may be wrong', ...warnings),
     stoppedAt &&
       note('/stopped', 'neutral', 'The sink has stopped at one entry', [
         `It is entry ${stoppedAt.origin}/${stoppedAt.sequence} of ${stoppedAt.stream}. `,

@@ -227,6 +227,26 @@ class SinksCommandTest extends ScriptedFixture {
   }
 
   @Test
+  void anUnverifiedTableFailsOnlyARepair() {
+    String report =
+        "{'ok':true,%s'matching':2,'missing':{'count':0,'examples':[]},'extra':{'count':0,'examples':[]},"
+            + "'different':{'count':0,'examples':[]},'expired':3,'parked':0,'pending':0,'beforeStart':0}";
+    HttpHandler unverified =
+        json(200, report.formatted("'unverified':true,'warnings':['Entries have expired'],"));
+    cluster.next(
+        SINK + "/check",
+        unverified,
+        unverified,
+        json(200, report.formatted("'unverified':false,")),
+        json(200, report.formatted("")));
+    parley("sinks check crm").expect(0, "the table is unverified");
+    parley("sinks check crm --repair").expect(1, "the table is unverified");
+    parley("sinks check crm --repair --accept-expired").expect(0, "The table is verified");
+    parley("sinks check crm --repair").expect(6, "cannot repair a table");
+    parley("sinks check crm --delete-lost").expect(2, "need --repair");
+  }
+
+  @Test
   void aFailedTestFailsTheCommand() {
     HttpHandler failed = json(200, "{'ok':false,'message':'status 401','millis':1200}");
     cluster.next(SINK + "/test", failed, failed);

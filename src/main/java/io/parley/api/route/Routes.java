@@ -68,7 +68,7 @@ public final class Routes {
           // The 202 of a closing could not tell whether a replication level was reached.
           path("views/*/periods/**", READER).cells().uncached(),
           path("views/**", READER).accepts(NODES).cells().uncached().indexed(),
-          // A test or a check stores nothing that could replicate.
+          // Neither a test nor a check is a single write that could wait for other nodes.
           path("sinks/*/check", READER),
           path("sinks/*/test", READER),
           path("sinks/**", READER).accepts(NODES).cells().uncached().indexed(),

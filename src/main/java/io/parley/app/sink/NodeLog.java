@@ -17,6 +17,9 @@ import java.util.function.Function;
 public interface NodeLog {
   ReplicaState state();
 
+  /** In microseconds since the epoch. */
+  long now();
+
   /** Whether no node has the origin's versions after this node's, up to this one. */
   boolean hasLost(Origin origin, long upTo);
 

@@ -115,6 +115,17 @@ public interface Target {
     return Optional.empty();
   }
 
+  /** Makes {@link #open} store these in a table, beside its own. */
+  default void shareDoubts(Doubts noted) {}
+
+  /** Those that a table had when it was last read. It does not block. */
+  default Doubts doubts() {
+    return Doubts.NONE;
+  }
+
+  /** Deletes the rows whose entries the log has lost. */
+  default void deleteLost() throws TargetException {}
+
   /** Removes what these erasures cover, if the target keeps entries and lets that be done. */
   default void erase(Past past) throws TargetException {}
 

@@ -2,36 +2,76 @@ package io.parley.cli.sink;
 
 import io.parley.cli.remote.EntryName;
 import io.parley.cli.remote.Fields;
+import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
 import io.parley.cli.support.Units;
 import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** Compares a sink's table with its view. */
 @Command(
     name = "check",
     description = {
       "Compares a table with its view, and exits with 1 if they differ.",
-      "It reads all rows of both, and changes nothing.%n"
+      "It reads all rows of both, and changes nothing without --repair.%n"
     })
 final class CheckSink extends OneSink {
   /** The node waits this long. */
   private static final Duration LONGEST = Duration.ofMinutes(9);
 
+  @Option(
+      names = "--repair",
+      description =
+          "First delivers all entries again. Exits with 1 also if the table stays unverified.")
+  boolean repair;
+
+  @Option(
+      names = "--delete-lost",
+      description = "With --repair, deletes the rows whose entries the log has lost.")
+  boolean deleteLost;
+
+  @Option(
+      names = "--accept-expired",
+      description = "With --repair, takes the rows of expired entries as they are.")
+  boolean acceptExpired;
+
   @Override
   protected Exit run() {
-    Fields report = post("check", LONGEST);
+    if (!repair && (deleteLost || acceptExpired)) {
+      throw new CommandException(Exit.USAGE, "--delete-lost and --accept-expired need --repair");
+    }
+    Fields report = repair ? repair() : post("check", LONGEST);
     print(report, () -> show(report));
-    return report.flag("ok") ? Exit.OK : Exit.FAILED;
+    report.texts("warnings").forEach(terminal()::warn);
+    return report.flag("ok") && !(repair && report.flag("unverified")) ? Exit.OK : Exit.FAILED;
+  }
+
+  /** It is not retried, because each try may deliver everything again. */
+  private Fields repair() {
+    String query =
+        "?repair=true&deleteLost=%s&acceptExpired=%s".formatted(deleteLost, acceptExpired);
+    Fields report = api().send(api().post(path() + "/check" + query), LONGEST).body();
+    if (!report.has("unverified")) {
+      throw new CommandException(
+          Exit.REFUSED, "This node cannot repair a table. Upgrade it, or ask another node");
+    }
+    return report;
+  }
+
+  private String verdict(Fields report) {
+    if (!report.flag("ok")) {
+      return repair ? "The table still has wrong rows" : "The table differs from its view";
+    }
+    if (report.flag("unverified")) {
+      return "No difference was found, but the table is unverified";
+    }
+    return repair ? "The table is verified" : "The table agrees with its view";
   }
 
   private void show(Fields report) {
-    terminal()
-        .print(
-            report.flag("ok")
-                ? "The table agrees with its view"
-                : "The table differs from its view");
+    terminal().print(verdict(report));
     terminal().print("Matching rows: " + Units.number(report.number("matching")));
     showFindings("Missing rows", report.object("missing"));
     showFindings("Extra rows", report.object("extra"));

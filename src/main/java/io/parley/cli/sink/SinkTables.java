@@ -63,6 +63,7 @@ final class SinkTables {
     if (sink.has("overrun")) {
       facts.row("overrun", overrun(sink));
     }
+    sink.texts("warnings").forEach(warning -> facts.row("warning", warning));
     return facts;
   }
 
@@ -129,6 +130,9 @@ final class SinkTables {
     }
     if (sink.has("lost")) {
       problems.add(lost(sink.object("lost")));
+    }
+    if (sink.flag("unverified")) {
+      problems.add("the table is unverified (see sinks show)");
     }
     return String.join("; ", problems);
   }

@@ -271,8 +271,17 @@ final class Company implements AutoCloseable {
       long before = activity;
       tick();
       resyncForkedShops();
+      deleteRowsThatHoldUpAnErasure();
       busy = activity > before ? "entries still change" : unfinished();
       quiet = busy == null ? quiet + 1 : 0;
+    }
+  }
+
+  private void deleteRowsThatHoldUpAnErasure() {
+    if (hq.nodes().stream()
+        .flatMap(node -> node.sinks.warnings().stream())
+        .anyMatch(warning -> warning.contains("earlier copy of an erased entry"))) {
+      sql("DELETE FROM SALES WHERE \"_version\" = 0");
     }
   }
 

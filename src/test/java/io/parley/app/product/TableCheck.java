@@ -8,17 +8,21 @@ import io.parley.app.product.Answers.Item;
 import io.parley.app.product.Model.Copy;
 import io.parley.app.product.Model.Sale;
 import io.parley.app.product.Model.State;
+import io.parley.app.sink.service.Repair;
 import io.parley.app.sink.service.SinkStatus;
+import io.parley.text.Warning;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
  * Compares the table with the totals, event by event. A difference needs a cause that concerns this
- * very event, and the product must have reported that cause.
+ * very event, and the product must have reported that cause. A row may be stale, or lacking through
+ * the sink's fault, only while every node says that the table is unverified.
  */
 final class TableCheck {
   private static final String TABLE = "the table";
@@ -47,6 +51,8 @@ final class TableCheck {
   // These are as of the comparison that is under way.
   private Set<Copy> present;
   private long skipsLeft;
+  private boolean unverified;
+  private List<String> doubts;
 
   TableCheck(Company company, Model model, Comparison comparison) {
     this.company = company;
@@ -87,6 +93,33 @@ final class TableCheck {
     }
   }
 
+  /** Repairs an unverified table, and returns whether it was one. It accepts no expired row. */
+  boolean repair() {
+    Server node = company.hq.first();
+    SinkStatus status = node.sinks.status(Company.SINK);
+    if (!status.isUnverified() || status.loss().erasures()) {
+      return false;
+    }
+    rewinding();
+    forgetLostRows();
+    CompletableFuture<?> repair = node.sinks.repair(Company.SINK, new Repair.Options(true, false));
+    for (int ticks = 0; ticks < 40 && !repair.isDone(); ticks++) {
+      company.run(1);
+    }
+    unless(repair.isDone() && !repair.isCompletedExceptionally(), "a repair ends", repair);
+    company.rest();
+    List<Warning> left = node.sinks.status(Company.SINK).doubts();
+    unless(
+        left.stream().allMatch(one -> one.message().contains("--accept-expired")),
+        "a repair passes unless expired entries are in doubt",
+        left);
+    return true;
+  }
+
+  private void forgetLostRows() {
+    delivered.removeIf(sale -> company.hasLostRow(sale, 0));
+  }
+
   void restoring() {
     wasRestored = true;
     // A restore can undo the correction that has deleted a row, which must then be written again.
@@ -103,9 +136,16 @@ final class TableCheck {
     SinkStatus status = company.hq.first().sinks.status(Company.SINK);
     present = withBodies;
     skipsLeft = status.skipped().entries();
+    doubts = status.doubts().stream().map(Warning::code).toList();
+    unverified = status.isUnverified();
+    for (Server node : company.hq.nodes()) {
+      List<Warning> shown = node.sinks.status(Company.SINK).doubts();
+      unless(shown.equals(status.doubts()), "all nodes have the same doubts", shown, doubts);
+    }
     List<Item> rows = new ArrayList<>(company.table());
     List<Item> lost = rows.stream().filter(this::isLostInRestore).toList();
     unless(lost.size() <= status.loss().rows(), "the sink reports lost rows", lost, status.loss());
+    unless(lost.isEmpty() || unverified, "a table with lost rows is unverified", lost);
     rows.removeAll(lost);
     comparison.requireKnown(rows, TABLE);
     List<List<Copy>> voided = corrections.staleRows(rows);
@@ -128,7 +168,7 @@ final class TableCheck {
               totals);
         } else if (voided.contains(event)) {
           unless(
-              hasMissedCorrection(copies),
+              hasMissedCorrection(copies) || isAmbiguous(copies),
               "the table has no voided sale",
               model.versionsOf(event.get(0)));
         } else {
@@ -167,12 +207,25 @@ final class TableCheck {
     return applies && comparison.excuses.use("table: " + reason, event);
   }
 
+  private boolean excuseIfUnverified(boolean applies, String reason, List<Copy> event) {
+    return excuse(applies && unverified, reason, event);
+  }
+
+  /** A site's row does not say which node has written it, so a correction cannot be sure of it. */
+  private boolean isAmbiguous(List<Copy> copies) {
+    return excuseIfUnverified(
+        doubts.contains("table-ambiguity")
+            && copies.stream().allMatch(copy -> isGone(copy) && !copy.site.equals(Company.HQ)),
+        "keeps an expired row of a site that a correction may mean",
+        copies);
+  }
+
   private boolean isGone(Copy copy) {
     return copy.stored > 0 && !present.contains(copy);
   }
 
   private boolean mayKeepOldPrice(List<Copy> copies) {
-    return excuse(
+    return excuseIfUnverified(
         copies.stream().anyMatch(copy -> isGone(copy) && overrun.contains(copy)),
         "expired before its new price was written",
         copies);
@@ -188,7 +241,7 @@ final class TableCheck {
 
   /** A statement has billed the other side of a conflict, whose body no sender can get any more. */
   private boolean standsForMissedRival(List<Copy> copies, List<Copy> billed) {
-    return excuse(
+    return excuseIfUnverified(
         model.allowsLoss
             && copies.stream().allMatch(this::isGone)
             && billed.stream().allMatch(copy -> isGone(copy) && overrun.contains(copy)),
@@ -198,7 +251,7 @@ final class TableCheck {
 
   /** The view cannot void an expired row, so only the delivery of the correction would. */
   private boolean hasMissedCorrection(List<Copy> copies) {
-    return excuse(
+    return excuseIfUnverified(
         copies.stream().anyMatch(this::isGone)
             && model.arrivalsOf(copies.get(0)).stream()
                 .map(Model.Arrival::correction)
@@ -230,11 +283,12 @@ final class TableCheck {
     List<Copy> unwritten =
         copies.stream().filter(copy -> !delivered.contains(copy.sale.number())).toList();
     List<Copy> gone = unwritten.stream().filter(this::isGone).toList();
-    return excuse(gone.stream().anyMatch(overrun::contains), "overrun", copies)
-        || excuse(gone.stream().anyMatch(dropped::contains), "dropped after the expiry", copies)
-        || excuse(
+    return excuseIfUnverified(gone.stream().anyMatch(overrun::contains), "overrun", copies)
+        || excuseIfUnverified(
+            gone.stream().anyMatch(dropped::contains), "dropped after the expiry", copies)
+        || excuseIfUnverified(
             unwritten.stream().anyMatch(restored::contains), "missed before a restore", copies)
-        || excuse(
+        || excuseIfUnverified(
             gone.stream().anyMatch(skipped::contains)
                 || (unwritten.stream().anyMatch(skipped::contains) && skipsLeft-- > 0),
             "skipped by a rewind",

@@ -5,8 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.app.sink.service.Repair;
 import io.parley.app.sink.service.SinkStatus;
+import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
+import io.parley.replica.EntryRef;
 import io.parley.replica.Identity;
 import io.parley.replica.LogStart;
 import io.parley.replica.NewEntry;
@@ -15,6 +18,7 @@ import io.parley.retention.StreamPolicy;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -119,12 +123,7 @@ class UnheardWritesTest {
       sell(restored, "hq", 21, "bob");
       restored.change(new StreamPolicy("sales.*", SOON, SOON, true)::write);
     }
-    restored.change(new StreamPolicy(World.FILLER, SOON, NONE, true)::write);
-    NewEntry filler = new NewEntry(World.FILLER, "text/plain", new byte[1], EntryAttributes.NONE);
-    restored.change(batch -> Collections.nCopies(LogStart.BLOCK, filler).forEach(batch::append));
-    company.hq.signs = true;
-    company.clock.pass(Duration.ofMinutes(3));
-    company.run(10);
+    cutWithoutArchive(restored);
     assertTrue(restored.state().cuts().size() > 0, "cut");
 
     company.rest();
@@ -132,6 +131,66 @@ class UnheardWritesTest {
     SinkStatus status = restored.sinks.status(Company.SINK);
     assertEquals(20, status.loss().rows());
     assertEquals(sellsAgain, status.overrun() > 0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aFinishedErasureLeavesNoLostRowAlthoughItsEntryIsCut(boolean looksExpired) throws Exception {
+    open(1, 0);
+    Cluster.Backup backup = company.hq.backup();
+    NewEntry sale =
+        new NewEntry(
+            "sales.hq",
+            "application/json",
+            "{\"sale\":1,\"amount\":1}".getBytes(UTF_8),
+            new EntryAttributes("ann", Identity.of("r1"), null));
+    if (!looksExpired) {
+      // The row's version is then beyond all that the restored node lets expire.
+      NewEntry other = new NewEntry("other", "text/plain", new byte[1], EntryAttributes.NONE);
+      first.change(batch -> Collections.nCopies(30, other).forEach(batch::append));
+    }
+    first.change(batch -> batch.append(sale));
+    company.rest();
+
+    company.tableIsDown = true;
+    company.hq.restore(backup);
+    Server restored = company.hq.first();
+    company.run(5);
+    List<Entry> again = new ArrayList<>();
+    restored.change(batch -> again.add(batch.append(sale)));
+    restored.commit(
+        restored
+            .data
+            .retention()
+            .erasing(again.get(0).origin(), again.get(0).sequence(), "asked", null, null));
+    restored.change(new StreamPolicy("sales.*", SOON, SOON, true)::write);
+    cutWithoutArchive(restored);
+    assertTrue(EntryRef.of(again.get(0)).isCoveredBy(restored.state().cuts()), "cut");
+
+    company.tableIsDown = false;
+    company.clock.pass(Duration.ofMinutes(2));
+    company.run(15);
+    if (!looksExpired) {
+      assertEquals(1, company.table().size());
+      assertTrue(restored.erasures.report().heldBy().contains("sinks"));
+      SinkStatus status = restored.sinks.status(Company.SINK);
+      assertTrue(
+          status.isUnverified() && status.problem().contains("erased entry"), status::toString);
+      var repair = restored.sinks.repair(Company.SINK, new Repair.Options(true, false));
+      company.run(15);
+      assertTrue(repair.getNow(null).agrees());
+    }
+    assertEquals(List.of(), company.table());
+    assertEquals(List.of(), restored.erasures.report().heldBy());
+  }
+
+  private void cutWithoutArchive(Server node) {
+    node.change(new StreamPolicy(World.FILLER, SOON, NONE, true)::write);
+    NewEntry filler = new NewEntry(World.FILLER, "text/plain", new byte[1], EntryAttributes.NONE);
+    node.change(batch -> Collections.nCopies(LogStart.BLOCK, filler).forEach(batch::append));
+    company.hq.signs = true;
+    company.clock.pass(Duration.ofMinutes(3));
+    company.run(10);
   }
 
   private static void sell(Server node, String site, int number, String key) {

@@ -116,6 +116,10 @@ final class World implements AutoCloseable {
     rest();
     say("two days pass; close every period, and compare");
     comparison.closeAll();
+    if (comparison.table.repair()) {
+      say("the table was unverified; repair it, and compare");
+      comparison.compare(false);
+    }
     say("build the views of all nodes again");
     rebuild();
   }

@@ -162,6 +162,10 @@ class SinkApiIT extends ApiTest {
     JsonObject report = post("/check").is(200).json();
     assertTrue(report.getBoolean("ok"), report::toString);
     assertEquals(1, report.getInt("matching"));
+    assertRefused(post("/check?deleteLost=true"), 400, "invalid-request", "repair");
+    JsonObject repaired = post("/check?repair=true").is(200).json();
+    assertTrue(repaired.getBoolean("ok") && !repaired.getBoolean("unverified"), repaired::toString);
+    assertEquals(0, metric("unverified"));
     api.call("DELETE", sink + "?force=true", null).is(204);
     api.call("DELETE", "/views/" + id, null).is(204);
   }

@@ -1,6 +1,8 @@
 package io.parley.app.sink.http;
 
 import io.parley.api.text.Json;
+import io.parley.api.text.WarningJson;
+import io.parley.app.sink.service.SinkStatus;
 import io.parley.app.sink.sql.TableReport;
 import io.parley.json.DefinitionJson;
 import io.parley.replica.EntryRef;
@@ -11,9 +13,10 @@ import jakarta.json.JsonObjectBuilder;
 final class ReportJson {
   private ReportJson() {}
 
-  static JsonObjectBuilder of(TableReport report) {
-    return Json.object()
+  static JsonObjectBuilder of(TableReport report, SinkStatus sink) {
+    return WarningJson.add(Json.object(), sink.doubts())
         .add("ok", report.agrees())
+        .add("unverified", sink.isUnverified())
         .add("matching", report.matching())
         .add("missing", of(report.missing()))
         .add("extra", of(report.extra()))

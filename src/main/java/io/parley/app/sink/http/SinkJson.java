@@ -5,6 +5,7 @@ import io.parley.api.definition.DefinitionType;
 import io.parley.api.group.GroupJson;
 import io.parley.api.text.Json;
 import io.parley.api.text.Times;
+import io.parley.api.text.WarningJson;
 import io.parley.app.sink.SinkDefinition;
 import io.parley.app.sink.service.SinkStatus;
 import io.parley.app.sink.service.Sinks;
@@ -73,6 +74,9 @@ record SinkJson(SinkStatus sink, Rights rights, boolean admin) implements Defini
       json.add(
           "lost",
           Json.object().add("rows", sink.loss().rows()).add("erasures", sink.loss().erasures()));
+    }
+    if (sink.isUnverified()) {
+      WarningJson.add(json.add("unverified", true), sink.doubts());
     }
     return sink.overrun() == 0 ? json : json.add("overrun", Times.rfc3339(sink.overrun()));
   }

@@ -51,6 +51,10 @@ public final class SinkMetrics {
         "Undelivered entries that rewinds have skipped",
         status.skipped().entries());
     gauge("lost.rows", "Rows of a table whose entries the log has lost", status.loss().rows());
+    gauge(
+        "unverified",
+        "1 while a table may be wrong, until a check that repairs it has passed",
+        status.isUnverified() ? 1 : 0);
     count("delivered", "Entries that this node has delivered", status.delivered());
     count("failures", "Deliveries that have failed at this node", status.failures());
   }

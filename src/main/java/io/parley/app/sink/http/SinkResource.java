@@ -16,7 +16,9 @@ import io.parley.api.response.DataWrites;
 import io.parley.api.response.Responses;
 import io.parley.api.route.RequestContext;
 import io.parley.api.text.Json;
+import io.parley.app.sink.service.Repair;
 import io.parley.app.sink.service.Sinks;
+import io.parley.crdt.InvalidInputException;
 import io.parley.node.DataServices;
 import io.parley.node.Service;
 import io.parley.replica.EntryRef;
@@ -169,12 +171,28 @@ public class SinkResource {
   @Path("{sink}/check")
   public void check(
       @PathParam("sink") String sink,
+      @QueryParam("repair") @Nullable String repair,
+      @QueryParam("deleteLost") @Nullable String deleteLost,
+      @QueryParam("acceptExpired") @Nullable String acceptExpired,
       InputStream body,
       @Context HttpHeaders headers,
       @Context UriInfo uri) {
     RequestBody.none(body, headers);
+    boolean repairs = QueryFlag.of("repair", repair);
+    Repair.Options options =
+        new Repair.Options(
+            QueryFlag.of("deleteLost", deleteLost), QueryFlag.of("acceptExpired", acceptExpired));
+    if (!repairs && (options.deleteLost() || options.acceptExpired())) {
+      throw new InvalidInputException(
+          "repair: got false, want true with deleteLost or acceptExpired");
+    }
+    Sinks all = sinks.get();
     responses.when(
-        sinks.get().check(sink), uri, CHECK_WAIT, report -> Responses.json(ReportJson.of(report)));
+        (repairs ? all.repair(sink, options) : all.check(sink))
+            .thenApply(report -> ReportJson.of(report, all.status(sink))),
+        uri,
+        CHECK_WAIT,
+        json -> Responses.json(json));
   }
 
   @GET

@@ -1,24 +1,88 @@
 package io.parley.app.sink.service;
 
 import io.parley.app.sink.SinkDefinition;
+import io.parley.app.sink.Target;
 import io.parley.app.sink.TargetException;
 import io.parley.app.sink.sql.TableCheck;
 import io.parley.app.sink.sql.TableReport;
-import io.parley.app.view.ViewDefinition;
 import io.parley.crdt.InvalidInputException;
 import io.parley.group.Group;
 import io.parley.group.Partition;
 import io.parley.node.error.MergeConflictException;
 import io.parley.node.error.ReplicationException;
 import io.parley.replica.FailedEntry;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** Compares a sink's table with its view at this node. */
+/** Tests the targets of sinks from this node, and checks and repairs their tables. Thread-safe. */
 final class Checks {
-  private Checks() {}
+  private final Sinks.Parts parts;
+  private final Targets targets;
+  private final Executor threads;
+  private final Map<Sink, Repair> repairs = new ConcurrentHashMap<>();
 
-  /** Connects to nothing, and refuses a sink that cannot be checked. */
-  static TableCheck of(Sink sink, Sinks.Parts parts, Targets targets) {
+  Checks(Sinks.Parts parts, Targets targets, Executor threads) {
+    this.parts = parts;
+    this.targets = targets;
+    this.threads = threads;
+  }
+
+  CompletableFuture<Sinks.Tested> test(Sink sink) {
+    Setup setup = Setup.of(sink.setup().stored(), targets, parts);
+    Target target = setup.target();
+    if (target == null) {
+      return CompletableFuture.completedFuture(
+          new Sinks.Tested(false, String.valueOf(setup.refusal()), 0));
+    }
+    return CompletableFuture.supplyAsync(() -> test(setup.stored().name(), target), threads);
+  }
+
+  private Sinks.Tested test(String name, Target target) {
+    long start = System.nanoTime();
+    boolean ok = false;
+    String message;
+    try {
+      message = target.test(Sample.of(name, parts.self(), parts.time().getAsLong()));
+      ok = true;
+    } catch (TargetException e) {
+      message = e.getMessage();
+    }
+    return new Sinks.Tested(ok, message, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start));
+  }
+
+  CompletableFuture<TableReport> check(Sink sink) {
+    TableCheck check = of(sink, parts, targets, false);
+    return CompletableFuture.supplyAsync(() -> run(sink.setup().stored().name(), check), threads);
+  }
+
+  /** Joins the repair that is under way, because a second rewind would end it. */
+  synchronized CompletableFuture<TableReport> repair(Sink sink, Repair.Options options) {
+    Repair repair = repairs.get(sink);
+    if (repair == null || repair.result.isDone()) {
+      repair = new Repair(sink, options, parts, targets);
+      repairs.put(sink, repair);
+    } else if (!repair.options.equals(options)) {
+      throw new MergeConflictException(
+          "sink \"%s\": a repair with other options is under way. Wait for its end"
+              .formatted(sink.setup().stored().name()));
+    }
+    return repair.result.copy();
+  }
+
+  /** Goes on with the repairs of these sinks, and ends the others. For one thread at a time. */
+  void advance(Collection<Sink> sinks) {
+    repairs.values().removeIf(repair -> repair.result.isDone());
+    repairs.forEach((sink, repair) -> repair.advance(sinks.contains(sink), threads));
+  }
+
+  /** Returns the sink's group. A repair also takes a table of whole entries. */
+  static Group requireTable(Sink sink, Sinks.Parts parts, boolean repairs) {
     Setup setup = sink.setup();
     String name = setup.stored().name();
     SinkDefinition definition = setup.definition();
@@ -27,25 +91,39 @@ final class Checks {
     if (problem != null || definition == null || group == null) {
       throw new MergeConflictException("sink \"%s\": %s".formatted(name, problem));
     }
-    ViewDefinition view = definition.reads();
-    if (view == null || !(definition.destination() instanceof SinkDefinition.Sql sql)) {
+    if (repairs && !setup.mayHaveTable()) {
+      throw new InvalidInputException(
+          "sink \"%s\": it has nothing to repair, want a sink that fills a table".formatted(name));
+    }
+    if (!repairs && (definition.reads() == null || !setup.mayHaveTable())) {
       throw new InvalidInputException(
           "sink \"%s\": it has no view to compare with, want a sink that fills a table from a view"
               .formatted(name));
     }
+    return group;
+  }
+
+  /** Connects to nothing, and refuses a sink that cannot be checked. */
+  static TableCheck of(Sink sink, Sinks.Parts parts, Targets targets, boolean repairs) {
+    Group group = requireTable(sink, parts, repairs);
+    SinkDefinition definition = Objects.requireNonNull(sink.setup().definition());
     Partition partition = group.partition(0);
-    Rewinds rewinds = Notes.of(parts.views().definitions(), name, group.cell().began()).rewinds();
     TableCheck.Progress progress =
         new TableCheck.Progress(
             parts.past().moved().correct(partition.latest().cursor()),
-            rewinds.firstStart(group),
+            sink.notes(group).rewinds().firstStart(group),
             partition.parked().stream().map(FailedEntry::ref).collect(Collectors.toSet()),
             parts.lag().of(group).total().entries() > 0);
     return new TableCheck(
-        name, sql, view, targets.dataSources(), new SinkLog(parts, definition.view()), progress);
+        sink.setup().stored().name(),
+        (SinkDefinition.Sql) definition.destination(),
+        definition.reads(),
+        targets.dataSources(),
+        new SinkLog(parts, definition.view()),
+        progress);
   }
 
-  static TableReport run(String name, TableCheck check) {
+  private static TableReport run(String name, TableCheck check) {
     try {
       return check.run();
     } catch (TargetException e) {

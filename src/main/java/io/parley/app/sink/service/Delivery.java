@@ -8,16 +8,12 @@ import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.group.Group;
 import io.parley.group.GroupRefusedException;
-import io.parley.group.Groups;
 import io.parley.group.Partition;
-import io.parley.group.internal.EntryTimes;
 import io.parley.node.group.PollService;
 import io.parley.node.group.PollService.Item;
-import io.parley.node.group.Skipped;
 import io.parley.node.writer.Operation;
 import io.parley.replica.Absence;
 import io.parley.replica.Entry;
-import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;
 import io.parley.replica.FailedEntry;
 import io.parley.replica.PartitionCheckpoint;
@@ -124,6 +120,7 @@ final class Delivery {
             ? moved.correct(rewinds.delivered()).minimum(rewinds.delivered())
             : VersionVector.EMPTY);
     target.startedAt(rewinds.firstStart(group));
+    target.shareDoubts(notes.doubts());
     target.beforeFilling(() -> reportDroppedRows(rewinds));
     VersionVector start = target.open(group.cell().began(), acknowledged, past);
     if (parts.writer().forked().isPresent() && !parts.writer().state().version().covers(start)) {
@@ -238,16 +235,8 @@ final class Delivery {
   /** Rewinds the sink to its earliest start, because its table has lost rows from back then. */
   void refill() {
     long start = notes.rewinds().earliest();
-    boolean expired = hasExpired(VersionVector.EMPTY, start, 0);
-    EntryTimes times = parts.groups().parkedTimes(group);
-    parts.commit(
-        batch ->
-            batch.together(
-                () -> {
-                  Group.get(batch, group.name()).requireEpoch(group.epoch().toString());
-                  Groups.rewind(batch, group.name(), start, false, times);
-                  Rewinds.record(batch, group, VersionVector.EMPTY, start, Skipped.NONE, expired);
-                }));
+    new Replay(parts, group)
+        .from(start, VersionVector.EMPTY, hasExpired(VersionVector.EMPTY, start, 0));
   }
 
   /** A table that was dropped around a rewind cannot get the rows of expired entries again. */
@@ -273,18 +262,7 @@ final class Delivery {
    * Ask after the read. Besides a hard limit, a table that was restored or dropped can cause it.
    */
   private boolean hasExpired(VersionVector start, long from, long since) {
-    EntryFilter filter = group.definition().filter();
-    long latest =
-        parts
-            .views()
-            .removals()
-            .expiries()
-            .latest(
-                one ->
-                    one.timestamp() > since
-                        && filter.matchesStream(one.name())
-                        && !one.upTo().isCoveredBy(start));
-    return latest >= Math.max(1, from);
+    return new Replay(parts, group).hasExpired(start, from, since);
   }
 
   /** Halves what fails until one entry remains. Returns false if it has stopped early. */

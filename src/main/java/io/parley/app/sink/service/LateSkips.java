@@ -1,13 +1,12 @@
 package io.parley.app.sink.service;
 
+import io.parley.app.sink.Doubt.Cause;
+import io.parley.app.sink.NoteCursors;
 import io.parley.crdt.VersionVector;
 import io.parley.group.Group;
 import io.parley.json.DefinitionJson;
 import io.parley.node.group.Skipped;
 import io.parley.node.writer.Reports;
-import io.parley.replica.CursorText;
-import java.nio.ByteBuffer;
-import java.util.Base64;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -43,22 +42,22 @@ record LateSkips(long from, VersionVector counted) {
           Group.get(batch, group.name()).requireEpoch(group.epoch().toString());
           if (Notes.takeLateSkips(batch, sink) && late.entries() > 0) {
             Notes.rewound(batch, sink, before -> before.plus(late, start));
+            Notes.raise(batch, sink, Cause.SKIP, counted.minimum(rewinds.delivered()));
           }
         });
   }
 
   static LateSkips read(String json) {
     Map<String, @Nullable Object> all = DefinitionJson.parse(json);
-    byte[] counted = Base64.getUrlDecoder().decode(String.valueOf(all.get("counted")));
     return new LateSkips(
         Long.parseLong(String.valueOf(all.get("from"))),
-        CursorText.decode(ByteBuffer.wrap(counted)));
+        NoteCursors.decode(String.valueOf(all.get("counted"))));
   }
 
   String json() {
     return DefinitionJson.object()
         .add("from", from)
-        .add("counted", CursorText.encode(Rewinds.sample(counted)))
+        .add("counted", NoteCursors.encode(counted))
         .build()
         .toString();
   }

@@ -1,6 +1,10 @@
 package io.parley.app.sink.service;
 
+import io.parley.app.sink.Doubt;
+import io.parley.app.sink.Doubt.Cause;
+import io.parley.app.sink.Doubts;
 import io.parley.app.sink.Target;
+import io.parley.crdt.VersionVector;
 import io.parley.json.DefinitionJson;
 import io.parley.node.state.DefinitionService;
 import io.parley.replica.EntryRef;
@@ -8,12 +12,16 @@ import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Definition;
 import jakarta.json.JsonObjectBuilder;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param switched when it was last paused or resumed, or an entry was set aside
  * @param overrun when a sender last found that entries were gone before it had delivered them; or 0
  * @param aside the entry that an administrator has asked the sender to park
+ * @param doubts why its table may be wrong. A rewind does not end them
  */
 record Notes(
     boolean paused,
@@ -35,7 +44,8 @@ record Notes(
     @Nullable EntryRef aside,
     Rewinds rewinds,
     @Nullable LateSkips lateSkips,
-    Target.Loss loss) {
+    Target.Loss loss,
+    Doubts doubts) {
   static final String KIND = "sink-note";
   private static final String PAUSE = ".pause";
   private static final String FAILURE = ".failure";
@@ -62,6 +72,17 @@ record Notes(
     Definition late = all.get(sink + LATE_SKIPS);
     Definition rows = all.get(sink + LOST_ROWS);
     Definition erasures = all.get(sink + LOST_ERASURES);
+    Doubts doubts = doubts(sink, name -> Optional.ofNullable(all.get(name)));
+    // These notes are doubts by themselves, so that a sender of an older release raises them too.
+    if (overrun != null) {
+      doubts = doubts.merge(Doubts.of(Cause.OVERRUN, Doubt.at(overrun.time())));
+    }
+    if (rows != null && !rows.json().equals("0")) {
+      doubts = doubts.merge(Doubts.of(Cause.RESTORE, Doubt.at(rows.time())));
+    }
+    if (erasures != null && erasures.time() >= epoch) {
+      doubts = doubts.merge(Doubts.of(Cause.RESTORE, Doubt.at(erasures.time())));
+    }
     return new Notes(
         pause != null && !pause.json().equals("false"),
         pause != null && pause.json().equals(ISOLATED),
@@ -75,7 +96,39 @@ record Notes(
         late == null ? null : LateSkips.read(late.json()),
         new Target.Loss(
             rows == null ? 0 : Long.parseLong(rows.json()),
-            erasures != null && erasures.time() >= epoch));
+            erasures != null && erasures.time() >= epoch),
+        doubts);
+  }
+
+  private static String nameOf(Cause cause) {
+    return ".doubt-" + cause.name().toLowerCase(Locale.ROOT);
+  }
+
+  private static Doubts doubts(String sink, Function<String, Optional<Definition>> notes) {
+    Map<Cause, Doubt> all = new EnumMap<>(Cause.class);
+    for (Cause cause : Cause.values()) {
+      notes.apply(sink + nameOf(cause)).ifPresent(note -> all.put(cause, Doubt.read(note.json())));
+    }
+    return new Doubts(all);
+  }
+
+  private static Doubts doubts(WriteBatch batch, String sink) {
+    return doubts(sink, name -> DefinitionService.present(batch, KIND, name));
+  }
+
+  static void raise(WriteBatch batch, String sink, Cause cause, VersionVector after) {
+    addDoubts(batch, sink, doubts(batch, sink).raise(cause, batch.nextTimestamp(), after));
+  }
+
+  static void addDoubts(WriteBatch batch, String sink, Doubts more) {
+    Doubts before = doubts(batch, sink);
+    before
+        .merge(more)
+        .without(before)
+        .all()
+        .forEach(
+            (cause, doubt) ->
+                DefinitionService.record(batch, KIND, sink + nameOf(cause), doubt.json()));
   }
 
   private static SinkStatus.Failure failure(String json) {
@@ -172,8 +225,11 @@ record Notes(
   }
 
   static void delete(WriteBatch batch, String sink) {
-    for (String note :
-        List.of(PAUSE, FAILURE, OVERRUN, ASIDE, REWINDS, LATE_SKIPS, LOST_ROWS, LOST_ERASURES)) {
+    List<String> all =
+        new ArrayList<>(
+            List.of(PAUSE, FAILURE, OVERRUN, ASIDE, REWINDS, LATE_SKIPS, LOST_ROWS, LOST_ERASURES));
+    Stream.of(Cause.values()).map(Notes::nameOf).forEach(all::add);
+    for (String note : all) {
       if (DefinitionService.present(batch, KIND, sink + note).isPresent()) {
         DefinitionService.record(batch, KIND, sink + note, null);
       }

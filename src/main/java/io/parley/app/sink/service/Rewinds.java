@@ -1,18 +1,15 @@
 package io.parley.app.sink.service;
 
-import io.parley.crdt.Origin;
+import io.parley.app.sink.Doubt.Cause;
+import io.parley.app.sink.NoteCursors;
 import io.parley.crdt.VersionVector;
 import io.parley.group.Group;
 import io.parley.json.DefinitionJson;
 import io.parley.node.group.GroupService;
 import io.parley.node.group.Skipped;
-import io.parley.replica.CursorText;
 import io.parley.replica.WriteBatch;
-import java.nio.ByteBuffer;
-import java.util.Base64;
 import java.util.Map;
 import java.util.function.ToLongFunction;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,8 +22,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record Rewinds(long earliest, VersionVector delivered, Skipped skipped, long skippedBefore) {
   static final Rewinds NONE = new Rewinds(Long.MAX_VALUE, VersionVector.EMPTY, Skipped.NONE, 0);
-
-  private static final int MAX_ORIGINS = 64;
 
   /**
    * Call it in the batch of a rewind, with the group and its cursor from before. It ignores other
@@ -51,6 +46,9 @@ public record Rewinds(long earliest, VersionVector delivered, Skipped skipped, l
                     sink,
                     new LateSkips(
                         ended.definition().from(), batch.result().version().merge(cursor)));
+              }
+              if (skipped.entries() > 0) {
+                Notes.raise(batch, sink, Cause.SKIP, cursor);
               }
               if (overrun) {
                 Notes.overrun(batch, sink);
@@ -86,10 +84,9 @@ public record Rewinds(long earliest, VersionVector delivered, Skipped skipped, l
   static Rewinds read(String json) {
     Map<String, @Nullable Object> all = DefinitionJson.parse(json);
     ToLongFunction<String> number = name -> Long.parseLong(String.valueOf(all.get(name)));
-    byte[] delivered = Base64.getUrlDecoder().decode(String.valueOf(all.get("delivered")));
     return new Rewinds(
         number.applyAsLong("earliest"),
-        CursorText.decode(ByteBuffer.wrap(delivered)),
+        NoteCursors.decode(String.valueOf(all.get("delivered"))),
         new Skipped(
             number.applyAsLong("skipped"),
             Boolean.parseBoolean(String.valueOf(all.get("exact"))),
@@ -100,21 +97,12 @@ public record Rewinds(long earliest, VersionVector delivered, Skipped skipped, l
   String json() {
     return DefinitionJson.object()
         .add("earliest", earliest)
-        .add("delivered", CursorText.encode(sample(delivered)))
+        .add("delivered", NoteCursors.encode(delivered))
         .add("skipped", skipped.entries())
         .add("exact", skipped.exact())
         .add("oldest", skipped.oldest())
         .add("before", skippedBefore)
         .build()
         .toString();
-  }
-
-  /** A note is small. The origins with the most writes show best whether a table is older. */
-  static VersionVector sample(VersionVector cursor) {
-    return VersionVector.of(
-        cursor.asMap().entrySet().stream()
-            .sorted(Map.Entry.<Origin, Long>comparingByValue().reversed())
-            .limit(MAX_ORIGINS)
-            .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
   }
 }

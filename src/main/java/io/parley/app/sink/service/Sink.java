@@ -1,5 +1,6 @@
 package io.parley.app.sink.service;
 
+import io.parley.app.sink.Doubts;
 import io.parley.app.sink.SinkDefinition;
 import io.parley.app.sink.Target;
 import io.parley.app.sink.TargetException;
@@ -87,7 +88,7 @@ final class Sink {
     return Group.find(parts.store()::named, Sinks.groupOf(name), parts.time().getAsLong());
   }
 
-  private Notes notes(@Nullable Group group) {
+  Notes notes(@Nullable Group group) {
     return Notes.of(parts.views().definitions(), name, epoch(group));
   }
 
@@ -96,7 +97,7 @@ final class Sink {
     return group == null ? 0 : group.cell().began();
   }
 
-  private Optional<String> missedRows(@Nullable Group group) {
+  Optional<String> missedRows(@Nullable Group group) {
     return new MissedSearches(parts).warning(setup, epoch(group));
   }
 
@@ -176,7 +177,11 @@ final class Sink {
   }
 
   private boolean needsUpkeep() {
-    return hasErasuresToApply() || (!compared && setup.mayHaveTable() && setup.target() != null);
+    return hasErasuresToApply() || awaitsComparison();
+  }
+
+  boolean awaitsComparison() {
+    return !compared && setup.mayHaveTable() && setup.target() != null;
   }
 
   private void work() {
@@ -210,14 +215,21 @@ final class Sink {
           hasErasuresToApply() ? "This node cannot erase rows. " + e.getMessage() : null;
       nextErasure = parts.time().getAsLong() + DeliveryAttempts.IDLE;
     }
-    recordLoss(target);
+    recordFindings(target);
   }
 
-  private void recordLoss(Target target) {
+  private void recordFindings(Target target) {
     target
         .takeLoss()
         .filter(loss -> loss.erasures() || loss.rows() != notes(null).loss().rows())
         .ifPresent(loss -> parts.commit(batch -> Notes.lost(batch, name, loss)));
+    if (!target.doubts().isEmpty()) {
+      Doubts noted = notes(null).doubts();
+      Doubts found = noted.merge(target.doubts()).without(noted);
+      if (!found.isEmpty()) {
+        parts.commit(batch -> Notes.addDoubts(batch, name, found));
+      }
+    }
   }
 
   private boolean deliver() {
@@ -236,7 +248,7 @@ final class Sink {
     try {
       return attempts.run(group, notes, target, () -> isSending() && setup.equals(used));
     } finally {
-      recordLoss(target);
+      recordFindings(target);
     }
   }
 
@@ -297,6 +309,9 @@ final class Sink {
         notes.overrun(),
         notes.rewinds().skipped(),
         notes.loss(),
+        group == null || !now.mayHaveTable()
+            ? List.of()
+            : Repair.warnings(parts, group, notes.doubts()),
         attempts.delivered(),
         attempts.failures());
   }

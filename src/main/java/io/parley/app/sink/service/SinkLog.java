@@ -71,6 +71,11 @@ record SinkLog(Sinks.Parts parts, @Nullable String view) implements NodeLog {
   }
 
   @Override
+  public long now() {
+    return parts.time().getAsLong();
+  }
+
+  @Override
   public boolean hasLost(Origin origin, long upTo) {
     ReplicaState state = state();
     long version = state.version(origin);

@@ -7,6 +7,8 @@ import io.parley.node.group.GroupLag;
 import io.parley.node.group.Skipped;
 import io.parley.replica.EntryRef;
 import io.parley.replica.internal.Definition;
+import io.parley.text.Warning;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param overrun when entries were last found to be gone before their delivery; or 0
  * @param skipped the entries that rewinds have passed over
  * @param loss what its table has kept of writes that the log has lost
+ * @param doubts why its table is unverified; empty if it is not
  * @param delivered the entries that this node has handed over since it started
  * @param failures the deliveries that have failed at this node since it started
  */
@@ -37,8 +40,14 @@ public record SinkStatus(
     long overrun,
     Skipped skipped,
     Target.Loss loss,
+    List<Warning> doubts,
     long delivered,
     long failures) {
+
+  /** Whether its table may be wrong, until a {@link Repair} has passed. */
+  public boolean isUnverified() {
+    return !doubts.isEmpty();
+  }
 
   /** The entry at which it has stopped, if it has. */
   public Optional<Blocker> blocker() {

@@ -2,8 +2,6 @@ package io.parley.app.sink.service;
 
 import io.parley.app.sink.SinkDefinition;
 import io.parley.app.sink.Target;
-import io.parley.app.sink.TargetException;
-import io.parley.app.sink.sql.TableCheck;
 import io.parley.app.sink.sql.TableReport;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.service.BilledPeriods;
@@ -38,7 +36,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -104,6 +101,7 @@ public final class Sinks {
   private final DefinitionService definitions;
   private final Targets targets;
   private final Executor threads;
+  private final Checks checks;
   private volatile Map<String, Sink> sinks = Map.of();
   private volatile boolean loaded;
   private boolean stopped;
@@ -116,6 +114,7 @@ public final class Sinks {
     this.definitions = parts.views().definitions();
     this.targets = targets;
     this.threads = threads;
+    this.checks = new Checks(parts, targets, threads);
   }
 
   /** The name of the consumer group that has a sink's cursor, lease and parked entries. */
@@ -169,6 +168,7 @@ public final class Sinks {
    */
   public void supervise() {
     refresh().values().forEach(Sink::supervise);
+    checks.advance(sinks.values());
   }
 
   /**
@@ -361,32 +361,17 @@ public final class Sinks {
 
   /** Sends an entry that is not in the log from this node, also while the sink is paused. */
   public CompletableFuture<Tested> test(String name) {
-    Setup setup = Setup.of(get(name).setup().stored(), targets, parts);
-    Target target = setup.target();
-    if (target == null) {
-      return CompletableFuture.completedFuture(
-          new Tested(false, String.valueOf(setup.refusal()), 0));
-    }
-    return CompletableFuture.supplyAsync(() -> test(name, target), threads);
-  }
-
-  private Tested test(String name, Target target) {
-    long start = System.nanoTime();
-    boolean ok = false;
-    String message;
-    try {
-      message = target.test(Sample.of(name, parts.self(), parts.time().getAsLong()));
-      ok = true;
-    } catch (TargetException e) {
-      message = e.getMessage();
-    }
-    return new Tested(ok, message, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start));
+    return checks.test(get(name));
   }
 
   /** Compares a sink's table with its view at this node, also while the sink is paused. */
   public CompletableFuture<TableReport> check(String name) {
-    TableCheck check = Checks.of(get(name), parts, targets);
-    return CompletableFuture.supplyAsync(() -> Checks.run(name, check), threads);
+    return checks.check(get(name));
+  }
+
+  /** Begins a {@link Repair}, which goes on as long as {@link #supervise} is called. */
+  public CompletableFuture<TableReport> repair(String name, Repair.Options options) {
+    return checks.repair(get(name), options);
   }
 
   /** Whether no table has a row that the erasure covers, nor will get one from this node. */

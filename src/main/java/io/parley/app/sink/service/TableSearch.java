@@ -16,6 +16,9 @@ import java.util.Set;
 record TableSearch(Sinks.Parts parts, Targets targets) {
   /** Empty if a table cannot be asked now. It connects only if one of the streams has expiries. */
   Optional<List<RowQuery.Found>> find(Collection<Sink> sinks, List<RowQuery> all) {
+    if (sinks.stream().anyMatch(sink -> mayHaveUnnoticedRestore(sink, all))) {
+      return Optional.empty();
+    }
     RemovalSet.Expiries expiries = parts.views().removals().expiries();
     List<RowQuery> queries =
         all.stream()
@@ -52,5 +55,20 @@ record TableSearch(Sinks.Parts parts, Targets targets) {
       }
     }
     return Optional.of(List.copyOf(found));
+  }
+
+  /**
+   * A restored node uses versions again, so a later expiry can make a lost row look like an expired
+   * one. Only this search finds such a row, and it must not end before the table was reached.
+   */
+  private static boolean mayHaveUnnoticedRestore(Sink sink, List<RowQuery> queries) {
+    SinkDefinition definition = sink.setup().definition();
+    return definition != null
+        && sink.awaitsComparison()
+        && queries.stream()
+            .anyMatch(
+                query ->
+                    query.site() == null
+                        && Patterns.anyCovers(definition.patterns(), query.stream()));
   }
 }

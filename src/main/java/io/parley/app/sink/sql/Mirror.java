@@ -67,6 +67,7 @@ final class Mirror {
 
   private EntrySet staleBefore = new EntrySet();
   private boolean metRetainedRival;
+  private boolean metAmbiguousRow;
 
   /**
    * @param removals as of after the view was read
@@ -106,6 +107,11 @@ final class Mirror {
   /** Whether the outcome depends on a retained row, which an erasure may delete. */
   boolean hasMetRetainedRival() {
     return metRetainedRival;
+  }
+
+  /** Whether it has kept a retained row that a correction may have voided. */
+  boolean hasMetAmbiguousRow() {
+    return metAmbiguousRow;
   }
 
   /** The table's rows of one event. */
@@ -165,6 +171,13 @@ final class Mirror {
                         || event.isOvertaken(kept.row()))
             .toList()
             .forEach(this::giveUp);
+        // An event has only one row, so the others are of other events if that was found.
+        metAmbiguousRow |=
+            obsolete.isEmpty()
+                && !current.containsKey(ref)
+                && retained.stream()
+                    .filter(kept -> !event.staysBilled(kept.row(), ref))
+                    .anyMatch(kept -> kept.mayBeVoidedBy(message.entry()));
       }
       ViewRow version = event.versions().get(ref);
       if (version != null && version.isVoidedAt(cursor)) {

@@ -27,8 +27,11 @@ record Positions(Session session, String table) {
   private static final long OWNER = 0;
 
   private static final long CHANGE_TIMES = 1;
-  private static final long LOST_SINCE = 2;
+
+  // Release 1.1.0 uses the number 2.
   private static final long KNOWN_TO_SENDERS = 3;
+  private static final long COMPARISON = 4;
+  private static final long UNMATCHED_ERASURE = 5;
 
   /**
    * @param refused covers the entries that were parked
@@ -64,7 +67,8 @@ record Positions(Session session, String table) {
     VIEW,
     LEFT_OUT,
     STALE,
-    MIRRORED
+    MIRRORED,
+    DOUBTS
   }
 
   record State(Owner owner, SortedMap<Long, Cursor> cursors) {
@@ -159,29 +163,37 @@ record Positions(Session session, String table) {
 
   /** The times at which the rows change from one of the view's definitions to the next. */
   Optional<String> changeTimes() throws SQLException {
-    return annex(Annex.MIRRORED).texts(List.of(CHANGE_TIMES)).values().stream().findFirst();
+    return text(CHANGE_TIMES);
   }
 
   void putChangeTimes(String times) throws SQLException {
     annex(Annex.MIRRORED).putText(CHANGE_TIMES, times);
   }
 
-  /**
-   * When the table last heard of a history that the log has lost. It is empty once the table has
-   * been compared with the view again.
-   */
-  Optional<Long> lostSince() throws SQLException {
-    return annex(Annex.MIRRORED).texts(List.of(LOST_SINCE)).values().stream()
-        .map(Long::valueOf)
-        .findFirst();
+  /** Empty until a sender of this release has compared the table with its view. */
+  Optional<Comparison> comparison() throws SQLException {
+    return text(COMPARISON).map(Comparison::read);
   }
 
-  void putLostSince(long time) throws SQLException {
-    annex(Annex.MIRRORED).putText(LOST_SINCE, Long.toString(time));
+  void put(Comparison comparison) throws SQLException {
+    annex(Annex.MIRRORED).putText(COMPARISON, comparison.text());
   }
 
-  void clearLostSince() throws SQLException {
-    annex(Annex.MIRRORED).putText(LOST_SINCE, "");
+  /** The time of the last erasure that could not be compared with the lost rows. */
+  Optional<Long> unmatchedErasure() throws SQLException {
+    return text(UNMATCHED_ERASURE).map(Long::valueOf);
+  }
+
+  void putUnmatchedErasure(long time) throws SQLException {
+    annex(Annex.MIRRORED).putText(UNMATCHED_ERASURE, Long.toString(time));
+  }
+
+  void clearUnmatchedErasure() throws SQLException {
+    annex(Annex.MIRRORED).putText(UNMATCHED_ERASURE, "");
+  }
+
+  private Optional<String> text(long number) throws SQLException {
+    return Optional.ofNullable(annex(Annex.MIRRORED).texts(List.of(number)).get(number));
   }
 
   /**

@@ -110,22 +110,35 @@ record RetainedRow(Rows rows, Stored row) {
 
   /** As {@link Correction#covers}. */
   private boolean isCopyOf(Correction event) {
-    long written = row.number(row.number(Rows.WRITTEN) > 0 ? Rows.WRITTEN : Rows.APPENDED);
+    long written = written();
     if (written == event.appended()
         || (event.content() != 0 && event.content() == row.number(Rows.CHECKSUM))
         || row.ref().filter(ref -> ref.equals(event.original())).isPresent()) {
       return true;
     }
-    if (row.text(Rows.SITE) != null) {
-      // The times are by two clocks, but a site uses an id again only after its retention.
-      return Math.abs(written - event.appended()) <= event.retention() / 2;
-    }
-    return row.stamp()
-        .filter(
-            stamp ->
-                event.covers(
-                    new Sighting(0, ~event.content(), stamp.origin().node().hashCode(), written)))
-        .isPresent();
+    return row.text(Rows.SITE) == null
+        && row.stamp()
+            .map(
+                stamp ->
+                    new Sighting(0, ~event.content(), stamp.origin().node().hashCode(), written))
+            .filter(event::covers)
+            .isPresent();
+  }
+
+  /**
+   * Whether a correction that does not certainly void this row may do so. That depends on which of
+   * its site's nodes has written the entry, and the row does not say that.
+   */
+  boolean mayBeVoidedBy(Entry entry) {
+    Correction event = Correction.in(entry).orElseThrow();
+    return row.text(Rows.SITE) != null
+        && !row.isDetached()
+        && !Rows.isReplacement(row)
+        && Math.abs(written() - event.appended()) <= event.retention();
+  }
+
+  private long written() {
+    return row.number(row.number(Rows.WRITTEN) > 0 ? Rows.WRITTEN : Rows.APPENDED);
   }
 
   private boolean isBefore(Entry entry) {

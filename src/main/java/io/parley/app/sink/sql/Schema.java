@@ -111,9 +111,17 @@ final class Schema {
     session.update(
         "CREATE INDEX ON %s (%s, %s)"
             .formatted(name, Session.quoted(Rows.ORIGIN), Session.quoted(Rows.VERSION)));
+    if (session.postgres && !session.hasBinaryIds(table)) {
+      session.update(indexOfIdBeginnings(session, table));
+    }
     for (String column : byContent ? List.of(Rows.CONTENT, Rows.ORIGINAL) : List.<String>of()) {
       session.update("CREATE INDEX ON %s (%s)".formatted(name, Session.quoted(column)));
     }
+  }
+
+  /** The statement for PostgreSQL that makes up for a collation; see {@link IdOrder}. */
+  static String indexOfIdBeginnings(Session session, String table) {
+    return "CREATE INDEX ON %s ((%s))".formatted(session.qualified(table), Table.ID_BEGINNING);
   }
 
   /** The statement that adds a column. */

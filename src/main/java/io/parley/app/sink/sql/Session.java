@@ -1,12 +1,16 @@
 package io.parley.app.sink.sql;
 
+import java.sql.Array;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +27,7 @@ final class Session implements AutoCloseable {
   final boolean h2;
   final boolean postgres;
   private final @Nullable String schema;
+  private final Map<String, Boolean> binaryIds = new HashMap<>();
   private int pooledTimeout = -1;
 
   private Session(Connection connection, @Nullable String schema) throws SQLException {
@@ -92,6 +97,20 @@ final class Session implements AutoCloseable {
     try (PreparedStatement statement = prepare(sql, values)) {
       return all(statement.executeQuery(), reader);
     }
+  }
+
+  Array texts(Collection<String> all) throws SQLException {
+    return connection.createArrayOf("varchar", all.toArray(String[]::new));
+  }
+
+  /** See {@link IdOrder#isBinary}. It asks the database once. */
+  boolean hasBinaryIds(String table) throws SQLException {
+    Boolean binary = binaryIds.get(table);
+    if (binary == null) {
+      binary = IdOrder.isBinary(this, table);
+      binaryIds.put(table, binary);
+    }
+    return binary;
   }
 
   /** Reads and closes a result. */

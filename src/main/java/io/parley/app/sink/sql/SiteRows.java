@@ -19,10 +19,18 @@ record SiteRows(Table table, ErasureCell erasure, Provenance.Scope scope) {
   /** A row's primary key, and one more of its columns. */
   private record Found(String id, String value) {}
 
-  void delete() throws SQLException {
-    for (Found row : scope.ofEntry() ? ofEntry() : ofKey()) {
-      table.delete(row.id());
+  /** Returns false if it has left rows of which one may be meant. */
+  boolean delete() throws SQLException {
+    List<Found> rows = scope.ofEntry() ? ofEntry() : ofKey();
+    if (rows.isEmpty() && scope.ofEntry()) {
+      // The view reads its own time. Of several events with this id, nothing says which is meant.
+      rows = withId();
+      if (rows.size() > 1) {
+        return false;
+      }
     }
+    table.delete(rows.stream().map(Found::id).toList());
+    return true;
   }
 
   private List<Found> ofKey() throws SQLException {
@@ -44,8 +52,8 @@ record SiteRows(Table table, ErasureCell erasure, Provenance.Scope scope) {
     }
     OffsetDateTime written = EventTime.instant(scope.time()).atOffset(ZoneOffset.UTC);
     String atTime = quoted(Rows.TIME) + " = ?";
-    // Only a table of whole entries has a column of bytes. Its primary key depends on the content.
-    if (table.columns().stream().anyMatch(column -> column.type() == Column.Type.BYTES)) {
+    // The primary key of a whole entry depends on its content.
+    if (table.hasWholeEntries()) {
       List<Found> whole =
           find("id", atTime, scope.site(), written).stream()
               .filter(row -> Identity.of(row.value()).hash(stream).equals(erasure.target()))
@@ -55,25 +63,20 @@ record SiteRows(Table table, ErasureCell erasure, Provenance.Scope scope) {
         return whole;
       }
     }
-    String id = Message.idInView(erasure.target(), stream);
-    String ofId = "%1$s BETWEEN ? AND ? AND %1$s LIKE ? AND ".formatted(quoted(Rows.ID));
-    List<Found> exact =
-        find(Rows.STREAM, ofId + atTime, scope.site(), id, id + "g", id + "%", written);
-    if (!exact.isEmpty()) {
-      return exact;
+    return find(Rows.STREAM, ofId(stream) + " AND " + atTime, scope.site(), written);
+  }
+
+  private List<Found> withId() throws SQLException {
+    String stream = Objects.requireNonNull(erasure.stream());
+    if (!allows(stream)) {
+      return List.of();
     }
-    // The view reads its own time. Of several events with this id, nothing says which is meant.
-    List<Found> near =
-        find(
-            Rows.STREAM,
-            ofId + "%1$s >= ? AND %1$s < ?".formatted(quoted(Rows.APPENDED)),
-            scope.site(),
-            id,
-            id + "g",
-            id + "%",
-            scope.from(),
-            scope.to());
-    return near.size() == 1 ? near : List.of();
+    String where = "%1$s AND %2$s >= ? AND %2$s < ?".formatted(ofId(stream), quoted(Rows.APPENDED));
+    return find(Rows.STREAM, where, scope.site(), scope.from(), scope.to());
+  }
+
+  private String ofId(String stream) throws SQLException {
+    return table.idBeginsWith(Message.idInView(erasure.target(), stream));
   }
 
   /** The first of the values is the site. */

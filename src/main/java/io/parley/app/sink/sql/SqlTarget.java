@@ -1,5 +1,7 @@
 package io.parley.app.sink.sql;
 
+import io.parley.app.sink.Doubt.Cause;
+import io.parley.app.sink.Doubts;
 import io.parley.app.sink.Message;
 import io.parley.app.sink.NodeLog;
 import io.parley.app.sink.SinkDefinition;
@@ -51,6 +53,7 @@ public final class SqlTarget implements Target {
   private final Restores restores;
   private final StaleEntries staleEntries;
   private final StaleReader staleReader;
+  private final RawInserts inserts = new RawInserts();
   private long start;
   private Runnable beforeFilling = () -> {};
 
@@ -61,14 +64,6 @@ public final class SqlTarget implements Target {
   private Cursor expected =
       new Cursor(VersionVector.EMPTY, VersionVector.EMPTY, VersionVector.EMPTY);
   private VersionVector refused = VersionVector.EMPTY;
-
-  /** Whether ids were taken last time, so that the next rows look for theirs first. */
-  private boolean overlaps;
-
-  /**
-   * Whether the primary key rules out a second row with an id. That of a partitioned table cannot.
-   */
-  private boolean uniqueIds;
 
   private VersionVector deliveredEarlier = VersionVector.EMPTY;
 
@@ -82,6 +77,8 @@ public final class SqlTarget implements Target {
   private boolean corrected;
 
   private @Nullable Loss loss;
+  private Doubts noted = Doubts.NONE;
+  private Doubts doubts = Doubts.NONE;
 
   /**
    * @param view null: whole entries
@@ -132,6 +129,16 @@ public final class SqlTarget implements Target {
   }
 
   @Override
+  public void shareDoubts(Doubts noted) {
+    this.noted = noted;
+  }
+
+  @Override
+  public Doubts doubts() {
+    return doubts;
+  }
+
+  @Override
   public VersionVector open(long epoch, VersionVector acknowledged, Past past)
       throws TargetException {
     this.epoch = epoch;
@@ -140,7 +147,9 @@ public final class SqlTarget implements Target {
         access.connected(
             session -> {
               State state = access.open(session);
-              uniqueIds = !rows.areOfView() && Schema.primaryKey(session, sql.table()).size() == 1;
+              if (!rows.areOfView()) {
+                inserts.inspect(session, sql.table());
+              }
               state = keepUp(session, state, past);
               if (state.cursors().isEmpty()) {
                 beforeFilling.run();
@@ -159,6 +168,7 @@ public final class SqlTarget implements Target {
                 countDetached(session, state);
               }
               corrected = new Voids(access.positions(session)).exist();
+              doubts = access.shareDoubts(session, noted);
               return cursor;
             });
     refused = expected.refused();
@@ -178,13 +188,7 @@ public final class SqlTarget implements Target {
       state = followRestores(session, state, past);
     }
     while (!Upkeep.isDone(state, past)) {
-      Upkeep.step(
-          access.locked(session),
-          past,
-          access.table(session),
-          positions,
-          log,
-          restores.origins(state));
+      Upkeep.step(access.locked(session), past, detachedRows(session, state));
       state = positions.read().orElseThrow();
       session.connection.commit();
       if (detached || !past.moved().all().isEmpty()) {
@@ -195,16 +199,21 @@ public final class SqlTarget implements Target {
     return Upkeep.isDone(state, past) ? state : keepUp(session, state, past);
   }
 
+  private DetachedRows detachedRows(Session session, State state) {
+    return new DetachedRows(
+        access.table(session), access.positions(session), log, restores.origins(state));
+  }
+
   private State followRestores(Session session, State before, Past past)
       throws SQLException, TargetException {
     if (restores.due(before).isEmpty()) {
       return before;
     }
-    State seen = access.locked(session);
+    access.locked(session);
     Restores.Finding finding =
         restores.compare(access.table(session), access.positions(session), past);
     if (finding.lostWrites() && rows.areOfView()) {
-      staleEntries.markRestore(session, seen);
+      staleEntries.markRestore(session);
     }
     State state = access.positions(session).read().orElseThrow();
     session.connection.commit();
@@ -235,16 +244,23 @@ public final class SqlTarget implements Target {
   @Override
   public void caughtUp() throws TargetException {
     if (moved) {
-      moved =
-          access.connected(
-              session -> {
-                access
-                    .table(session)
-                    .deleteDetached(restores.origins(access.locked(session)), Table.MOVED);
-                session.connection.commit();
-                return false;
-              });
+      deleteDetached(Table.MOVED);
+      moved = false;
     }
+  }
+
+  @Override
+  public void deleteLost() throws TargetException {
+    deleteDetached(Table.LOST);
+  }
+
+  private void deleteDetached(long mark) throws TargetException {
+    access.connected(
+        session -> {
+          access.table(session).deleteDetached(restores.origins(access.locked(session)), mark);
+          session.connection.commit();
+          return true;
+        });
   }
 
   private State beginEpoch(Session session, Past past) throws SQLException, TargetException {
@@ -279,6 +295,7 @@ public final class SqlTarget implements Target {
     return access.connected(
         session -> {
           staleEntries.markChangedVerdicts(session, past.erasures(), onOverrun);
+          doubts = access.doubts(session).read();
           return staleReader.next(session, expected.reached(), sendable, onOverrun);
         });
   }
@@ -352,6 +369,9 @@ public final class SqlTarget implements Target {
       if (!state.isCoveredBy(known)) {
         staleEntries.markBehind(session, known);
       }
+      if (mirror.hasMetAmbiguousRow()) {
+        doubt(session, Cause.AMBIGUITY, VersionVector.EMPTY);
+      }
       staleEntries.commit(session, mirror, past);
       return true;
     };
@@ -363,38 +383,32 @@ public final class SqlTarget implements Target {
             .filter(one -> !one.isCorrection())
             .flatMap(one -> Rows.of(one).stream())
             .toList();
+    VersionVector known = log.state().version();
     LoggedCorrections logged = corrected ? LoggedCorrections.read(log, messages) : null;
     return (session, state) -> {
       Table table = access.table(session);
       RawWrite write = logged == null ? null : new RawWrite(table, logged, past.moved());
-      if (!insertRaw(table, write == null ? events : write.admit(events))) {
+      if (!inserts.insert(table, write == null ? events : write.admit(events))) {
         return false;
       }
       if (write != null) {
         write.apply(messages.stream().filter(Message::isCorrection).toList(), cursor);
         new Voids(access.positions(session)).add(Objects.requireNonNull(logged));
       }
+      // What this node lacks may be a correction of one of these entries, or a copy that one voids.
+      if (!state.isCoveredBy(known)
+          && messages.stream().anyMatch(one -> one.entry().header().identity() != null)
+          && new Voids(access.positions(session)).exist()) {
+        doubt(session, Cause.SPLIT, expected.reached().minimum(known));
+      }
       session.connection.commit();
       return true;
     };
   }
 
-  /** Returns false if it must be repeated. Looking up ids first would slow the usual case. */
-  private boolean insertRaw(Table table, List<Rows.Source> events) throws SQLException {
-    if (overlaps || !uniqueIds) {
-      overlaps = RawWrite.upsert(table, events);
-      return true;
-    }
-    try {
-      table.insert(events);
-      return true;
-    } catch (SQLException e) {
-      if (!SqlErrors.isDuplicateKey(e)) {
-        throw e;
-      }
-      overlaps = true;
-      return false;
-    }
+  private void doubt(Session session, Cause cause, VersionVector after) throws SQLException {
+    access.doubts(session).raise(cause, log.now(), after);
+    doubts = access.doubts(session).read();
   }
 
   private boolean write(Session session, Batch batch, Cursor next, Past past)
@@ -443,7 +457,9 @@ public final class SqlTarget implements Target {
             state = access.locked(session);
           }
           if (state.owner().sink().equals(access.sink)) {
-            keepUp(session, state, past);
+            state = keepUp(session, state, past);
+            doubts = access.doubts(session).read();
+            detachedRows(session, state).requireErased(access);
           }
           return true;
         });

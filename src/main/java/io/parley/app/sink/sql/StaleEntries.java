@@ -1,5 +1,6 @@
 package io.parley.app.sink.sql;
 
+import io.parley.app.sink.Doubt.Cause;
 import io.parley.app.sink.NodeLog;
 import io.parley.app.sink.Target;
 import io.parley.app.sink.TargetException;
@@ -10,10 +11,8 @@ import io.parley.app.view.index.RemovalSet;
 import io.parley.app.view.index.Verdicts;
 import io.parley.app.view.index.ViewReader;
 import io.parley.app.view.index.ViewRow;
-import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.EntryRef;
-import io.parley.replica.ExpiryCell;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,7 +25,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,10 +42,27 @@ import org.jspecify.annotations.Nullable;
  * <p>In a split, one side can write a copy of an event whose correction the other has delivered.
  * That copy may expire before any view has both, so such corrections become stale after the split.
  *
+ * <p>An expired entry has no verdict. If one may have been stale, the table gets a doubt.
+ *
  * <p>Stale entries are stored until they are mirrored, so any sender can go on. For one thread.
  */
 final class StaleEntries {
   private static final int PAGE = 1000;
+
+  /**
+   * One read of the view.
+   *
+   * @param changes since the last one; null if they are unknown
+   */
+  private record Latest(
+      Comparison known, Verdicts.Bookmark bookmark, @Nullable Map<EntryRef, Boolean> changes) {}
+
+  /**
+   * The result of a comparison.
+   *
+   * @param lacksVerdicts whether an entry that may be stale has left the view
+   */
+  private record Differences(EntrySet stale, boolean lacksVerdicts) {}
 
   private final TableAccess access;
   private final Rows rows;
@@ -117,17 +132,12 @@ final class StaleEntries {
     }
   }
 
-  /**
-   * Records that a restore may have undone corrections which keep entries out. Call it under the
-   * lock, with the table's state from before its cursors went back.
-   */
-  void markRestore(Session session, Positions.State before) throws SQLException {
+  /** Records that a restore may have undone corrections. Call it under the lock. */
+  void markRestore(Session session) throws SQLException {
     Positions positions = access.positions(session);
-    if (new Voids(positions).exist() && positions.lostSince().isEmpty()) {
-      positions.putLostSince(
-          before.cursors().values().stream()
-              .flatMap(cursor -> cursor.times().asMap().values().stream())
-              .reduce(0L, Math::max));
+    if (new Voids(positions).exist()) {
+      positions.put(
+          positions.comparison().orElse(new Comparison("", VersionVector.EMPTY)).restored());
     }
     reset();
   }
@@ -141,32 +151,43 @@ final class StaleEntries {
       keptOutAt = null;
       reset();
     }
-    Verdicts.Bookmark since = compared;
-    var latest =
+    Optional<Comparison> last = positions.comparison();
+    Verdicts.Bookmark since = last.filter(Comparison::isRestored).isPresent() ? null : compared;
+    VersionVector read = log.state().version();
+    Latest latest =
         readView(
             reader -> {
               Verdicts verdicts = new Verdicts(reader);
-              return Map.entry(
-                  verdicts.bookmark(), Optional.ofNullable(since).flatMap(verdicts::changesSince));
+              return new Latest(
+                  Comparison.of(verdicts, log.removals()),
+                  verdicts.bookmark(),
+                  since == null ? null : verdicts.changesSince(since).orElse(null));
             });
     StoredEntrySet leftOut = StoredEntrySet.leftOut(positions);
-    Map<EntryRef, Boolean> changes = latest.getValue().orElse(null);
-    Optional<Long> lostSince = changes == null ? positions.lostSince() : Optional.empty();
-    Map<Origin, Long> firstGone = new HashMap<>();
-    EntrySet stale = changes == null ? compareAll(leftOut, firstGone) : compare(changes, leftOut);
-    // A hard limit does not wait for this comparison, and an entry's verdict goes with its body.
-    if (lostSince.filter(time -> haveExpiredAfter(firstGone, time)).isPresent()) {
+    Differences found =
+        latest.changes() == null ? compareAll(leftOut) : compare(latest.changes(), leftOut);
+    // The comparison takes time, in which further entries can expire.
+    Comparison now = new Comparison(latest.known().causes(), expiries().times(view()));
+    Optional<Comparison> missed =
+        last.filter(one -> found.lacksVerdicts() && one.mayHaveMissedChanges(now));
+    if (missed.filter(Comparison::isRestored).isPresent()) {
       onOverrun.run();
     }
-    if (!stale.blocks().isEmpty() || lostSince.isPresent()) {
-      access.locked(session);
-      StoredEntrySet.stale(positions).addAll(stale);
-      if (lostSince.isPresent()) {
-        positions.clearLostSince();
+    if (!found.stale().blocks().isEmpty()
+        || missed.isPresent()
+        || !last.equals(Optional.of(latest.known()))) {
+      Positions.State state = access.locked(session);
+      StoredEntrySet.stale(positions).addAll(found.stale());
+      if (missed.isPresent()) {
+        new StoredDoubts(positions).raise(Cause.VERDICT, log.now(), VersionVector.EMPTY);
+      }
+      // A node that is behind may yet notice a restore, and another may just have recorded one.
+      if (state.isCoveredBy(read) && positions.comparison().equals(last)) {
+        positions.put(latest.known());
       }
       session.connection.commit();
     }
-    compared = latest.getKey();
+    compared = latest.bookmark();
     if (mayHaveMissedCorrections) {
       markMissedCorrections(session, positions);
     }
@@ -184,12 +205,16 @@ final class StaleEntries {
     if (access.locked(session).isCoveredBy(read) && positions.knownToSenders().equals(known)) {
       StoredEntrySet.stale(positions).addAll(missed);
       positions.clearKnownToSenders();
+      // The view has none of the corrections that have expired.
+      if (new Voids(positions).exist() && hasExpiredBeyond(known.get())) {
+        new StoredDoubts(positions).raise(Cause.SPLIT, log.now(), known.get());
+      }
     }
     session.connection.commit();
   }
 
   private EntrySet correctionsAfter(PeriodRows all, VersionVector known) {
-    RemovalSet.Expiries expiries = log.removals().expiries();
+    RemovalSet.Expiries expiries = expiries();
     EntrySet corrections = new EntrySet();
     all.forEachRevised(
         chunk ->
@@ -201,32 +226,37 @@ final class StaleEntries {
     return corrections;
   }
 
-  private boolean haveExpiredAfter(Map<Origin, Long> firstGone, long time) {
-    ViewDefinition view = Objects.requireNonNull(rows.view);
-    Predicate<ExpiryCell> concerned =
-        one ->
-            one.timestamp() > time
-                && RemovalSet.Expiries.isOf(view, one)
-                && one.upTo().version()
-                    >= firstGone.getOrDefault(one.upTo().origin(), Long.MAX_VALUE);
-    return log.removals().expiries().latest(concerned) > 0;
+  private ViewDefinition view() {
+    return Objects.requireNonNull(rows.view);
   }
 
-  private static EntrySet compare(Map<EntryRef, Boolean> changes, StoredEntrySet leftOut)
-      throws SQLException {
+  private RemovalSet.Expiries expiries() {
+    return log.removals().expiries();
+  }
+
+  private boolean hasExpiredBeyond(VersionVector known) {
+    return expiries()
+            .latest(one -> RemovalSet.Expiries.isOf(view(), one) && !one.upTo().isCoveredBy(known))
+        > 0;
+  }
+
+  private Differences compare(Map<EntryRef, Boolean> changes, StoredEntrySet leftOut)
+      throws SQLException, TargetException {
     EntrySet stored = leftOut.around(changes.keySet());
-    return EntrySet.of(
+    List<EntryRef> stale =
         changes.entrySet().stream()
             .filter(change -> stored.contains(change.getKey()) != change.getValue())
             .map(Map.Entry::getKey)
-            .toList());
+            .toList();
+    // An entry that has begun to be left out matters only if it has a row, which the reader checks.
+    List<EntryRef> counted = stale.stream().filter(stored::contains).toList();
+    return new Differences(
+        EntrySet.of(stale),
+        !counted.isEmpty() && readView(reader -> reader.rowsAt(counted)).size() < counted.size());
   }
 
-  /**
-   * @param firstGone gets each origin's first left-out entry that the view does not have any more
-   */
-  private EntrySet compareAll(StoredEntrySet leftOut, Map<Origin, Long> firstGone)
-      throws SQLException, TargetException {
+  private Differences compareAll(StoredEntrySet leftOut) throws SQLException, TargetException {
+    boolean lacksVerdicts = false;
     EntrySet differing = new EntrySet();
     VersionVector read =
         readView(
@@ -256,13 +286,13 @@ final class StaleEntries {
       }
       for (EntryRef entry : onlyStored) {
         if (entry.isCoveredBy(read)) {
-          firstGone.merge(entry.origin(), entry.version(), Math::min);
+          lacksVerdicts = true;
         } else {
           differing.add(entry);
         }
       }
     }
-    return differing;
+    return new Differences(differing, lacksVerdicts);
   }
 
   /**
@@ -276,8 +306,7 @@ final class StaleEntries {
     // The view has to fill again, so it is read before the lock is taken.
     VersionVector read = log.state().version();
     ViewDefinition view =
-        Objects.requireNonNull(rows.view)
-            .with(readView(reader -> new Verdicts(reader).definition().closed()));
+        view().with(readView(reader -> new Verdicts(reader).definition().closed()));
     // New rules of the zone can move a change of definition, and with it some entries.
     List<Long> changeTimes =
         view.earlier().stream().map(one -> view.periodNamed(one.until()).start()).toList();

@@ -7,7 +7,6 @@ import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.internal.Patterns;
 import java.math.BigDecimal;
-import java.sql.Array;
 import java.sql.PreparedStatement;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
@@ -38,6 +37,9 @@ record Table(Session session, String name, List<Column> columns, Map<String, Sch
 
   /** The version of a row of a fork's given-up side, until its copy takes it over. */
   static final long MOVED = -1;
+
+  /** The SQL for the part of its id that a row shares with all rows of its identity. */
+  static final String ID_BEGINNING = "LEFT(%s, %s)".formatted(quoted(Rows.ID), Rows.ID_CHARS);
 
   private static final int LOOKUP_VALUES = 200;
   private static final int ROWS_OF_AN_INSERT = 50;
@@ -76,6 +78,20 @@ record Table(Session session, String name, List<Column> columns, Map<String, Sch
     return names().contains(Rows.WRITTEN)
         ? "LEAST(%1$s, COALESCE(%2$s, %1$s))".formatted(quoted(Rows.APPENDED), quoted(Rows.WRITTEN))
         : quoted(Rows.APPENDED);
+  }
+
+  /** Only a table of whole entries has a column of bytes. */
+  boolean hasWholeEntries() {
+    return columns.stream().anyMatch(column -> column.type() == Column.Type.BYTES);
+  }
+
+  /** The same table, whose rows are read without their largest columns. */
+  Table withoutPayloads() {
+    return new Table(
+        session,
+        name,
+        columns.stream().filter(one -> !one.name().startsWith("payload")).toList(),
+        found);
   }
 
   boolean isEmpty() throws SQLException {
@@ -170,14 +186,22 @@ record Table(Session session, String name, List<Column> columns, Map<String, Sch
   /** The rows with these ids. */
   List<Stored> find(Collection<String> ids) throws SQLException {
     return session.postgres && !ids.isEmpty()
-        ? select(quoted(Rows.ID) + " = ANY (?)", texts(ids))
+        ? select(quoted(Rows.ID) + " = ANY (?)", session.texts(ids))
         : selectIn("", List.of(), Rows.ID, List.copyOf(ids));
   }
 
   /** The rows of all events of an identity. */
   List<Stored> withIdBeginning(String idInView) throws SQLException {
-    String where = "%1$s BETWEEN ? AND ? AND %1$s LIKE ?".formatted(quoted(Rows.ID));
-    return select(where, idInView, idInView + "g", idInView + "%");
+    return select(idBeginsWith(idInView));
+  }
+
+  /** The condition for the rows of an identity, whose id has only hexadecimal digits. */
+  String idBeginsWith(String idInView) throws SQLException {
+    String exact = "%s = '%s'".formatted(ID_BEGINNING, idInView);
+    // The range lets the primary key find them.
+    return session.hasBinaryIds(name)
+        ? "%1$s BETWEEN '%2$s' AND '%2$sg' AND %3$s".formatted(quoted(Rows.ID), idInView, exact)
+        : exact;
   }
 
   /** As {@link #withIdBeginning} for several identities, in one query. */
@@ -185,24 +209,22 @@ record Table(Session session, String name, List<Column> columns, Map<String, Sch
     if (prefixes.isEmpty()) {
       return List.of();
     }
+    if (!session.hasBinaryIds(name)) {
+      return select(ID_BEGINNING + " = ANY (?)", session.texts(prefixes));
+    }
     // Both forms make the database search the primary key once for each prefix.
     String sql =
         session.postgres
             ? "SELECT t.* FROM UNNEST(?) p(_prefix), LATERAL (SELECT %1$s FROM %2$s WHERE %3$s OFFSET 0) t WHERE %4$s"
             : "SELECT %1$s FROM UNNEST(CAST(? AS VARCHAR ARRAY)) p(_prefix) LEFT JOIN %2$s ON %3$s WHERE %4$s";
-    String id = quoted(Rows.ID);
     return session.query(
         sql.formatted(
             names(columns, ""),
             target(),
-            id + " BETWEEN p._prefix AND p._prefix || 'g'",
-            "LEFT(%s, %s) = p._prefix".formatted(id, Rows.ID_CHARS)),
+            quoted(Rows.ID) + " BETWEEN p._prefix AND p._prefix || 'g'",
+            ID_BEGINNING + " = p._prefix"),
         row -> Stored.read(row, columns, found),
-        texts(prefixes));
-  }
-
-  private Array texts(Collection<String> all) throws SQLException {
-    return session.connection.createArrayOf("varchar", all.toArray(String[]::new));
+        session.texts(prefixes));
   }
 
   /** The rows of these entries. */
@@ -343,20 +365,17 @@ record Table(Session session, String name, List<Column> columns, Map<String, Sch
     }
   }
 
-  private String withMark() {
+  /** Its parameters are an origin and a mark. */
+  String withMark() {
     return " FROM %s WHERE %s = ? AND %s = ?"
         .formatted(target(), quoted(Rows.ORIGIN), quoted(Rows.VERSION));
   }
 
   /** Deletes the detached rows of all events of an identity, whose ids begin alike. */
   void deleteIfDetached(String idInView) throws SQLException {
-    // The range lets the primary key find them.
     session.update(
-        "DELETE FROM %1$s WHERE %2$s BETWEEN ? AND ? AND %2$s LIKE ? AND %3$s <= ?"
-            .formatted(target(), quoted(Rows.ID), quoted(Rows.VERSION)),
-        idInView,
-        idInView + "g",
-        idInView + "%",
+        "DELETE FROM %s WHERE %s AND %s <= ?"
+            .formatted(target(), idBeginsWith(idInView), quoted(Rows.VERSION)),
         LOST);
   }
 

@@ -1,5 +1,6 @@
 package io.parley.app.sink.sql;
 
+import io.parley.app.sink.Doubts;
 import io.parley.app.sink.SinkDefinition;
 import io.parley.app.sink.TargetException;
 import io.parley.app.sink.sql.Positions.State;
@@ -210,6 +211,22 @@ final class TableAccess {
 
   Positions positions(Session session) {
     return new Positions(session, sql.table());
+  }
+
+  StoredDoubts doubts(Session session) {
+    return new StoredDoubts(positions(session));
+  }
+
+  /** Adds these doubts to the table's, and returns them all. It locks only if one is new. */
+  Doubts shareDoubts(Session session, Doubts noted) throws SQLException, TargetException {
+    Doubts stored = doubts(session).read();
+    Doubts all = stored.merge(noted);
+    if (!all.equals(stored)) {
+      locked(session);
+      doubts(session).add(noted);
+      session.connection.commit();
+    }
+    return all;
   }
 
   Table table(Session session) {

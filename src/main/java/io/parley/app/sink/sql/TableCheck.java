@@ -78,10 +78,13 @@ public final class TableCheck {
   private long pending;
   private long beforeStart;
 
+  /**
+   * @param view null: whole entries, whose rows are only checked for lost ones
+   */
   public TableCheck(
       String name,
       SinkDefinition.Sql sql,
-      ViewDefinition view,
+      @Nullable ViewDefinition view,
       SqlTarget.DataSources sources,
       NodeLog log,
       Progress progress) {
@@ -100,9 +103,13 @@ public final class TableCheck {
             outdated = access.outdated(session).isPresent();
             StoredEntrySet.stale(access.positions(session)).readInto(stale);
           }
-          findEntries(table);
-          if (table != null) {
+          if (rows.areOfView()) {
+            findEntries(table);
+          }
+          if (table != null && rows.areOfView()) {
             findRows(table, access.positions(session));
+          } else if (table != null) {
+            findLostRows(table.withoutPayloads());
           }
           return new TableReport(
               matching,
@@ -231,6 +238,25 @@ public final class TableCheck {
         }
       }
       after = page.get(page.size() - 1).id();
+    }
+  }
+
+  private void findLostRows(Table table) throws SQLException {
+    RemovalSet removals = log.removals();
+    for (List<Stored> page = table.after("", PAGE);
+        !page.isEmpty();
+        page = table.after(page.get(page.size() - 1).id(), PAGE)) {
+      for (Stored row : page) {
+        if (row.number(Rows.VERSION) == Table.LOST) {
+          extra.add(example(row));
+        } else if (row.isDetached()) {
+          pending++;
+        } else if (row.hasExpired(removals)) {
+          expired++;
+        } else {
+          matching++;
+        }
+      }
     }
   }
 

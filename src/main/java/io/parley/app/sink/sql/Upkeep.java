@@ -1,15 +1,11 @@
 package io.parley.app.sink.sql;
 
-import io.parley.app.sink.Message;
-import io.parley.app.sink.NodeLog;
+import io.parley.app.sink.Doubt.Cause;
 import io.parley.app.sink.Target;
 import io.parley.app.sink.sql.Positions.Cursor;
 import io.parley.app.sink.sql.Positions.Owner;
 import io.parley.app.sink.sql.Positions.State;
-import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
-import io.parley.replica.Entry;
-import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.internal.MovedRange;
 import io.parley.replica.internal.MovedRanges;
@@ -18,7 +14,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -42,15 +37,10 @@ final class Upkeep {
             .allMatch(one -> past.moved().correct(one.reached()).equals(one.reached()));
   }
 
-  /** Call it under the lock, with all the origins that the table may have rows of. */
-  static void step(
-      State state,
-      Target.Past past,
-      Table table,
-      Positions positions,
-      NodeLog log,
-      Set<Origin> origins)
-      throws SQLException {
+  /** Call it under the lock. */
+  static void step(State state, Target.Past past, DetachedRows detached) throws SQLException {
+    Table table = detached.table();
+    Positions positions = detached.positions();
     List<MovedRange> givenUp = new ArrayList<>();
     for (Map.Entry<Long, Cursor> one : state.cursors().entrySet()) {
       VersionVector reached = one.getValue().reached();
@@ -88,10 +78,11 @@ final class Upkeep {
     for (ErasureCell erasure : due) {
       if (erasure.scope() == null) {
         table.erase(erasure);
-      } else {
-        new SiteRows(table, erasure, erasure.scope()).delete();
+      } else if (!new SiteRows(table, erasure, erasure.scope()).delete()) {
+        new StoredDoubts(positions)
+            .raise(Cause.AMBIGUITY, detached.log().now(), VersionVector.EMPTY);
       }
-      eraseDetached(erasure, past, table, log, origins);
+      detached.erase(erasure, past.moved());
     }
 
     positions.put(
@@ -100,28 +91,6 @@ final class Upkeep {
             known.erased().merge(greatest(due, ErasureCell::version)),
             known.times().merge(greatest(due, ErasureCell::timestamp)),
             known.moves()));
-  }
-
-  /** An entry may be erased before it has taken over the row of its earlier self. */
-  private static void eraseDetached(
-      ErasureCell erasure, Target.Past past, Table table, NodeLog log, Set<Origin> origins)
-      throws SQLException {
-    EntryRef ref = erasure.entry();
-    if (ref == null) {
-      return;
-    }
-    for (MovedRanges.Recorded moved : past.moved().all()) {
-      if (moved.recorder().equals(ref.origin())) {
-        table.deleteDetached(List.of(moved.range().origin()), Table.MOVED);
-      }
-    }
-    // Only a table with lost rows has to wait for the archive.
-    boolean needsArchive =
-        ref.isCoveredBy(log.state().cuts()) && table.countDetached(origins, Table.LOST) > 0;
-    Entry entry = (needsArchive ? log.anyHeader(ref) : log.header(ref)).orElse(null);
-    if (entry != null && entry.header().identity() != null && erasure.coversHeader(entry)) {
-      table.deleteIfDetached(new Message(entry, false).idInView());
-    }
   }
 
   /** A sender that lacks an erasure may insert a row that it covers, which makes it due again. */

@@ -5,6 +5,7 @@ import io.parley.app.view.rows.Bytes;
 import io.parley.app.view.rows.Key;
 import io.parley.app.view.rows.Part;
 import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
 import io.parley.entry.FirstWrite;
 import io.parley.merkle.Hash;
 import io.parley.replica.Entry;
@@ -180,6 +181,14 @@ public record RemovalSet(Erasures erasures, Expiries expiries) {
     /** As {@link #latest}, for those of a view's streams that are selected. */
     public long latestOf(ViewDefinition view, Predicate<String> streams) {
       return latest(cell -> isOf(view, cell) && streams.test(cell.name()));
+    }
+
+    /** For each origin, the time at which it has last expired entries of a view. */
+    public VersionVector times(ViewDefinition view) {
+      return VersionVector.of(
+          byPart.values().stream()
+              .filter(cell -> isOf(view, cell))
+              .collect(Collectors.toMap(ExpiryCell::origin, ExpiryCell::timestamp, Math::max)));
     }
 
     /** Whether a record has expired entries that a view may have counted. */

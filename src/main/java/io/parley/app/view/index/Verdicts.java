@@ -48,6 +48,11 @@ public final class Verdicts {
     return entry.isCoveredBy(build.settled.getOrDefault(period, VersionVector.EMPTY));
   }
 
+  /** A number that grows whenever a statement becomes final. It costs no query. */
+  public long settledWrites() {
+    return build.settled.values().stream().mapToLong(VersionVector.EMPTY::lacks).sum();
+  }
+
   /** Of the rows that count, it reads only one column. */
   public void forEachLeftOut(Consumer<EntryRef> action) {
     build.index.read(

@@ -48,6 +48,7 @@ class RestoreWatchTest {
             0,
             null,
             null,
+            List.of(),
             0,
             0));
   }

@@ -8,6 +8,7 @@ import io.parley.api.group.GroupRequest;
 import io.parley.api.group.GroupWrites;
 import io.parley.app.Applications;
 import io.parley.app.sink.http.WebhookBodies;
+import io.parley.app.sink.sql.TableReport;
 import io.parley.app.sink.webhook.Poster;
 import io.parley.app.view.service.ViewNode;
 import io.parley.group.Groups;
@@ -27,7 +28,9 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
 
@@ -98,6 +101,17 @@ final class SinkNode {
     GroupFields.Body body = GroupFields.body(("{\"start\":\"" + start + "\"}").getBytes(UTF_8));
     GroupRequest request = new GroupRequest(node.data, Rights.ALL, Sinks.groupOf(name), body, null);
     return GroupWrites.rewind(request).toCompletableFuture().join().body().get().build();
+  }
+
+  /** Lets these nodes work until the repair has ended, and all have heard of that. */
+  TableReport repair(
+      String name, Repair.Options options, LocalNetwork network, List<SinkNode> nodes) {
+    CompletableFuture<TableReport> repair = sinks.repair(name, options);
+    for (int i = 0; i < 60 && !repair.isDone(); i++) {
+      run(network, 1, nodes);
+    }
+    run(network, 6, nodes);
+    return Objects.requireNonNull(repair.getNow(null), "the repair has not ended");
   }
 
   void settleParked(String name, boolean discard) {

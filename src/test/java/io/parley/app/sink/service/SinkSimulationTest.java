@@ -160,6 +160,7 @@ class SinkSimulationTest {
       SinkNode.run(network, 10, nodes);
       checkTable();
       checkReceiver();
+      sinks.stream().filter(sink -> !sink.equals("hook")).forEach(this::repair);
       for (SinkNode one : nodes) {
         assertTrue(one.hasErased());
         for (String sink : sinks) {
@@ -169,6 +170,19 @@ class SinkSimulationTest {
               List.of(status.state(), status.lag().entries(), status.parked(), status.overrun()),
               status.toString());
         }
+      }
+    }
+
+    /** A split can leave a doubt. Nothing has expired where there are corrections, so it ends. */
+    private void repair(String sink) {
+      boolean unverified = nodes.get(0).sinks.status(sink).isUnverified();
+      nodes.forEach(one -> assertEquals(unverified, one.sinks.status(sink).isUnverified()));
+      if (unverified) {
+        assertTrue(corrects, nodes.get(0).sinks.status(sink).toString());
+        assertTrue(
+            nodes.get(0).repair(sink, new Repair.Options(false, false), network, nodes).agrees());
+        nodes.forEach(one -> assertEquals(List.of(), one.sinks.status(sink).doubts()));
+        checkTable();
       }
     }
 

@@ -1,0 +1,83 @@
+package io.parley.app.sink;
+
+import io.parley.crdt.VersionVector;
+import io.parley.json.DefinitionJson;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The latest time at which a table may have become wrong for one {@link Cause}.
+ *
+ * @param after the entries up to this cursor are not concerned
+ * @param settled whether a repair has passed since
+ */
+public record Doubt(long time, VersionVector after, boolean settled) {
+
+  /** The names and the order are stored, and the codes are part of the API. */
+  public enum Cause {
+    OVERRUN("table-overrun", "entries expired or were lost before their rows were written"),
+    RESTORE("table-restore", "the log has lost writes that the table has had"),
+    SKIP("table-skip", "a rewind has skipped entries"),
+    SPLIT("table-split", "a node has written to it without knowing all that it already had"),
+    VERDICT(
+        "table-verdict",
+        "the view may have changed which entries count, and they expired before the sink could follow"),
+    AMBIGUITY(
+        "table-ambiguity",
+        "a correction or an erasure names an id of a site, and the rows of expired entries do not tell which of them it means");
+
+    private final String code;
+    private final String text;
+
+    Cause(String code, String text) {
+      this.code = code;
+      this.text = text;
+    }
+
+    public String code() {
+      return code;
+    }
+
+    public String text() {
+      return text;
+    }
+  }
+
+  public Doubt {
+    after = NoteCursors.sample(after);
+  }
+
+  /** An open doubt that may concern any entry. */
+  public static Doubt at(long time) {
+    return new Doubt(time, VersionVector.EMPTY, false);
+  }
+
+  /** Settling keeps the time, so it cannot hide a later doubt that the repair has not seen. */
+  public Doubt settle() {
+    return new Doubt(time, VersionVector.EMPTY, true);
+  }
+
+  Doubt merge(Doubt other) {
+    if (!settled && !other.settled) {
+      return new Doubt(Math.max(time, other.time), after.minimum(other.after), false);
+    }
+    return time > other.time || (time == other.time && settled) ? this : other;
+  }
+
+  public static Doubt read(String json) {
+    Map<String, @Nullable Object> all = DefinitionJson.parse(json);
+    return new Doubt(
+        Long.parseLong(String.valueOf(all.get("time"))),
+        NoteCursors.decode(String.valueOf(all.get("after"))),
+        Boolean.parseBoolean(String.valueOf(all.get("settled"))));
+  }
+
+  public String json() {
+    return DefinitionJson.object()
+        .add("time", time)
+        .add("after", NoteCursors.encode(after))
+        .add("settled", settled)
+        .build()
+        .toString();
+  }
+}

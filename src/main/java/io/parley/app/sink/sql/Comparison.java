@@ -1,0 +1,49 @@
+package io.parley.app.sink.sql;
+
+import io.parley.app.sink.NoteCursors;
+import io.parley.app.view.index.RemovalSet;
+import io.parley.app.view.index.Verdicts;
+import io.parley.crdt.VersionVector;
+import io.parley.replica.CursorText;
+
+/**
+ * What a sender knew when it last compared a table with its view. An entry's verdict goes with its
+ * body, so the next sender cannot tell how a verdict has changed if the entry has expired since.
+ *
+ * @param causes differs once a statement has become final or an erasure has arrived, which both can
+ *     change verdicts without a new entry
+ * @param expiries for each origin, the time of its last expiry of the view's entries
+ */
+record Comparison(String causes, VersionVector expiries) {
+  private static final String RESTORED = "restored";
+
+  static Comparison of(Verdicts verdicts, RemovalSet removals) {
+    RemovalSet.Erasures erasures = removals.erasures();
+    return new Comparison(
+        verdicts.settledWrites() + "," + erasures.all().size() + "," + erasures.latest,
+        removals.expiries().times(verdicts.definition()));
+  }
+
+  static Comparison read(String text) {
+    String[] parts = text.split(" ", 2);
+    return new Comparison(parts[0], NoteCursors.decode(parts[1]));
+  }
+
+  String text() {
+    return causes + " " + CursorText.encode(expiries);
+  }
+
+  /** The same, after a restore that may have undone corrections. */
+  Comparison restored() {
+    return new Comparison(RESTORED, expiries);
+  }
+
+  boolean isRestored() {
+    return causes.equals(RESTORED);
+  }
+
+  /** Whether verdicts may have changed and entries have expired between this and a later one. */
+  boolean mayHaveMissedChanges(Comparison later) {
+    return !causes.equals(later.causes) && !expiries.covers(later.expiries);
+  }
+}

@@ -1,0 +1,138 @@
+package io.parley.app.sink.sql;
+
+import static io.parley.app.sink.sql.Session.quoted;
+
+import io.parley.app.sink.Message;
+import io.parley.app.sink.NodeLog;
+import io.parley.app.sink.TargetException;
+import io.parley.crdt.Origin;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryRef;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.internal.MovedRanges;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies the erasures of single entries to the rows that a restore or a fork has detached. An
+ * entry can come again, and be erased before it has taken over the row of its earlier self.
+ *
+ * @param origins all that the table may have rows of
+ */
+record DetachedRows(Table table, Positions positions, NodeLog log, Set<Origin> origins) {
+
+  /** Call it under the lock. */
+  void erase(ErasureCell erasure, MovedRanges moves) throws SQLException {
+    EntryRef ref = erasure.entry();
+    if (ref == null) {
+      return;
+    }
+    for (MovedRanges.Recorded moved : moves.all()) {
+      if (moved.recorder().equals(ref.origin())) {
+        table.deleteDetached(List.of(moved.range().origin()), Table.MOVED);
+      }
+    }
+    long time = erasure.timestamp();
+    boolean hasLostRows = hasLostRowsBefore(time);
+    boolean isCut = ref.isCoveredBy(log.state().cuts());
+    boolean mayHaveLostRow = hasLostRows || (isCut && hasAwaitedRowsBefore(time));
+    // Only a table with lost rows has to wait for the archive.
+    Entry entry = (mayHaveLostRow ? log.anyHeader(ref) : log.header(ref)).orElse(null);
+    if (entry == null) {
+      if (mayHaveLostRow && isCut) {
+        positions.putUnmatchedErasure(Math.max(time, positions.unmatchedErasure().orElse(0L)));
+      }
+    } else if (entry.header().identity() != null && erasure.coversHeader(entry)) {
+      table.deleteIfDetached(new Message(entry, false).idInView());
+      if (hasLostRows && table.hasWholeEntries()) {
+        deleteWithIdentityOf(entry);
+      }
+    }
+  }
+
+  /**
+   * Fails while a lost row may be the earlier self of an erased entry whose header is gone. Such
+   * rows may be the only copies of other events, so the administrator must decide about them.
+   */
+  void requireErased(TableAccess access) throws SQLException, TargetException {
+    if (positions.unmatchedErasure().isEmpty()) {
+      return;
+    }
+    access.locked(table.session());
+    long time = positions.unmatchedErasure().orElse(0L);
+    if (hasAwaitedRowsBefore(time)) {
+      throw TargetException.outage(
+          access.about(
+              "has rows of entries that this node lacks. The erasure waits until those arrive or are known to be lost"),
+          null);
+    }
+    if (hasLostRowsBefore(time)) {
+      throw TargetException.outage(
+          access.about(
+              "has rows with _version 0, one of which may be an earlier copy of an erased entry. Append their entries again, or delete them"),
+          null);
+    }
+    positions.clearUnmatchedErasure();
+    table.session().connection.commit();
+  }
+
+  private boolean hasLostRowsBefore(long time) throws SQLException {
+    return hasRowsBefore(time, "=", origin -> Table.LOST);
+  }
+
+  /** After a restore, it takes some rounds of gossip to learn that such rows are lost. */
+  private boolean hasAwaitedRowsBefore(long time) throws SQLException {
+    return hasRowsBefore(time, ">", log.state()::version);
+  }
+
+  private boolean hasRowsBefore(long time, String comparison, ToLongFunction<Origin> version)
+      throws SQLException {
+    String sql =
+        "SELECT 1 FROM %s WHERE %s = ? AND %s %s ? AND %s < ? FETCH FIRST ROW ONLY"
+            .formatted(
+                table.target(),
+                quoted(Rows.ORIGIN),
+                quoted(Rows.VERSION),
+                comparison,
+                quoted(Rows.APPENDED));
+    for (Origin origin : origins) {
+      Object[] values = {origin.toString(), version.applyAsLong(origin), time};
+      if (!table.session().query(sql, row -> 1, values).isEmpty()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** The id of a whole entry's row depends on its content, which the erasure has taken. */
+  private void deleteWithIdentityOf(Entry entry) throws SQLException {
+    String sql =
+        "SELECT %s, \"id\", \"source\", \"source_sequence\"%s AND %s = ?"
+            .formatted(quoted(Rows.ID), table.withMark(), quoted(Rows.STREAM));
+    Session.RowReader<Stored> reader =
+        row -> {
+          Map<String, @Nullable Object> values = new HashMap<>();
+          values.put(Rows.ID, row.getString(1));
+          values.put("id", row.getString(2));
+          values.put("source", row.getString(3));
+          values.put("source_sequence", row.getLong(4));
+          return new Stored(values);
+        };
+    for (Origin origin : origins) {
+      table.delete(
+          table.session().query(sql, reader, origin.toString(), Table.LOST, entry.stream()).stream()
+              .filter(
+                  row ->
+                      row.identity()
+                          .filter(one -> one.hash(entry.stream()).equals(entry.header().identity()))
+                          .isPresent())
+              .map(Stored::id)
+              .toList());
+    }
+  }
+}

@@ -1,0 +1,37 @@
+package io.parley.app.sink.sql;
+
+import java.sql.SQLException;
+import java.util.List;
+
+/** Inserts the rows of whole entries, whose ids may be taken. For one thread. */
+final class RawInserts {
+  /** Whether ids were taken last time, so that the next rows look for theirs first. */
+  private boolean overlaps;
+
+  /**
+   * Whether the primary key rules out a second row with an id. That of a partitioned table cannot.
+   */
+  private boolean uniqueIds;
+
+  void inspect(Session session, String table) throws SQLException {
+    uniqueIds = Schema.primaryKey(session, table).size() == 1;
+  }
+
+  /** Returns false if it must be repeated. Looking up ids first would slow the usual case. */
+  boolean insert(Table table, List<Rows.Source> events) throws SQLException {
+    if (overlaps || !uniqueIds) {
+      overlaps = RawWrite.upsert(table, events);
+      return true;
+    }
+    try {
+      table.insert(events);
+      return true;
+    } catch (SQLException e) {
+      if (!SqlErrors.isDuplicateKey(e)) {
+        throw e;
+      }
+      overlaps = true;
+      return false;
+    }
+  }
+}
