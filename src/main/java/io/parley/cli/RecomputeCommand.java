@@ -3,6 +3,7 @@ package io.parley.cli;
 import io.parley.archive.store.S3Store;
 import io.parley.cli.signer.SiteOptions;
 import io.parley.cli.signer.SiteProofs;
+import io.parley.cli.statement.Cause;
 import io.parley.cli.statement.Recomputation;
 import io.parley.cli.statement.SignedLog;
 import io.parley.cli.support.Backoff;
@@ -25,7 +26,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -80,6 +84,19 @@ final class RecomputeCommand implements Callable<Integer> {
   boolean complete;
 
   @Option(
+      names = "--strict",
+      description =
+          "Exit with 0 only for a full proof, which accounts for every billed entry and for every entry that the policy's sites have signed.")
+  boolean strict;
+
+  @Option(
+      names = "--accept",
+      paramLabel = "CAUSE",
+      split = ",",
+      description = "With --strict: pass despite this cause, which the report names in brackets.")
+  List<String> accept = new ArrayList<>();
+
+  @Option(
       names = "--progress",
       negatable = true,
       description = "Show a progress bar (default: on a terminal).")
@@ -100,6 +117,7 @@ final class RecomputeCommand implements Callable<Integer> {
     Terminal terminal = Objects.requireNonNull(main).terminal;
     List<String> periods = period.equals("all") ? List.of() : List.of(period.split(",", -1));
     checkArguments(periods);
+    Set<Cause> accepted = accepted();
     Policy policy = trust.policy();
     SiteProofs proofs = sites.proofs(policy);
     if (complete && !proofs.hasKeys()) {
@@ -115,8 +133,11 @@ final class RecomputeCommand implements Callable<Integer> {
               : AuditTarget.of(store);
       var recomputation =
           new Recomputation(logs(target, policy, workspace), view, proofs, workspace, terminal);
-      if (complete) {
-        recomputation.requireComplete(ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()));
+      long now = ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now());
+      if (strict) {
+        recomputation.requireFullProof(now, accepted);
+      } else if (complete) {
+        recomputation.requireComplete(now);
       }
       return recomputation.run(periods, number).code;
     } catch (Http.ForbiddenException e) {
@@ -126,6 +147,20 @@ final class RecomputeCommand implements Callable<Integer> {
               + e.getMessage(),
           e);
     }
+  }
+
+  private Set<Cause> accepted() {
+    if (!strict && !accept.isEmpty()) {
+      throw CommandException.usage("--accept needs --strict");
+    }
+    return accept.stream().map(RecomputeCommand::cause).collect(Collectors.toSet());
+  }
+
+  private static Cause cause(String label) {
+    String all = Stream.of(Cause.values()).map(Cause::label).collect(Collectors.joining(", "));
+    return Cause.labelled(label)
+        .orElseThrow(
+            () -> CommandException.usage("--accept: got \"%s\", want %s".formatted(label, all)));
   }
 
   private void checkArguments(List<String> periods) {
@@ -144,9 +179,10 @@ final class RecomputeCommand implements Callable<Integer> {
     if (number != null && periods.size() != 1) {
       throw CommandException.usage("NUMBER needs exactly one PERIOD");
     }
-    if (number != null && complete) {
+    if (number != null && (complete || strict)) {
       throw CommandException.usage(
-          "--require-complete checks all statements of a period, so leave NUMBER out");
+          "%s checks all statements of a period, so leave NUMBER out"
+              .formatted(strict ? "--strict" : "--require-complete"));
     }
     if (number != null && number < 1) {
       throw CommandException.usage("NUMBER: got %s, want 1 or more".formatted(number));

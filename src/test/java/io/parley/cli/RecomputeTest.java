@@ -74,6 +74,26 @@ class RecomputeTest extends AuditFixture {
   }
 
   @Test
+  void aStrictRunPassesOnlyWithAFullProofOrAnAcceptedCause() {
+    sample.close(first, second, other);
+    sample.publish();
+    at(archive, "--strict")
+        .expect(0, "ok statement 1", "tokens = sum of", "the policy names no site");
+
+    sample.publish(second);
+    at(archive, "--strict").expect(5, "NOT PROVED statement 1", "[cause: erased]");
+    at(archive, "--strict", "--accept=expired,filtered").expect(5);
+    at(archive, "--strict", "--accept=expired,erased").expect(0, "ACCEPTED", "[accepted: erased]");
+
+    sample.call("acme", null, "x", 1);
+    sample.publish();
+    at(archive, "--strict").expect(5, "a supplement is due");
+    at(archive, "--accept=erased").expect(2, "--accept needs --strict");
+    at(archive, "--strict", "--accept=all").expect(2, "got \"all\", want filtered, rejected");
+    at(archive, 1, "--strict").expect(2, "leave NUMBER out");
+  }
+
+  @Test
   void findsWhatWasLeftOut() {
     sample.close(first);
     recompute()

@@ -56,6 +56,8 @@ class ReleasedProofsTest {
     Object[] options = {"--policy", saved.policyWithSites(), "--require-complete"};
     Run.of("recompute", saved.archive(), "sales", "2020-01-05", options)
         .expect(0, "site berlin: its manifests", "list 4 entries");
+    Run.of("recompute", saved.archive(), "sales", "2020-01-05", options, "--strict")
+        .expect(0, "ok statement 1");
   }
 
   @ParameterizedTest

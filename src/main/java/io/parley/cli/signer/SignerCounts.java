@@ -59,9 +59,9 @@ public final class SignerCounts {
     return !keyless.isEmpty();
   }
 
-  /** Whether an entry that was added has no proved signature of a site. */
-  public boolean hasSeenUnsigned() {
-    return own > 0 || refuted > 0 || lacksKeys();
+  /** How many were never added. */
+  public long absent() {
+    return Math.max(0, absent);
   }
 
   /** A phrase for each site that has signed some, and then {@link #unsigned}. */

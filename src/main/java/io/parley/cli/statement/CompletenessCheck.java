@@ -1,5 +1,6 @@
 package io.parley.cli.statement;
 
+import io.parley.app.statement.IdentityBlock;
 import io.parley.app.statement.IdentitySet;
 import io.parley.app.statement.Manifest;
 import io.parley.app.statement.Statement;
@@ -29,6 +30,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -38,11 +40,17 @@ import org.jspecify.annotations.Nullable;
  * <p>It sorts the listed entries and the stored ones by event, and a {@link SiteEvent} compares
  * them. That happens before the view's conditions and periods apply, because the time of an absent
  * entry is unknown. {@link ManifestChains} shows that no manifest is absent, and {@link
- * PeriodRecount} that the statements count what is stored.
+ * PeriodRecount} that the statements count what is stored. {@link OutsideEntries} gets what the
+ * definition keeps out of the recomputed periods.
  */
 final class CompletenessCheck {
   private static final int LISTED = 0;
   private static final int STORED = 1;
+  private static final int MENTIONED = 2;
+  private static final int IN_OTHER_STREAM = 3;
+
+  /** A request names each stream, so beyond this many it asks for all. */
+  private static final int MAX_STREAMS = 32;
 
   private final Map<String, ManifestChains> sites = new TreeMap<>();
   private final List<CompletenessReport> reports = new ArrayList<>();
@@ -51,8 +59,16 @@ final class CompletenessCheck {
   private final ViewDefinition view;
   private final ExternalSort.Section events;
   private final long now;
+  private final Set<String> otherStreams = new TreeSet<>();
+  private final List<Period> mentioning = new ArrayList<>();
+  private final SiteEvent.Context context;
 
-  CompletenessCheck(SiteProofs proofs, ViewDefinition view, ExternalSort sort, long now) {
+  final OutsideEntries outside;
+
+  CompletenessCheck(
+      SiteProofs proofs, ViewDefinition view, StatementReads reads, ExternalSort sort, long now) {
+    this.outside = new OutsideEntries(view);
+    this.context = new SiteEvent.Context(view, sites, reports, reads, outside);
     this.proofs = proofs;
     this.view = view;
     this.events = sort.new Section();
@@ -66,7 +82,40 @@ final class CompletenessCheck {
   CompletenessReport reportOf(Statement last) {
     CompletenessReport report = new CompletenessReport(last, sites, now);
     reports.add(report);
+    outside.recomputes(last.period());
     return report;
+  }
+
+  /** Takes the header of each entry. A copy from a site always has an identity. */
+  void header(Entry header) {
+    if (otherStreams.size() <= MAX_STREAMS && mayBeOtherCopy(header)) {
+      otherStreams.add(header.stream());
+    }
+  }
+
+  private boolean mayBeOtherCopy(Entry header) {
+    return header.header().identity() != null
+        && !sites.isEmpty()
+        && !view.reads(header.stream())
+        && !StatementStreams.includes(header.stream())
+        && !StatementStreams.holdsNotices(header.stream());
+  }
+
+  /** Takes each list of each statement. */
+  void add(Period period, IdentityBlock block) {
+    mentioning.add(period);
+    for (int i = 0; i < block.hashes().length && !sites.isEmpty(); i++) {
+      Sighting seen = block.get(i).sighting();
+      events.add(
+          LoggedRows.groupOf(block.hashes()[i]),
+          0,
+          new Bytes.Writer()
+              .natural(MENTIONED)
+              .natural(mentioning.size() - 1)
+              .text(block.kind().name())
+              .bytes(
+                  seen == null ? null : seen.write(ByteBuffer.allocate(Sighting.BYTES)).array()));
+    }
   }
 
   /** Takes each entry of the view's streams. */
@@ -79,7 +128,8 @@ final class CompletenessCheck {
     } else if (reading == null && remarks.skipped().isPresent()) {
       unread = Discrepancy.SKIPPED;
     }
-    if (!StatementStreams.includes(entry.stream())) {
+    noteKeyless(signer);
+    if (!StatementStreams.includes(entry.stream()) && !sites.isEmpty()) {
       events.add(
           LoggedRows.groupOf(IdentitySet.hash(ViewRow.eventOf(entry))),
           entry.timestamp(),
@@ -89,6 +139,9 @@ final class CompletenessCheck {
                   from == null
                       ? ""
                       : SiteEvent.name(entry.stream(), from.origin(), from.sequence(), from.time()))
+              .origin(entry.origin())
+              .natural(entry.version())
+              .natural(entry.header().identity() == null ? 0 : 1)
               .text(signer instanceof Signer.Site site ? site.name() : null)
               .text(item.gap() == null ? null : item.gap().name())
               .bytes(Correction.in(entry).map(Correction::encode).orElse(null))
@@ -97,6 +150,40 @@ final class CompletenessCheck {
               .fixed(reading == null ? remarks.skipped().orElse(SiteEvent.NO_TIME) : reading.time())
               .text(unread == null ? null : unread.name()));
     }
+  }
+
+  private void noteKeyless(Signer signer) {
+    if (signer instanceof Signer.Unknown unknown) {
+      outside.addSiteWithoutKey(unknown.site());
+    }
+  }
+
+  /** Such an entry counts against headquarters, so its signature need not be checked. */
+  private void readOtherStreams(SignedLog log) {
+    Set<String> names = otherStreams.size() > MAX_STREAMS ? Set.of("**") : otherStreams;
+    var unused =
+        log.read(
+            names.stream().map(StreamPattern::new).toList(),
+            0,
+            log.size(),
+            found -> {
+              Entry entry = found.entry();
+              Provenance from = entry.attributes().from();
+              if (mayBeOtherCopy(entry) && (from != null || found.gap() != null)) {
+                addInOtherStream(
+                    IdentitySet.hash(ViewRow.eventOf(entry)),
+                    from == null ? OutsideEntries.UNKNOWN_SITE : from.site(),
+                    entry.stream());
+              }
+            });
+  }
+
+  private void addInOtherStream(long event, String site, String stream) {
+    // The record that knows the site comes last.
+    events.add(
+        LoggedRows.groupOf(event),
+        site.equals(OutsideEntries.UNKNOWN_SITE) ? 0 : 1,
+        new Bytes.Writer().natural(IN_OTHER_STREAM).text(site).text(stream));
   }
 
   /**
@@ -120,6 +207,9 @@ final class CompletenessCheck {
             .max()
             .orElse(0);
     for (SignedLog log : logs.values()) {
+      if (!otherStreams.isEmpty()) {
+        readOtherStreams(log);
+      }
       var unused =
           log.read(
               List.of(new StreamPattern(StatementStreams.MANIFESTS)),
@@ -127,11 +217,14 @@ final class CompletenessCheck {
               log.size(),
               found -> {
                 Entry copy = found.entry();
+                Signer signer =
+                    found.gap() == null ? proofs.signerOf(copy) : new Signer.Headquarters();
+                noteKeyless(signer);
                 boolean settled =
                     hasRead && (logs.size() == 1 || EntryRef.of(copy).isCoveredBy(last.cursor()));
                 if (found.gap() == null && copy.attributes().from() == null) {
                   reports.forEach(report -> report.noteRequest(copy.timestamp()));
-                } else if (found.gap() == null && proofs.signerOf(copy) instanceof Signer.Site) {
+                } else if (signer instanceof Signer.Site) {
                   Provenance from = Objects.requireNonNull(copy.attributes().from());
                   // An import brings a site's entries themselves, and the link then makes no
                   // copies.
@@ -166,14 +259,28 @@ final class CompletenessCheck {
                 .origin(item.origin())
                 .bytes(item.encode())
                 .natural(certain.test(item) ? 1 : 0));
+      } else {
+        addInOtherStream(item.event(), from.site(), item.stream());
       }
     }
   }
 
   private void judge(Iterable<Bytes.Reader> records) {
-    SiteEvent event = new SiteEvent(sites, reports);
+    SiteEvent event = new SiteEvent(context);
+    List<String> siteAndStream = List.of();
     for (Bytes.Reader in : records) {
-      if (in.count() == LISTED) {
+      int kind = in.count();
+      if (kind == IN_OTHER_STREAM) {
+        siteAndStream = List.of(in.name(), in.name());
+      } else if (kind == MENTIONED) {
+        event.gone.mentions.add(
+            new GoneVersions.Mention(
+                mentioning.get(in.count()),
+                IdentityBlock.Kind.valueOf(in.name()),
+                Optional.ofNullable(in.bytes())
+                    .map(bytes -> Sighting.read(ByteBuffer.wrap(bytes)))
+                    .orElse(null)));
+      } else if (kind == LISTED) {
         event.add(
             new SiteEvent.Listed(
                 in.name(),
@@ -183,6 +290,8 @@ final class CompletenessCheck {
         event.stored.add(
             new SiteEvent.Stored(
                 in.name(),
+                new EntryRef(in.origin(), in.natural()),
+                in.count() == 1,
                 in.text(),
                 Optional.ofNullable(in.text()).map(Gap::valueOf).orElse(null),
                 Optional.ofNullable(in.bytes()).map(Correction::decode).orElse(null),
@@ -191,6 +300,9 @@ final class CompletenessCheck {
                 in.fixed(),
                 Optional.ofNullable(in.text()).map(Discrepancy::valueOf).orElse(null)));
       }
+    }
+    if (!siteAndStream.isEmpty()) {
+      outside.addInStream(siteAndStream.get(0), siteAndStream.get(1));
     }
     event.judge();
     long time = event.billableAt();

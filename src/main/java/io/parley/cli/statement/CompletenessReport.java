@@ -2,14 +2,17 @@ package io.parley.cli.statement;
 
 import io.parley.app.statement.Statement;
 import io.parley.app.view.Period;
+import io.parley.cli.statement.Finding.Level;
 import io.parley.cli.support.Units;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 
 /** What the manifests show about one period. */
 final class CompletenessReport {
@@ -31,11 +34,13 @@ final class CompletenessReport {
   /** False for a period that was closed by force, and is still going on. */
   final boolean hasEnded;
 
+  final boolean hasTime;
+
   private final Map<String, ManifestChains> sites;
-  private final boolean hasTime;
   private final long closed;
   private final long start;
   private long asked;
+  private long unlisted;
   private final Map<String, Map<Discrepancy, Named>> bySite = new HashMap<>();
   private final Map<String, Long> listed = new HashMap<>();
 
@@ -52,7 +57,10 @@ final class CompletenessReport {
     this.start = closed < period.start() ? 1 : Math.max(1, period.start());
   }
 
-  /** Whether an entry whose body is absent may belong to the period. */
+  /**
+   * Whether an entry whose body is absent counts against the period. If the view has a time, an
+   * earlier one can belong to it too, as a booking does.
+   */
   boolean mayHave(long recorded, boolean corrects) {
     return (hasTime || corrects) ? recorded >= start : period.has(recorded);
   }
@@ -70,72 +78,111 @@ final class CompletenessReport {
     listed.merge(site, 1L, Long::sum);
   }
 
+  boolean isAmong(Collection<Period> periods) {
+    return periods.stream().anyMatch(one -> one.start() == period.start());
+  }
+
+  /** Counts an entry that is gone and may be billed, but that no manifest lists. */
+  void countUnlisted() {
+    unlisted++;
+  }
+
   void add(String site, Discrepancy kind, String entry) {
     Named named =
         bySite
             .computeIfAbsent(site, first -> new EnumMap<>(Discrepancy.class))
             .computeIfAbsent(kind, first -> new Named());
     named.count += named.first.add(entry) ? 1 : 0;
-    if (named.first.size() > (kind.level == Discrepancy.Level.NOTE ? 3 : NAMED)) {
+    if (named.first.size() > (kind.level == Level.DOUBT ? 3 : NAMED)) {
       named.first.remove(named.first.last());
     }
   }
 
   void print(Findings findings) {
-    sites.forEach((site, chains) -> print(site, chains, findings));
+    sites.forEach(
+        (site, chains) -> {
+          String prefix = "site " + site + ": ";
+          bySite
+              .getOrDefault(site, Map.of())
+              .forEach((kind, named) -> findings.add(finding(prefix, kind, named)));
+          printChains(site, chains, findings);
+        });
+    if (!hasEnded) {
+      findings.ifStrict("the period has not ended, so it may get more entries", Cause.FORCED);
+    }
+    if (unlisted > 0 && !sites.isEmpty()) {
+      findings.ifStrict(
+          "%s gone and perhaps billed, but in no site's manifest"
+              .formatted(Units.entries(unlisted)),
+          Cause.OWN_ENTRIES);
+    }
   }
 
-  private void print(String site, ManifestChains chains, Findings findings) {
-    BiConsumer<Discrepancy.Level, String> say =
-        (level, text) -> findings.add(level, "site %s: %s".formatted(site, text));
-    Map<Discrepancy, Named> found = bySite.getOrDefault(site, Map.of());
-    found.forEach(
-        (kind, named) -> {
-          say.accept(kind.level, Units.entries(named.count) + " " + kind.text);
-          named.first.forEach(entry -> findings.add(kind.level, "  " + entry));
-          if (named.count > named.first.size()) {
-            findings.add(
-                kind.level,
-                "  and %s more".formatted(Units.number(named.count - named.first.size())));
-          }
-        });
+  private static Finding finding(String prefix, Discrepancy kind, Named named) {
+    List<String> details = new ArrayList<>(named.first);
+    if (named.count > named.first.size()) {
+      details.add("and %s more".formatted(Units.number(named.count - named.first.size())));
+    }
+    return new Finding(
+        kind.level, kind.causes(), prefix + Units.entries(named.count) + " " + kind.text, details);
+  }
 
-    long until = chains.completeUntil(start, hasEnded ? period.end() : 0, asked);
+  private void printChains(String site, ManifestChains chains, Findings findings) {
+    String prefix = "site " + site + ": ";
+    long end = hasEnded ? period.end() : 0;
+    long until = chains.completeUntil(start, end, asked);
     if (until == 0) {
-      say.accept(Discrepancy.Level.UNPROVED, "not proved: " + chains.shortfall(start));
+      findings.add(Level.UNPROVED, prefix + "not proved: " + chains.shortfall(start));
       return;
     }
+    if (hasTime && chains.completeUntil(1, end, asked) == 0) {
+      findings.add(
+          Level.DOUBT,
+          prefix + "its manifests have a gap before the period, which may hide a booking for it",
+          Cause.UNDATED);
+    }
     if (chains.replaced && chains.began() > start && chains.gaps().isEmpty()) {
-      say.accept(
-          Discrepancy.Level.UNPROVED,
-          "not proved: the policy has a replaced key of it, and no manifest is of an earlier database");
+      findings.add(
+          Level.UNPROVED,
+          prefix
+              + "not proved: the policy has a replaced key of it, and no manifest is of an earlier database",
+          Cause.RESTORED);
     } else if (chains.began() >= period.end() && !listed.containsKey(site)) {
-      say.accept(
-          Discrepancy.Level.PARTLY,
-          "its first manifest is later than the period, so it is not proved that it had no other database then");
+      findings.add(
+          Level.PARTLY,
+          prefix
+              + "its first manifest is later than the period, so it is not proved that it had no other database then",
+          Cause.RESTORED);
     }
     chains
         .gaps()
         .forEach(
             (to, from) -> {
               if (to > start && from < Math.max(closed, period.end())) {
-                say.accept(
-                    from <= start && to >= period.end()
-                        ? Discrepancy.Level.UNPROVED
-                        : Discrepancy.Level.PARTLY,
-                    "it was restored or replaced, so no manifest covers what it has lost between %s and %s"
-                        .formatted(ManifestChains.time(from), ManifestChains.time(to)));
+                findings.add(
+                    from <= start && to >= period.end() ? Level.UNPROVED : Level.PARTLY,
+                    prefix
+                        + "it was restored or replaced, so no manifest covers what it has lost between %s and %s"
+                            .formatted(ManifestChains.time(from), ManifestChains.time(to)),
+                    Cause.RESTORED);
               }
             });
-    say.accept(
-        Discrepancy.Level.NOTE,
-        "its manifests%s reach %s, and list %s for this period, corrections included%s"
-            .formatted(
-                chains.began() > start
-                    ? ", the first written at %s,".formatted(ManifestChains.time(chains.began()))
-                    : "",
-                ManifestChains.time(until),
-                Units.entries(listed.getOrDefault(site, 0L)),
-                hasEnded ? "" : ". The period has not ended"));
+    findings.note(
+        prefix
+            + "its manifests%s reach %s, and list %s for this period, corrections included%s"
+                .formatted(
+                    chains.began() > start
+                        ? ", the first written at %s,"
+                            .formatted(ManifestChains.time(chains.began()))
+                        : "",
+                    ManifestChains.time(until),
+                    Units.entries(listed.getOrDefault(site, 0L)),
+                    hasEnded ? "" : ". The period has not ended"));
+    if (findings.isStrict()) {
+      findings.note(
+          prefix
+              + "it lists only %s, so nothing shows what it keeps in other streams"
+                  .formatted(String.join(", ", chains.streams)));
+    }
   }
 }

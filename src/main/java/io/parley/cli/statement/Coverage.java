@@ -1,23 +1,28 @@
 package io.parley.cli.statement;
 
+import io.parley.app.statement.Chain;
 import io.parley.app.statement.Heading;
 import io.parley.app.statement.Statement;
 import io.parley.app.statement.Summary;
 import io.parley.app.view.Correction;
+import io.parley.app.view.Fate;
 import io.parley.app.view.index.ViewRow;
 import io.parley.app.view.rows.Key;
+import io.parley.cli.statement.Finding.Level;
 import io.parley.cli.statement.LoggedRows.Cut;
 import io.parley.cli.support.Units;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.Entry;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The parts of the logs that one statement has read, and what the source lacks of them. */
 final class Coverage {
@@ -34,15 +39,29 @@ final class Coverage {
   /** Only the latest is kept, because the rows of an identity come together. */
   private final Map<Key, Integer> goneIdentities = new HashMap<>();
 
+  /** The last statement of an earlier period that was made before it. */
+  private final @Nullable Summary ofEarlierPeriod;
+
+  /** Why the entries are gone that it may bill. */
+  private final Set<Gap> billedGaps = EnumSet.noneOf(Gap.class);
+
+  private long expiredBefore;
   private long billable;
   private long billableUnseen;
   private long creditable;
   private long newCorrections;
 
   /**
-   * @param earlier the period's statements before it
+   * @param before the view's statements before it
    */
-  Coverage(StoredStatement stored, List<Statement> earlier, Map<Origin, SignedLog> logs) {
+  Coverage(StoredStatement stored, Chain before, Map<Origin, SignedLog> logs) {
+    List<Statement> earlier = before.of(stored.statement.period());
+    this.ofEarlierPeriod =
+        before.all().stream()
+            .filter(one -> one.period().start() < stored.statement.period().start())
+            .reduce((first, second) -> second)
+            .map(Statement::summary)
+            .orElse(null);
     this.summary = stored.statement.summary();
     this.stored = stored;
     this.logs = logs;
@@ -92,12 +111,18 @@ final class Coverage {
     if (!isNew(row) || isBeforePeriod(time)) {
       return;
     }
+    if ((why == Gap.EXPIRED || why == Gap.NOT_STORED)
+        && isOfEarlierPeriod(row.stamp().origin(), row.sequence(), time)) {
+      expiredBefore++;
+      return;
+    }
     gaps.merge(why, 1L, Long::sum);
     Key identity = row.identity();
     if (time >= summary.figures().earliest()
         && (identity == null
             || stored.listed(identity) > goneIdentities.getOrDefault(identity, 0))) {
       billable++;
+      billedGaps.add(why);
       if (identity != null) {
         goneIdentities.keySet().retainAll(Set.of(identity));
         goneIdentities.merge(identity, 1, Integer::sum);
@@ -117,6 +142,19 @@ final class Coverage {
   private boolean isBeforePeriod(long timestamp) {
     return summary.heading().definition().time() == null
         && timestamp < Math.min(summary.heading().period().start(), summary.figures().earliest());
+  }
+
+  /**
+   * Whether ordinary retention explains an expired entry: it is older than all that the statement
+   * bills, the statement has lost nothing, and that of an earlier period has read it.
+   */
+  private boolean isOfEarlierPeriod(Origin origin, long sequence, long timestamp) {
+    return ofEarlierPeriod != null
+        && timestamp < summary.figures().earliest()
+        && !summary.partial()
+        && summary.account().total().count(Fate.LOST) == 0
+        && ofEarlierPeriod.logs().stream()
+            .anyMatch(log -> log.origin().equals(origin) && sequence < log.size());
   }
 
   private long signedSize(Origin origin) {
@@ -164,6 +202,13 @@ final class Coverage {
             findings.differs(
                 "the summary's version and size of log %s name different entries"
                     .formatted(origin)));
+    if (expiredBefore > 0) {
+      findings.add(
+          Level.DOUBT,
+          "%s expired or cut, older than all that it bills, and taken to be of earlier periods"
+              .formatted(Units.entries(expiredBefore)),
+          Cause.EXPIRED);
+    }
     if (gaps.isEmpty()) {
       return;
     }
@@ -180,6 +225,27 @@ final class Coverage {
       findings.lags(sentence + ". Try again later, or at a node that has them");
     } else {
       findings.unchecked(sentence);
+      nameCauses(findings);
+    }
+  }
+
+  /** Accepting one reason why bodies are gone must not excuse another. */
+  private void nameCauses(Findings findings) {
+    if (billedGaps.contains(Gap.ERASED)) {
+      findings.ifStrict("it may bill entries that are erased now", Cause.ERASED);
+    } else if (gaps.containsKey(Gap.ERASED)) {
+      findings.ifStrict(
+          "it has read erased entries, and does not bill them",
+          Cause.ERASED,
+          Cause.ERASED_BY_SITE,
+          Cause.ERASED_BY_HQ);
+    }
+    Set<Gap> expiries = EnumSet.of(Gap.EXPIRED, Gap.LOST, Gap.CUT, Gap.NOT_STORED);
+    if (billableUnseen > 0 || billedGaps.stream().anyMatch(expiries::contains)) {
+      findings.ifStrict("it may bill entries that have expired since", Cause.EXPIRED);
+    } else if (gaps.keySet().stream().anyMatch(expiries::contains)) {
+      findings.ifStrict(
+          "it has read expired entries, and does not bill them", Cause.EXPIRED, Cause.LOST);
     }
   }
 
@@ -187,7 +253,10 @@ final class Coverage {
     Summary.Log before = readBefore.get(log.origin());
     long from = before == null ? 0 : before.size();
     long below = Math.min(log.size(), cut.size()) - from;
-    if (below > 0 && !isBeforePeriod(cut.latest())) {
+    boolean matters = below > 0 && !isBeforePeriod(cut.latest());
+    if (matters && isOfEarlierPeriod(log.origin(), from + below - 1, cut.latest())) {
+      expiredBefore += below;
+    } else if (matters) {
       gaps.merge(Gap.CUT, below, Long::sum);
       billableUnseen += cut.latest() >= summary.figures().earliest() ? below : 0;
     }

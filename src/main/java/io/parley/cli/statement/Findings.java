@@ -1,11 +1,13 @@
 package io.parley.cli.statement;
 
 import io.parley.app.view.rows.Bytes;
+import io.parley.cli.statement.Finding.Level;
 import io.parley.cli.support.Exit;
 import io.parley.cli.support.Terminal;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Optional;
 
 /** What recomputing has shown about one statement, in sentences. */
 final class Findings {
@@ -26,17 +28,19 @@ final class Findings {
     }
   }
 
-  private final ExternalSort sort;
-  private final List<Differences> differences = new ArrayList<>();
-  private final List<String> unchecked = new ArrayList<>();
-  private final List<String> notes = new ArrayList<>();
-  private final List<String> leftOut = new ArrayList<>();
-  private final List<String> unproved = new ArrayList<>();
-  private boolean lags;
-  private boolean unsigned;
+  /** What follows from a body that is gone. Other findings say why it is gone. */
+  private static final List<Cause> ANY_REMOVAL =
+      List.of(Cause.ERASED, Cause.EXPIRED, Cause.ERASED_BY_SITE, Cause.ERASED_BY_HQ, Cause.LOST);
 
-  Findings(ExternalSort sort) {
+  private final ExternalSort sort;
+  private final Strictness strictness;
+  private final List<Differences> differences = new ArrayList<>();
+  private final List<Finding> findings = new ArrayList<>();
+  private boolean lags;
+
+  Findings(ExternalSort sort, Strictness strictness) {
     this.sort = sort;
+    this.strictness = strictness;
   }
 
   /** Reserves the next place in the output. */
@@ -51,14 +55,14 @@ final class Findings {
     reserve().add(sentence);
   }
 
-  /** Something can be neither confirmed nor refuted. */
+  /** Something can be neither confirmed nor refuted, because bodies are gone. */
   void unchecked(String sentence) {
-    unchecked.add(sentence);
+    add(new Finding(Level.PARTLY, ANY_REMOVAL, sentence, List.of()));
   }
 
   /** The same, because the source does not have something yet. */
   void lags(String sentence) {
-    unchecked.add(sentence);
+    add(Level.PARTLY, sentence);
     lags = true;
   }
 
@@ -66,68 +70,131 @@ final class Findings {
     return lags;
   }
 
-  /** An entry lacks the site's signature that the user requires. */
-  void lacksSignatures() {
-    unsigned = true;
+  boolean isStrict() {
+    return strictness.strict();
   }
 
-  /** Adds what the manifests of sites show. */
-  void add(Discrepancy.Level level, String sentence) {
-    List<String> sentences =
-        switch (level) {
-          case FAILED -> leftOut;
-          case UNPROVED -> unproved;
-          case PARTLY -> unchecked;
-          case NOTE -> notes;
-        };
-    sentences.add(sentence);
+  void add(Finding finding) {
+    findings.add(finding);
+  }
+
+  void add(Level level, String sentence, Cause... causes) {
+    add(new Finding(level, List.of(causes), sentence, List.of()));
+  }
+
+  /** Adds a doubt that only a strict run prints, because other lines tell the others enough. */
+  void ifStrict(String sentence, Cause... causes) {
+    if (isStrict()) {
+      add(Level.DOUBT, sentence, causes);
+    }
   }
 
   void note(String sentence) {
-    notes.add(sentence);
+    add(Level.NOTE, sentence);
   }
 
   boolean hasDifferences() {
     return differences.stream().anyMatch(some -> some.size() > 0);
   }
 
+  private Optional<Cause> excuse(Finding finding) {
+    return finding.causes().stream().filter(strictness.accepted()::contains).findFirst();
+  }
+
+  /** The level of the worst finding that is not excused. */
+  private Level worst() {
+    return findings.stream()
+        .filter(one -> excuse(one).isEmpty())
+        .map(Finding::level)
+        .min(Comparator.naturalOrder())
+        .orElse(Level.NOTE);
+  }
+
+  private boolean isUnproved() {
+    return worst().compareTo(isStrict() ? Level.DOUBT : Level.BILLED_AND_GONE) <= 0;
+  }
+
+  private boolean hasExcuses() {
+    return findings.stream().anyMatch(one -> excuse(one).isPresent());
+  }
+
   /**
-   * Prints a verdict, and the sentences below it.
+   * Prints a statement's verdict, and the sentences below it.
    *
    * @param extent how much was recomputed
    */
   Exit print(Terminal terminal, String statement, String extent) {
-    boolean doubtful = !unproved.isEmpty() && !lags;
-    Exit exit =
-        (hasDifferences() || unsigned || !leftOut.isEmpty() || doubtful)
-            ? Exit.FAILED
-            : lags ? Exit.BEHIND : Exit.OK;
+    Level worst = worst();
+    Exit exit = Exit.FAILED;
+    String verdict;
     if (hasDifferences()) {
-      terminal.print("FAILED %s: it differs from the log".formatted(statement));
-    } else if (!leftOut.isEmpty()) {
-      terminal.print(
-          "FAILED %s: the period leaves out what a site has signed".formatted(statement));
-    } else if (unsigned) {
-      terminal.print(
+      verdict = "FAILED %s: it differs from the log".formatted(statement);
+    } else if (worst == Level.LEFT_OUT) {
+      verdict = "FAILED %s: the period leaves out what a site has signed".formatted(statement);
+    } else if (worst == Level.UNSIGNED) {
+      verdict =
           "FAILED %s: a site's signature is required, but is not proved for all entries"
-              .formatted(statement));
-    } else if (doubtful) {
-      terminal.print(
-          "NOT PROVED %s: %s, but it is not proved that nothing was left out"
-              .formatted(statement, extent));
-    } else if (unchecked.isEmpty()) {
-      terminal.print("ok %s: %s; every line and the summary match".formatted(statement, extent));
-    } else {
-      terminal.print(
+              .formatted(statement);
+    } else if (isUnproved() && !lags) {
+      // Scripts that were written for --require-complete expect the code of a failure.
+      exit = worst == Level.UNPROVED && !isStrict() ? Exit.FAILED : Exit.UNPROVED;
+      verdict =
+          "NOT PROVED %s: %s; nothing contradicts it, but the proof is not full"
+              .formatted(statement, extent);
+    } else if (lags || worst == Level.PARTLY) {
+      exit = lags ? Exit.BEHIND : Exit.OK;
+      verdict =
           "%s %s: %s; nothing contradicts it, but it is not fully proved"
-              .formatted(lags ? "INCOMPLETE" : "PARTLY CHECKED", statement, extent));
+              .formatted(lags ? "INCOMPLETE" : "PARTLY CHECKED", statement, extent);
+    } else {
+      exit = Exit.OK;
+      verdict =
+          hasExcuses()
+              ? "ACCEPTED %s: %s; it is proved, except for the causes that you accept"
+                  .formatted(statement, extent)
+              : "ok %s: %s; every line and the summary match".formatted(statement, extent);
     }
+    terminal.print(verdict);
+    printSentences(terminal);
+    return exit;
+  }
+
+  /** Prints doubts that concern no single statement below a heading, unless there are none. */
+  Exit printDoubts(Terminal terminal, String heading) {
+    if (!findings.isEmpty()) {
+      String verdict = isUnproved() ? "NOT PROVED" : hasExcuses() ? "ACCEPTED" : "note:";
+      terminal.print(verdict + " " + heading);
+      printSentences(terminal);
+    }
+    return isUnproved() ? Exit.UNPROVED : Exit.OK;
+  }
+
+  private void printSentences(Terminal terminal) {
     for (Differences some : differences) {
       some.sentences.forEachGroup("", all -> all.forEach(in -> terminal.print("  " + in.name())));
     }
-    Stream.of(leftOut, unproved, unchecked, notes)
-        .flatMap(List::stream)
-        .forEach(sentence -> terminal.print("  " + sentence));
-    return exit;
+    findings.sort(Comparator.comparing(Finding::level));
+    for (Finding one : findings) {
+      terminal.print("  " + one.sentence() + tag(one));
+      one.details().forEach(detail -> terminal.print("    " + detail));
+    }
+  }
+
+  /** Names what {@code --accept} takes for a finding. */
+  private String tag(Finding finding) {
+    if (!isStrict() || finding.causes().isEmpty()) {
+      return "";
+    }
+    Optional<Cause> excuse = excuse(finding);
+    if (excuse.isPresent()) {
+      return " [accepted: %s]".formatted(excuse.get().label());
+    }
+    // If several causes would do, the one that another finding needs anyway is the one to name.
+    Cause named =
+        finding.causes().stream()
+            .filter(cause -> findings.stream().anyMatch(one -> one.causes().equals(List.of(cause))))
+            .findFirst()
+            .orElse(finding.causes().get(0));
+    return " [cause: %s]".formatted(named.label());
   }
 }

@@ -15,11 +15,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
 
 /** Sorts what statements list among the rows, and gives it back to them one event at a time. */
 final class ListedIdentities {
   private final LoggedStatements source;
   private final ExternalSort.Section events;
+  private final @Nullable CompletenessCheck check;
   private final List<StoredStatement> all = new ArrayList<>();
   private final List<StoredStatement> showing = new ArrayList<>();
   private final Map<String, Function<Lookup, List<IdentityBlock>>> byId = new HashMap<>();
@@ -36,9 +38,17 @@ final class ListedIdentities {
     boolean lacksAny() {
       return lacksAny;
     }
+
+    /** Whether statements have billed the event that is being shown, but none of this period. */
+    boolean isBilledOutside(Period period) {
+      return !showing.isEmpty()
+          && showing.stream().noneMatch(one -> one.statement.period().start() == period.start());
+    }
   }
 
-  ListedIdentities(LoggedStatements source, ExternalSort.Section events) {
+  ListedIdentities(
+      LoggedStatements source, ExternalSort.Section events, @Nullable CompletenessCheck check) {
+    this.check = check;
     this.source = source;
     this.events = events;
   }
@@ -46,7 +56,7 @@ final class ListedIdentities {
   /** As {@link StoredStatement#read}. */
   boolean read(StoredStatement stored, LongPredicate wanted) {
     all.add(stored);
-    boolean whole = stored.read(source, block -> add(block, wanted));
+    boolean whole = stored.read(source, block -> add(stored.statement.period(), block, wanted));
     byId.put(
         stored.statement.id(),
         lookup -> {
@@ -56,7 +66,7 @@ final class ListedIdentities {
     return whole;
   }
 
-  /** Reads the remaining statements. Of other periods, only repeated identities can matter. */
+  /** Reads the remaining statements. Of other periods, only repeated or gone entries can matter. */
   void readOthers(List<Period> periods, LongPredicate mayRepeat) {
     for (Statement other : source.chain().all()) {
       Period period = other.period();
@@ -76,7 +86,14 @@ final class ListedIdentities {
     }
   }
 
-  private void add(IdentityBlock block, LongPredicate wanted) {
+  private void add(Period period, IdentityBlock block, LongPredicate wanted) {
+    if (check != null) {
+      check.add(period, block);
+    }
+    // What corrections have done is recomputed from the log.
+    if (block.kind() != IdentityBlock.Kind.BILLED) {
+      return;
+    }
     for (int i = 0; i < block.hashes().length; i++) {
       long hash = block.hashes()[i];
       if (wanted.test(hash)) {

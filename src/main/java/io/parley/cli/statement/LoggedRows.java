@@ -111,10 +111,13 @@ final class LoggedRows {
     boolean corrects = Correction.in(header).isPresent();
     if (corrects || header.header().identity() != null) {
       long hash = IdentitySet.hash(ViewRow.eventOf(header));
-      FixedBitSet filter = corrects || mayHave(seen, hash) ? repeated : seen;
-      filter.set(Math.floorMod(hash, filter.length()));
-      filter.set(Math.floorMod(hash >> Integer.SIZE, filter.length()));
+      set(corrects || mayHave(seen, hash) ? repeated : seen, hash);
     }
+  }
+
+  private static void set(FixedBitSet filter, long hash) {
+    filter.set(Math.floorMod(hash, filter.length()));
+    filter.set(Math.floorMod(hash >> Integer.SIZE, filter.length()));
   }
 
   private static boolean mayHave(FixedBitSet filter, long hash) {
@@ -122,7 +125,10 @@ final class LoggedRows {
         && filter.get(Math.floorMod(hash >> Integer.SIZE, filter.length()));
   }
 
-  /** False if the event with this hash has neither two entries nor a correction. */
+  /**
+   * False if the event with this hash has neither two entries nor a correction. After {@link
+   * #read}, it is also true for an entry without a body, which only a statement can place.
+   */
   boolean mayRepeat(long hash) {
     return mayHave(repeated, hash);
   }
@@ -179,6 +185,7 @@ final class LoggedRows {
     }
     Bytes.Writer out = new Bytes.Writer(256);
     if (gap != null) {
+      set(repeated, hash);
       out.natural(GONE).bytes(entry.canonical()).text(gap.name());
     } else if (reading == null && !needed) {
       out.natural(SKIPPED).bytes(entry.canonical());

@@ -28,6 +28,7 @@ final class LoggedStatements {
   private final Map<String, EntryRef> seals = new HashMap<>();
   private final List<Statement> unsealed = new ArrayList<>();
   private final Chain chain;
+  private final StatementReads reads;
   private boolean hasGaps;
 
   /** Reads the view's stream of statements in every log. */
@@ -40,6 +41,7 @@ final class LoggedStatements {
       hasGaps |= cut > 0;
     }
     this.chain = Chain.of(unsealed.stream().map(this::completed).toList());
+    this.reads = new StatementReads(chain);
   }
 
   private void note(SignedLog.Item item) {
@@ -96,6 +98,10 @@ final class LoggedStatements {
 
   Chain chain() {
     return chain;
+  }
+
+  StatementReads reads() {
+    return reads;
   }
 
   /** Whether entries of statements may be among those that the source does not have. */

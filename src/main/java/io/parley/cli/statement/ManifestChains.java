@@ -32,6 +32,9 @@ final class ManifestChains {
   /** Whether the policy shows that the site has had more than one database. */
   final boolean replaced;
 
+  /** The patterns that its manifests list. */
+  final Set<String> streams = new TreeSet<>();
+
   ManifestChains(boolean replaced) {
     this.replaced = replaced;
   }
@@ -42,6 +45,7 @@ final class ManifestChains {
     byTime.put(
         from.time(),
         new Link(manifest.previous(), manifest.since(), manifest.until(), from.skew(), listsView));
+    streams.addAll(manifest.streams());
     starts.add(manifest.started());
     erased = Math.max(erased, manifest.erased());
     lost = Math.max(lost, manifest.lost());

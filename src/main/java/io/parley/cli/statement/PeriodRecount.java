@@ -1,5 +1,6 @@
 package io.parley.cli.statement;
 
+import io.parley.app.statement.Account;
 import io.parley.app.statement.Billing;
 import io.parley.app.statement.Chain;
 import io.parley.app.statement.Heading;
@@ -37,7 +38,8 @@ final class PeriodRecount {
       SiteProofs proofs,
       ListedIdentities listed,
       ExternalSort byKey,
-      @Nullable CompletenessCheck completeness) {}
+      @Nullable CompletenessCheck completeness,
+      Strictness strictness) {}
 
   final Heading heading;
   final List<Recount> recounts = new ArrayList<>();
@@ -49,6 +51,7 @@ final class PeriodRecount {
   private final Billing nextForRepeats;
   private final boolean needsEarlier;
   private final @Nullable CompletenessReport completeness;
+  private final Strictness strictness;
   private long unbilled;
   private long uncredited;
 
@@ -56,6 +59,7 @@ final class PeriodRecount {
     this.heading = closed.get(0).heading();
     this.closed = closed;
     this.number = number;
+    this.strictness = pass.strictness();
     this.lists = pass.listed().new Lookup();
     this.originals = pass.byKey().new Section();
     this.completeness =
@@ -101,7 +105,7 @@ final class PeriodRecount {
     return new Recount(
         stored,
         Recomputation.definition(pass.statements().chain(), heading),
-        new Coverage(stored, earlier, pass.logs()),
+        new Coverage(stored, pass.statements().chain().before(statement), pass.logs()),
         pass.statements(),
         new StatementSigners(pass.proofs(), statement.summary(), originals),
         keyed,
@@ -199,12 +203,16 @@ final class PeriodRecount {
         "signers of " + period,
         copies -> StatementSigners.addCopies(copies, at -> recounts.get(at - 1).signers));
     terminal.print("definition: " + heading.definition().json());
+    if (completeness != null) {
+      DefinitionText.lines(heading.definition()).forEach(terminal::print);
+    }
     Exit exit = Exit.OK;
     for (Recount recount : recounts.subList(number == null ? 0 : number - 1, recounts.size())) {
       try (ExternalSort sentences = new ExternalSort(workspace)) {
-        Findings findings = new Findings(sentences);
+        Findings findings = new Findings(sentences, strictness);
         if (completeness != null && recount.equals(recounts.get(recounts.size() - 1))) {
           completeness.print(findings);
+          addDoubts(findings);
         }
         exit = exit.worst(report(recount, rows, findings, terminal));
       }
@@ -223,6 +231,37 @@ final class PeriodRecount {
               .formatted(Units.entries(uncredited), period));
     }
     return exit;
+  }
+
+  /** Adds what keeps the period from a full proof, apart from the entries of sites. */
+  private void addDoubts(Findings findings) {
+    if (unbilled + uncredited > 0) {
+      findings.ifStrict("a supplement is due; close the period again");
+    }
+    Summary last = closed.get(closed.size() - 1).summary();
+    if (!closed.stream().allMatch(Statement::isSealed)) {
+      findings.ifStrict("it is not final in this source; try again later");
+    }
+    if (!last.missing().isEmpty()) {
+      findings.ifStrict("entries of those that it did not wait for may be absent", Cause.FORCED);
+    }
+    if (closed.stream().anyMatch(one -> one.summary().partial())) {
+      findings.ifStrict("the period may have lost entries before they were billed", Cause.LOST);
+    }
+    Account all =
+        closed.stream().map(one -> one.summary().account()).reduce(Account.EMPTY, Account::plus);
+    Fates own = all.anywhere().plus(all.bySite().getOrDefault(Account.OWN, Fates.NONE));
+    addLeftOut(findings, own.count(Fate.REJECTED), "rejected", Cause.REJECTED);
+    addLeftOut(findings, own.count(Fate.CONFLICT), "in conflict", Cause.CONFLICT);
+    addLeftOut(findings, own.count(Fate.ERASED), "erased", Cause.ERASED_BY_HQ);
+    addLeftOut(findings, own.count(Fate.LOST), "lost", Cause.LOST);
+  }
+
+  private static void addLeftOut(Findings findings, long count, String fate, Cause cause) {
+    if (count > 0) {
+      findings.ifStrict(
+          "the period leaves out %s of no site as %s".formatted(Units.entries(count), fate), cause);
+    }
   }
 
   private static Exit report(

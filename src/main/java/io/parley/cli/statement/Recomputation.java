@@ -52,6 +52,7 @@ public final class Recomputation {
   private final Set<Period> due = new TreeSet<>(Comparator.comparingLong(Period::start));
   private Exit exit = Exit.OK;
   private boolean several;
+  private Strictness strictness = Strictness.LENIENT;
   private OptionalLong completeAt = OptionalLong.empty();
 
   /** Finds the statements of a view. */
@@ -76,6 +77,16 @@ public final class Recomputation {
    */
   public void requireComplete(long now) {
     completeAt = OptionalLong.of(now);
+  }
+
+  /**
+   * Demands a full proof, which includes {@link #requireComplete}.
+   *
+   * @param accepted the causes that may keep it from being full
+   */
+  public void requireFullProof(long now, Set<Cause> accepted) {
+    requireComplete(now);
+    strictness = new Strictness(true, accepted);
   }
 
   /**
@@ -114,10 +125,22 @@ public final class Recomputation {
   private void reportUnclosed(Period period) {
     boolean skipped =
         statements.chain().all().stream().anyMatch(one -> one.period().start() >= period.end());
+    String text =
+        period.name() + " has entries of sites, but no statement in this source; close it";
+    if (!strictness.strict()) {
+      terminal.print((skipped ? "NOT PROVED " : "note: ") + text);
+      exit = exit.worst(skipped ? Exit.FAILED : Exit.OK);
+      return;
+    }
+    boolean accepted = strictness.accepted().contains(Cause.OTHER_PERIOD);
     terminal.print(
-        "%s %s has entries of sites, but no statement in this source; close it"
-            .formatted(skipped ? "NOT PROVED" : "note:", period.name()));
-    exit = exit.worst(skipped ? Exit.FAILED : Exit.OK);
+        "%s %s [%s: %s]"
+            .formatted(
+                accepted ? "ACCEPTED" : "NOT PROVED",
+                text,
+                accepted ? "accepted" : "cause",
+                Cause.OTHER_PERIOD.label()));
+    exit = exit.worst(accepted ? Exit.OK : Exit.UNPROVED);
   }
 
   /** A period that cannot be recomputed does not stop the others. */
@@ -139,16 +162,19 @@ public final class Recomputation {
     try (ExternalSort byKey = new ExternalSort(workspace)) {
       List<PeriodRecount> periods = new ArrayList<>();
       LoggedRows rows;
+      CompletenessCheck check;
       try (ExternalSort byEvent = new ExternalSort(workspace);
           ExternalSort ofSites = new ExternalSort(workspace)) {
         ExternalSort.Section events = byEvent.new Section();
-        ListedIdentities listed = new ListedIdentities(statements, events);
-        CompletenessCheck check =
+        check =
             completeAt.isEmpty()
                 ? null
-                : new CompletenessCheck(proofs, definition, ofSites, completeAt.getAsLong());
+                : new CompletenessCheck(
+                    proofs, definition, statements.reads(), ofSites, completeAt.getAsLong());
+        ListedIdentities listed = new ListedIdentities(statements, events, check);
         var pass =
-            new PeriodRecount.Pass(logs, statements, definition, proofs, listed, byKey, check);
+            new PeriodRecount.Pass(
+                logs, statements, definition, proofs, listed, byKey, check, strictness);
         closed.forEach(some -> attempt(() -> periods.add(new PeriodRecount(pass, some, number))));
         if (periods.isEmpty()) {
           return;
@@ -156,6 +182,14 @@ public final class Recomputation {
         rows = bill(pass, periods, events);
       }
       periods.forEach(period -> exit = exit.worst(period.print(rows, workspace, terminal)));
+      if (check != null) {
+        Findings rest = new Findings(byKey, strictness);
+        check.outside.print(rest);
+        if (strictness.strict() && !proofs.hasKeys()) {
+          rest.note("the policy names no site, so nothing shows what a site has recorded");
+        }
+        exit = exit.worst(rest.printDoubts(terminal, "what lies outside these statements"));
+      }
     }
   }
 
@@ -164,11 +198,14 @@ public final class Recomputation {
     List<Recount> recounts = periods.stream().flatMap(period -> period.recounts.stream()).toList();
     List<Period> wanted = periods.stream().map(period -> period.heading.period()).toList();
     Consumer<Entry> observer = header -> recounts.forEach(each -> each.coverage.header(header));
+    if (pass.completeness() != null) {
+      observer = observer.andThen(pass.completeness()::header);
+    }
     var rows =
         new LoggedRows(logs.values(), pass.view(), events, workspace.bufferBytes / 2, observer);
-    pass.listed().readOthers(wanted, rows::mayRepeat);
     rows.read(
         time -> wanted.stream().anyMatch(period -> period.has(time)), proofs, pass.completeness());
+    pass.listed().readOthers(wanted, rows::mayRepeat);
     if (pass.completeness() != null) {
       pass.completeness().run(logs, rows, statements.chain().last().orElseThrow().summary());
       due.addAll(pass.completeness().duePeriods());

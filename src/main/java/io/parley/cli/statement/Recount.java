@@ -6,6 +6,7 @@ import io.parley.app.statement.Heading;
 import io.parley.app.statement.Summary;
 import io.parley.app.statement.Tally;
 import io.parley.app.view.EventTime;
+import io.parley.app.view.Period;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.index.ViewRow;
 import io.parley.app.view.rows.Key;
@@ -193,11 +194,29 @@ final class Recount {
 
   void addGone(ViewRow row, Copies copies, Gap why, LoggedRows rows) {
     rejectedAtMost++;
-    coverage.unknown(row, why);
+    if (!isOfOtherPeriod(row, copies, why)) {
+      coverage.unknown(row, why);
+    }
     if (copies.corrections().stream().anyMatch(coverage::isNew)
         || doubts.mayBeVoidedUnseen(row, rows)) {
       coverage.unknownCredit(row, why);
     }
+  }
+
+  /**
+   * Whether another period's statement answers for an entry that is gone, and this one does not.
+   */
+  private boolean isOfOtherPeriod(ViewRow row, Copies copies, Gap why) {
+    Key identity = row.identity();
+    if (identity == null
+        || why.isLag()
+        || !copies.equals(Copies.NONE)
+        || stored.listed(identity) > 0) {
+      return false;
+    }
+    List<Period> admitting = statements.reads().admitting(row.ref(), why, null);
+    return lists.isBilledOutside(heading.period())
+        || (!admitting.isEmpty() && !admitting.contains(heading.period()));
   }
 
   /** Call it after {@link #check}. If entries are gone, the rules that it names tell. */

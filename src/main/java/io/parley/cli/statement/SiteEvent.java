@@ -2,7 +2,10 @@ package io.parley.cli.statement;
 
 import io.parley.app.statement.Manifest;
 import io.parley.app.view.Correction;
+import io.parley.app.view.Period;
+import io.parley.app.view.ViewDefinition;
 import io.parley.crdt.Origin;
+import io.parley.replica.EntryRef;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,6 +41,8 @@ final class SiteEvent {
    */
   record Stored(
       String name,
+      EntryRef ref,
+      boolean hasIdentity,
       @Nullable String site,
       @Nullable Gap gap,
       @Nullable Correction correction,
@@ -46,11 +51,22 @@ final class SiteEvent {
       long time,
       @Nullable Discrepancy unread) {}
 
+  /** What the events of one check share. */
+  record Context(
+      ViewDefinition view,
+      Map<String, ManifestChains> sites,
+      List<CompletenessReport> reports,
+      StatementReads reads,
+      OutsideEntries outside) {}
+
   static final long NO_TIME = Long.MIN_VALUE;
 
   /** In the order of the log. */
   final List<Stored> stored = new ArrayList<>();
 
+  final GoneVersions gone;
+
+  private final Context context;
   private final Map<List<?>, List<Listed>> listed = new LinkedHashMap<>();
   private final Map<String, ManifestChains> sites;
   private final List<CompletenessReport> reports;
@@ -58,9 +74,11 @@ final class SiteEvent {
   /** When the site wrote its latest correction that has no signed copy here. */
   private long absentCorrection;
 
-  SiteEvent(Map<String, ManifestChains> sites, List<CompletenessReport> reports) {
-    this.sites = sites;
-    this.reports = reports;
+  SiteEvent(Context context) {
+    this.context = context;
+    this.sites = context.sites();
+    this.reports = context.reports();
+    this.gone = new GoneVersions(stored, context.reads());
   }
 
   static String name(String stream, Origin origin, long sequence, long time) {
@@ -78,17 +96,9 @@ final class SiteEvent {
   void judge() {
     listed.values().forEach(this::find);
     List<Stored> signed = stored.stream().filter(one -> one.site() != null).toList();
-    for (Stored one : signed) {
-      String site = Objects.requireNonNull(one.site());
-      long last = chainsOf(site).last();
-      for (CompletenessReport report : reports) {
-        if (one.unread() != null && has(report, one)) {
-          report.add(site, one.unread(), one.name());
-        }
-        if (last > 0 && one.recorded() > last && report.hasEnded && has(report, one)) {
-          report.add(site, Discrepancy.UNLISTED, one.name());
-        }
-      }
+    signed.forEach(this::account);
+    if (signed.isEmpty() && listed.isEmpty()) {
+      reports.stream().filter(gone::mayBeBilledIn).forEach(CompletenessReport::countUnlisted);
     }
     for (int i = 0; i < stored.size() && !signed.isEmpty(); i++) {
       Discrepancy kind = change(stored.get(i), stored.subList(i + 1, stored.size()));
@@ -102,6 +112,60 @@ final class SiteEvent {
     }
   }
 
+  /** Reports an entry that its site has signed, if the view keeps it out of the statements. */
+  private void account(Stored one) {
+    String site = Objects.requireNonNull(one.site());
+    long last = chainsOf(site).last();
+    for (CompletenessReport report : reports) {
+      if (last > 0 && one.recorded() > last && report.hasEnded && has(report, one)) {
+        report.add(site, Discrepancy.UNLISTED, one.name());
+      }
+    }
+    if (one.time() == NO_TIME || isCorrectedBySite(one)) {
+      return;
+    }
+    Period period = context.view().periodAt(one.time());
+    boolean reported = false;
+    for (CompletenessReport report : reports) {
+      reported |= has(report, one);
+      if (one.unread() != null && (has(report, one) || mayBeMisplaced(one, period, report))) {
+        report.add(site, one.unread(), one.name());
+      }
+    }
+    if (!reported && !context.reads().hasRead(period, one.ref())) {
+      context.outside().addUnread(site, one.time(), one.recorded());
+    }
+  }
+
+  private boolean isCorrectedBySite(Stored one) {
+    Correction own = one.correction();
+    for (Stored other : stored) {
+      Correction later = other.correction();
+      if (later != null
+          && other.site() != null
+          && other.recorded() > one.recorded()
+          && (own == null
+              ? later.content() == one.content() || later.appended() == one.recorded()
+              : later.isOfEventOf(own))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Whether an entry that is skipped or rejected in another period may truly be of this one. The
+   * view dates it by its append if it cannot read its time, and a formula can give it any time.
+   */
+  private boolean mayBeMisplaced(Stored one, Period period, CompletenessReport report) {
+    Correction correction = one.correction();
+    long appended = correction == null ? one.recorded() : correction.appended();
+    return report.hasTime
+        && report.mayHave(appended, false)
+        && !report.isLater(appended)
+        && (one.time() == appended || (context.outside().computesTime() && !period.has(appended)));
+  }
+
   /**
    * The time at which the event counts as its site has left it, or else at which a missing one was
    * recorded. It is {@link #NO_TIME} if there is nothing to bill.
@@ -109,7 +173,9 @@ final class SiteEvent {
   long billableAt() {
     if (stored.isEmpty()) {
       List<Listed> all = listed.values().stream().flatMap(List::stream).toList();
-      return absence(all) == Discrepancy.MISSING ? all.get(0).item().time() : NO_TIME;
+      return !all.isEmpty() && absence(all) == Discrepancy.MISSING
+          ? all.get(0).item().time()
+          : NO_TIME;
     }
     return stored.stream()
         .filter(one -> one.site() != null)
@@ -140,27 +206,81 @@ final class SiteEvent {
             .filter(one -> listings.stream().anyMatch(listing -> isCopy(one, listing)))
             .findFirst()
             .orElse(null);
-    if (copy == null && item.corrects()) {
-      absentCorrection = Math.max(absentCorrection, item.time());
+    if (copy == null) {
+      absentCorrection = Math.max(absentCorrection, item.corrects() ? item.time() : 0);
+      reportAbsent(listings);
+      return;
     }
     for (CompletenessReport report : reports) {
-      if ((copy == null ? report.mayHave(item.time(), item.corrects()) : has(report, copy))
-          || (item.corrects() && hasAny(report))) {
+      if (has(report, copy) || (item.corrects() && hasAny(report))) {
         report.countListed(site);
-        if (copy == null) {
-          Discrepancy kind = absence(listings);
-          boolean later =
-              kind.level == Discrepancy.Level.FAILED
-                  && report.isLater(item.time())
-                  && !hasAny(report);
-          report.add(
-              site,
-              later ? Discrepancy.ABSENT_LATER : kind,
-              name(item.stream(), item.origin(), item.sequence(), item.time())
-                  + (item.corrects() ? ", a correction" : ""));
-        }
       }
     }
+  }
+
+  private void reportAbsent(List<Listed> listings) {
+    String site = listings.get(0).site();
+    Manifest.Item item = listings.get(0).item();
+    String name =
+        name(item.stream(), item.origin(), item.sequence(), item.time())
+            + (item.corrects() ? ", a correction" : "");
+    Discrepancy absence = absence(listings);
+    long corrections = listed.values().stream().filter(one -> one.get(0).item().corrects()).count();
+    List<Period> billed = gone.billedIn(listings, corrections);
+    List<Period> admitted =
+        context.view().time() == null ? List.of() : gone.admittedIn(site, item.corrects());
+    boolean reported = false;
+    for (CompletenessReport report : reports) {
+      Discrepancy kind;
+      if (!billed.isEmpty()) {
+        kind = report.isAmong(billed) ? gone.afterBilling(absence) : null;
+      } else if (item.corrects() && (hasAny(report) || report.isAmong(gone.periods()))) {
+        kind = absence;
+      } else if (!admitted.isEmpty()) {
+        kind = report.isAmong(admitted) ? absence : null;
+      } else {
+        kind = byRecordedTime(report, listings, absence);
+      }
+      if (kind != null) {
+        reported = true;
+        if (kind != Discrepancy.ABSENT_EARLIER) {
+          report.countListed(site);
+        }
+        report.add(site, kind, name);
+      }
+    }
+    if (reported || !billed.isEmpty() || absence == Discrepancy.WITHDRAWN) {
+      return;
+    }
+    if (admitted.isEmpty()) {
+      if (!context.reads().isClosed(context.view().periodAt(item.time()))) {
+        context.outside().addUnread(site, item.time(), item.time());
+      }
+    } else if (absence == Discrepancy.ERASED) {
+      context.outside().addErased(admitted.get(0));
+    }
+  }
+
+  /** What an absent entry means for a period if no statement places it; null if nothing. */
+  private @Nullable Discrepancy byRecordedTime(
+      CompletenessReport report, List<Listed> listings, Discrepancy absence) {
+    Manifest.Item item = listings.get(0).item();
+    boolean erased = absence == Discrepancy.ERASED || absence == Discrepancy.ERASED_BY_EITHER;
+    if (!report.mayHave(item.time(), item.corrects())) {
+      // Coverage counts the earlier entries that have expired.
+      boolean taken = erased || absence == Discrepancy.MISSING || absence == Discrepancy.MAYBE_LOST;
+      return report.hasTime && taken ? Discrepancy.ABSENT_EARLIER : null;
+    }
+    if (report.isLater(item.time()) && !hasAny(report)) {
+      if (erased) {
+        return Discrepancy.ERASED_LATER;
+      }
+      return absence == Discrepancy.MISSING ? Discrepancy.ABSENT_LATER : absence;
+    }
+    boolean doubtful =
+        gone.mayRepeatBilled(listings)
+            || (report.hasTime && gone.isDeniedBy(report.period, listings.get(0).site()));
+    return absence == Discrepancy.ERASED && doubtful ? Discrepancy.ERASED_UNDATED : absence;
   }
 
   private static boolean isCopy(Stored copy, Listed listing) {

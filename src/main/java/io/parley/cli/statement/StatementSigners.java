@@ -8,6 +8,7 @@ import io.parley.cli.signer.SeenOriginals;
 import io.parley.cli.signer.Signer;
 import io.parley.cli.signer.SignerCounts;
 import io.parley.cli.signer.SiteProofs;
+import io.parley.cli.statement.Finding.Level;
 import io.parley.cli.support.Units;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -34,6 +35,8 @@ final class StatementSigners {
   private final TreeSet<Fault> faults =
       new TreeSet<>(Comparator.comparingLong(Fault::rank).thenComparing(Fault::text));
   private long voidedWithoutSite;
+  private long ownEntries;
+  private long ownReplacements;
 
   /**
    * @param ofPeriod groups the sites' entries of all statements of the period by their originals
@@ -56,6 +59,11 @@ final class StatementSigners {
       Bytes.Writer out = new Bytes.Writer().natural(number).text(side.name()).natural(once ? 1 : 0);
       ofPeriod.add(site.original().bytes(), rank, site.write(out).natural(rank).text(name(row)));
     } else {
+      if (signer instanceof Signer.Headquarters) {
+        boolean replacesSale = row.correction() != null && row.site() != null;
+        ownReplacements += replacesSale ? 1 : 0;
+        ownEntries += replacesSale ? 0 : 1;
+      }
       counts(side).addDistinct(signer).ifPresent(fault -> note(rank, name(row), fault));
     }
   }
@@ -127,22 +135,46 @@ final class StatementSigners {
       return;
     }
     if (proofs.hasKeys() && lacksKeys) {
-      findings.unchecked("some entries name a site whose key is not in the policy");
+      findings.add(
+          proofs.areRequired() ? Level.UNPROVED : Level.PARTLY,
+          "some entries name a site whose key is not in the policy",
+          Cause.OTHER_SITE);
     }
-    for (SignerCounts counts : List.of(billed, credited)) {
-      counts.phrases().forEach(findings::note);
-      // A source that lags may yet get the absent entries, and has an exit code of its own.
-      boolean unsigned =
-          findings.isLagging() ? counts.hasSeenUnsigned() : !counts.unsigned().isEmpty();
-      if (proofs.areRequired() && unsigned) {
-        findings.lacksSignatures();
-      }
+    billed.phrases().forEach(findings::note);
+    credited.phrases().forEach(findings::note);
+    if (proofs.areRequired() || (proofs.hasKeys() && findings.isStrict())) {
+      demandSignatures(findings);
     }
     causes.phrases().forEach(findings::note);
     if (voidedWithoutSite > 0) {
       findings.note(
           "corrections without a site's signature have voided or replaced %s of sites"
               .formatted(Units.entries(voidedWithoutSite)));
+    }
+  }
+
+  private void demandSignatures(Findings findings) {
+    Level level = proofs.areRequired() ? Level.UNSIGNED : Level.DOUBT;
+    if (ownEntries > 0) {
+      findings.add(
+          level,
+          "headquarters has added %s".formatted(Units.entries(ownEntries)),
+          Cause.OWN_ENTRIES);
+    }
+    if (ownReplacements > 0) {
+      findings.add(
+          level,
+          "headquarters has written %s in place of a site's"
+              .formatted(Units.entries(ownReplacements)),
+          Cause.CORRECTED_BY_HQ);
+    }
+    // A source that lags may yet get the absent entries, and has an exit code of its own.
+    if (proofs.areRequired() && !findings.isLagging() && billed.absent() + credited.absent() > 0) {
+      findings.add(
+          Level.BILLED_AND_GONE,
+          "the signature of an entry that is gone cannot be checked",
+          Cause.ERASED,
+          Cause.EXPIRED);
     }
   }
 }

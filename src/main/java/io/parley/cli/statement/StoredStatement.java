@@ -49,27 +49,27 @@ final class StoredStatement {
   }
 
   /** False if its opening or some of its identities are gone. */
-  boolean read(LoggedStatements source, Consumer<IdentityBlock> billed) {
-    boolean opened = source.forEachEntry(statement, item -> add(item.entry(), billed));
+  boolean read(LoggedStatements source, Consumer<IdentityBlock> blocks) {
+    boolean opened = source.forEachEntry(statement, item -> add(item.entry(), blocks));
     matchesWithGoneLines = matches(withGoneLines);
     return opened && (goneAmongIdentities == 0 || matchesWithGoneLines);
   }
 
-  private void add(Entry entry, Consumer<IdentityBlock> billed) {
+  private void add(Entry entry, Consumer<IdentityBlock> blocks) {
     if (!entry.hasBody() && entry.version() <= summary.place().linesAfter()) {
       goneAmongIdentities++;
     } else if (!entry.hasBody()) {
       goneAmongLines++;
       withGoneLines.update(entry.digest().bytes());
     } else if (LoggedStatements.isOwn(entry)
-        && LoggedStatements.read(entry, json -> add(entry, json, billed))) {
+        && LoggedStatements.read(entry, json -> add(entry, json, blocks))) {
       ofPresent.update(entry.digest().bytes());
       withGoneLines.update(entry.digest().bytes());
     }
   }
 
   /** Returns whether the summary's hash covers the entry. */
-  private boolean add(Entry entry, JsonObject json, Consumer<IdentityBlock> billed) {
+  private boolean add(Entry entry, JsonObject json, Consumer<IdentityBlock> blocks) {
     Heading heading = summary.heading();
     if (EntryRef.of(entry).equals(summary.place().opening())) {
       openingDiffers = !Heading.parse(json).opening().build().equals(heading.opening().build());
@@ -77,11 +77,8 @@ final class StoredStatement {
     }
     if (Records.is(json, Records.IDENTITIES, summary.id())) {
       IdentityBlock block = IdentityBlock.parse(json);
-      // What corrections have done is recomputed from the log.
-      if (block.kind() == IdentityBlock.Kind.BILLED) {
-        listed += block.hashes().length;
-        billed.accept(block);
-      }
+      listed += block.kind() == IdentityBlock.Kind.BILLED ? block.hashes().length : 0;
+      blocks.accept(block);
       return true;
     }
     if (!Records.is(json, Records.LINE, summary.id())) {

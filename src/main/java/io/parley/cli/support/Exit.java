@@ -9,6 +9,7 @@ public enum Exit {
   REFUSED(6, "The node refused the request, or it was not confirmed"),
   UNAVAILABLE(3, "Unavailable: network, login, server or a missing tile"),
   UNLINKED(5, "With --strict: the link to an earlier head is pruned"),
+  UNPROVED(5, "Nothing contradicts the statements, but they are not fully proved"),
   BEHIND(4, "The source lacks entries or logs that an earlier audit or the statement saw"),
   USAGE(2, "Wrong arguments, or a local file that cannot be used"),
   FAILED(1, "Verification failed, or a test did not pass"),
@@ -30,6 +31,7 @@ public enum Exit {
   public boolean appliesTo(String command) {
     return switch (this) {
       case UNLINKED -> command.equals("audit");
+      case UNPROVED -> command.equals("recompute");
       case BEHIND -> Set.of("audit", "recompute").contains(command);
       case FAILED ->
           Set.of("verify", "audit", "recompute", "export", "import", "sinks", "checkpoints")

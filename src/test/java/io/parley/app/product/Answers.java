@@ -157,11 +157,17 @@ record Answers(Server node) {
 
   /** What {@code recompute} prints for some periods. */
   String recompute(List<String> periods) {
-    return recompute(periods, Map.of(), any -> {});
+    return recompute(periods, Map.of(), false, any -> {});
   }
 
   /** The same with {@code --require-complete}. */
   String recomputeComplete(List<String> periods, Company company) {
+    return recompute(
+        periods, keysOf(company), false, run -> run.requireComplete(company.clock.now()));
+  }
+
+  /** What a policy has for the company's shops. */
+  Map<String, Policy> keysOf(Company company) {
     Map<String, Policy> keys = new HashMap<>();
     node.transfers
         .sites()
@@ -170,11 +176,14 @@ record Answers(Server node) {
             (site, its) ->
                 keys.put(
                     site, Policy.parse("log " + String.join("\nlog ", its) + "\nquorum none\n")));
-    return recompute(periods, keys, run -> run.requireComplete(company.clock.now()));
+    return keys;
   }
 
-  private String recompute(
-      List<String> periods, Map<String, Policy> sites, Consumer<Recomputation> options) {
+  String recompute(
+      List<String> periods,
+      Map<String, Policy> sites,
+      boolean requiresSites,
+      Consumer<Recomputation> options) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     PrintStream out = new PrintStream(bytes, true, UTF_8);
     Terminal terminal = new Terminal(InputStream.nullInputStream(), out, out, Map.of(), false);
@@ -185,7 +194,7 @@ record Answers(Server node) {
           new Recomputation(
               List.copyOf(NodeLog.all(node)),
               Company.VIEW,
-              new SiteProofs(sites, false),
+              new SiteProofs(sites, requiresSites),
               files,
               terminal);
       options.accept(run);

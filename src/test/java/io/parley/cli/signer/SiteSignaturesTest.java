@@ -75,7 +75,11 @@ class SiteSignaturesTest {
             || one.recomputed().contains("PARTLY CHECKED"),
         run.out().contains("PARTLY CHECKED"),
         run.out());
-    recompute(one, one.policy(), REQUIRE).expect(code(one, true));
+    if (one.texts().contains("1 entry absent, and so not checked")) {
+      recompute(one, one.policy(), REQUIRE).expect(5, "NOT PROVED", "cannot be checked");
+    } else {
+      recompute(one, one.policy(), REQUIRE).expect(code(one, true));
+    }
   }
 
   @Test

@@ -1,6 +1,5 @@
 package io.parley.app.statement.service;
 
-import io.parley.app.view.TimeRules;
 import io.parley.app.statement.Chain;
 import io.parley.app.statement.OwedCredits;
 import io.parley.app.statement.ProducerProgress;
@@ -11,6 +10,7 @@ import io.parley.app.view.Fate;
 import io.parley.app.view.Measure;
 import io.parley.app.view.Period;
 import io.parley.app.view.PeriodRange;
+import io.parley.app.view.TimeRules;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.index.Observations;
 import io.parley.app.view.index.PeriodRows;
@@ -157,6 +157,7 @@ public final class ClosingNotes {
                     .flatMap(one -> one.warning(ledger.definition()).stream())),
             coded("entries-skipped", skipped(period).stream().map(ClosingNotes::warning)),
             coded("site-restored", lossesAtSites(period, opened)),
+            new SiteNotes(ledger, chain).warnings(period, opened),
             coded("site-entries-missing", omissions(period, opened)))
         .flatMap(some -> some)
         .distinct()

@@ -237,7 +237,8 @@ public final class PeriodRows {
     }
   }
 
-  private Map<Key, List<ViewRow>> withEvents(Set<Key> events) {
+  /** The rows that have some {@link ViewRow#event}s, by their event. */
+  public Map<Key, List<ViewRow>> withEvents(Set<Key> events) {
     long[] hashes = events.stream().mapToLong(Keys::bits).toArray();
     List<ViewRow> found = new ArrayList<>();
     read(snapshot -> found.addAll(build.rows(snapshot.withIdentities(hashes))));

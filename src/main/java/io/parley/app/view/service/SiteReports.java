@@ -80,7 +80,17 @@ public interface SiteReports {
     return false;
   }
 
-  /** Describes the entries that sites have recorded between two times, and this cluster lacks. */
+  /** Entries that a site has recorded between two times, and that this cluster has erased. */
+  record Erased(String site, long from, long to) {}
+
+  /** Those that the manifests list in the view's streams. */
+  default List<Erased> erased(ViewDefinition view) {
+    return List.of();
+  }
+
+  /**
+   * Describes the entries that sites have recorded between two times, and this cluster never got.
+   */
   default List<String> omissions(ViewDefinition view, long from, long to) {
     return List.of();
   }

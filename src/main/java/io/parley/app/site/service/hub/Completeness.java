@@ -5,6 +5,7 @@ import io.parley.app.site.exchange.Received;
 import io.parley.app.site.exchange.Senders;
 import io.parley.app.site.exchange.Shortfalls;
 import io.parley.app.site.proto.Missed;
+import io.parley.app.site.proto.Omission;
 import io.parley.app.site.proto.Report;
 import io.parley.app.site.proto.SiteAccess;
 import io.parley.app.site.service.transfer.Host;
@@ -90,6 +91,12 @@ record Completeness(
                         && sent(site, credentials.of(site.name())).connected());
   }
 
+  /** See {@link SiteReports#hasManifests}. */
+  boolean hasManifests() {
+    return senders.names().stream()
+        .anyMatch(site -> new ManifestReceiver(host).of(site).getLast() > 0);
+  }
+
   /** See {@link SiteReports#losses}. */
   List<SiteReports.Loss> losses(ViewDefinition view) {
     List<SiteReports.Loss> all = new ArrayList<>();
@@ -98,6 +105,19 @@ record Completeness(
       if (report != null && hasSent(site.name(), view.streams())) {
         long noticed = report.getLost().getTime() - report.getSkew();
         all.add(new SiteReports.Loss(site.name(), report.getLost().getLatest(), noticed));
+      }
+    }
+    return all;
+  }
+
+  /** See {@link SiteReports#erased}. */
+  List<SiteReports.Erased> erased(ViewDefinition view) {
+    List<SiteReports.Erased> all = new ArrayList<>();
+    for (String site : senders.names()) {
+      for (Omission one : new ManifestReceiver(host).omissions(site)) {
+        if (one.getCause() == Omission.Cause.ERASED && view.reads(one.getStream())) {
+          all.add(new SiteReports.Erased(site, one.getFrom(), one.getTo()));
+        }
       }
     }
     return all;
@@ -114,6 +134,7 @@ record Completeness(
                         .filter(
                             one ->
                                 view.reads(one.getStream())
+                                    && one.getCause() != Omission.Cause.ERASED
                                     && one.getTo() >= from
                                     && one.getFrom() < to)
                         .map(

@@ -379,6 +379,11 @@ public final class Sites implements SiteReports {
   }
 
   @Override
+  public List<Erased> erased(ViewDefinition view) {
+    return completeness.erased(view);
+  }
+
+  @Override
   public List<String> omissions(ViewDefinition view, long from, long to) {
     return completeness.omissions(view, from, to);
   }
@@ -390,7 +395,6 @@ public final class Sites implements SiteReports {
 
   @Override
   public boolean hasManifests() {
-    return senders.names().stream()
-        .anyMatch(site -> new ManifestReceiver(host).of(site).getLast() > 0);
+    return completeness.hasManifests();
   }
 }

@@ -1,0 +1,139 @@
+package io.parley.cli.statement;
+
+import io.parley.app.statement.IdentityBlock.Kind;
+import io.parley.app.statement.Manifest;
+import io.parley.app.view.Correction;
+import io.parley.app.view.Period;
+import io.parley.app.view.Sighting;
+import io.parley.cli.statement.SiteEvent.Listed;
+import io.parley.cli.statement.SiteEvent.Stored;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the statements say about the versions of a {@link SiteEvent} that have no body any more. A
+ * statement lists each event that it bills, and that list outlives an erasure. So an entry that was
+ * billed is not left out, although its amount can no longer be checked.
+ */
+@NullMarked
+final class GoneVersions {
+  /**
+   * A statement's listing of the event.
+   *
+   * @param sighting null in a statement of an earlier release
+   */
+  record Mention(Period period, Kind kind, @Nullable Sighting sighting) {
+    boolean isOf(Manifest.Item item) {
+      return (kind == Kind.BILLED || kind == Kind.VOIDED)
+          && (sighting == null
+              || sighting.appended() == item.time()
+              || (item.content() != 0 && sighting.content() == item.content()));
+    }
+  }
+
+  final List<Mention> mentions = new ArrayList<>();
+  private final List<Stored> stored;
+  private final StatementReads reads;
+
+  /**
+   * @param stored all entries of the event at headquarters, which the caller fills in
+   */
+  GoneVersions(List<Stored> stored, StatementReads reads) {
+    this.stored = stored;
+    this.reads = reads;
+  }
+
+  /** Those whose statements list any version of the event. */
+  List<Period> periods() {
+    return mentions.stream().map(Mention::period).distinct().toList();
+  }
+
+  private Stream<Stored> gone(boolean corrections) {
+    return stored.stream()
+        .filter(one -> one.gap() != null && corrections == (one.correction() != null));
+  }
+
+  private List<Correction> corrections() {
+    return stored.stream().flatMap(one -> Stream.ofNullable(one.correction())).toList();
+  }
+
+  /**
+   * The periods whose statements have counted an absent entry while it had its body.
+   *
+   * @param listedCorrections how many corrections of the event the site has listed
+   */
+  List<Period> billedIn(List<Listed> listings, long listedCorrections) {
+    if (listings.get(0).item().corrects()) {
+      return hasAppliedCorrections(listings.get(0).site(), listedCorrections)
+          ? periods()
+          : List.of();
+    }
+    List<Mention> own =
+        mentions.stream()
+            .filter(one -> listings.stream().anyMatch(listing -> one.isOf(listing.item())))
+            .toList();
+    // The void is below a cut, and the site has not written it.
+    boolean unexplained =
+        own.stream().anyMatch(one -> one.kind() == Kind.VOIDED)
+            && listedCorrections == 0
+            && corrections().isEmpty();
+    return unexplained ? List.of() : own.stream().map(Mention::period).toList();
+  }
+
+  /** No statement lists a void, so only the headers and the accounts can show that it counted. */
+  private boolean hasAppliedCorrections(String site, long listed) {
+    return corrections().stream().filter(one -> one.original() == null).count() >= listed
+        && admittedIn(site, true).isEmpty()
+        && gone(true)
+            .allMatch(one -> periods().stream().anyMatch(its -> reads.hasRead(its, one.ref())));
+  }
+
+  /** What an absence amounts to if the entry was billed. */
+  Discrepancy afterBilling(Discrepancy absence) {
+    List<Correction> all = corrections();
+    // Only a correction that headquarters has written names the place of its original.
+    boolean voided = !all.isEmpty() && all.get(all.size() - 1).original() != null;
+    return switch (absence) {
+      case WITHDRAWN -> Discrepancy.BILLED_AND_WITHDRAWN;
+      case ERASED, ERASED_BY_EITHER -> voided ? Discrepancy.VOIDED : Discrepancy.BILLED_AND_ERASED;
+      case GONE, NOT_IN_SOURCE -> voided ? Discrepancy.VOIDED : Discrepancy.BILLED_AND_EXPIRED;
+      default -> absence;
+    };
+  }
+
+  /** See {@link StatementReads#admitting}. */
+  List<Period> admittedIn(String site, boolean corrections) {
+    return gone(corrections)
+        .flatMap(
+            one -> reads.admitting(one.ref(), Objects.requireNonNull(one.gap()), site).stream())
+        .toList();
+  }
+
+  /** See {@link StatementReads#denies}. */
+  boolean isDeniedBy(Period period, String site) {
+    return gone(false).findAny().isPresent()
+        && gone(false).allMatch(one -> reads.denies(period, one.ref(), site));
+  }
+
+  /** A manifest has no content for an entry that was erased before it was listed. */
+  boolean mayRepeatBilled(List<Listed> listings) {
+    return !mentions.isEmpty()
+        && listings.stream().allMatch(one -> !one.item().corrects() && one.item().content() == 0);
+  }
+
+  /** Whether a period may bill a version that is gone. No statement lists one without an id. */
+  boolean mayBeBilledIn(CompletenessReport report) {
+    return (gone(true).findAny().isPresent() || gone(false).findAny().isPresent())
+        && (report.isAmong(periods())
+            || gone(false)
+                .anyMatch(
+                    one ->
+                        !one.hasIdentity()
+                            && (report.hasTime || report.period.has(one.recorded()))
+                            && reads.hasRead(report.period, one.ref())));
+  }
+}

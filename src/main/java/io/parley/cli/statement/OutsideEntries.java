@@ -1,0 +1,138 @@
+package io.parley.cli.statement;
+
+import io.parley.app.view.Period;
+import io.parley.app.view.ViewDefinition;
+import io.parley.cli.statement.Finding.Level;
+import io.parley.cli.support.Units;
+import io.parley.json.Pointer;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Counts the entries of sites that lie outside the recomputed periods, and that no statement bills.
+ * Headquarters writes the definition, so it could hide an entry by its streams, its {@code since}
+ * or its {@code time}, and every statement would still add up.
+ */
+@NullMarked
+final class OutsideEntries {
+  /** Stands for the site of an entry whose body is gone. No site has this name. */
+  static final String UNKNOWN_SITE = "";
+
+  private static final int NAMED = 20;
+
+  private enum Kind {
+    STREAM(Cause.OTHER_STREAM, "in streams that the view does not read"),
+    EXCLUDED(Cause.BEFORE_SINCE, "in periods before the view's \"since\""),
+    UNBILLED(Cause.OTHER_PERIOD, "in other periods, where no statement has read them");
+
+    final Cause cause;
+    final String text;
+
+    Kind(Cause cause, String text) {
+      this.cause = cause;
+      this.text = text;
+    }
+  }
+
+  private final ViewDefinition view;
+  private final Map<String, Map<Kind, Map<String, Long>>> bySite = new TreeMap<>();
+  private final Map<String, Long> waiting = new TreeMap<>();
+  private final Map<String, Long> erased = new TreeMap<>();
+  private final Set<String> keyless = new TreeSet<>();
+  private long end = Long.MIN_VALUE;
+
+  OutsideEntries(ViewDefinition view) {
+    this.view = view;
+  }
+
+  /** Takes each period that is recomputed, before the entries. */
+  void recomputes(Period period) {
+    end = Math.max(end, period.end());
+  }
+
+  /** Whether a formula gives the time of an event, which is then not simply what a site says. */
+  boolean computesTime() {
+    Pointer time = view.time();
+    return time != null && time.root() != Pointer.PAYLOAD;
+  }
+
+  void addInStream(String site, String stream) {
+    count(site, Kind.STREAM, stream);
+  }
+
+  /** Takes an entry that no statement of its period has read. */
+  void addUnread(String site, long time, long recorded) {
+    Period period = view.periodAt(time);
+    boolean plausible = period.has(recorded) || (time <= recorded && !computesTime());
+    if (view.excludes(period)) {
+      count(site, Kind.EXCLUDED, period.name());
+    } else if (period.start() >= end && plausible) {
+      // Shops go on selling after a period has ended, which casts no doubt on it.
+      waiting.merge(site, 1L, Long::sum);
+    } else {
+      count(site, Kind.UNBILLED, period.name());
+    }
+  }
+
+  /** Takes an entry that headquarters has erased, and that a statement of this period admits. */
+  void addErased(Period period) {
+    erased.merge(period.name(), 1L, Long::sum);
+  }
+
+  void addSiteWithoutKey(String site) {
+    keyless.add(site);
+  }
+
+  private void count(String site, Kind kind, String place) {
+    bySite
+        .computeIfAbsent(site, first -> new EnumMap<>(Kind.class))
+        .computeIfAbsent(kind, first -> new TreeMap<>())
+        .merge(place, 1L, Long::sum);
+  }
+
+  void print(Findings findings) {
+    bySite.forEach(
+        (site, kinds) -> kinds.forEach((kind, places) -> findings.add(of(site, kind, places))));
+    for (String site : keyless) {
+      findings.add(
+          Level.DOUBT,
+          "site %s has sent entries or manifests, but the policy has no key of it".formatted(site),
+          Cause.OTHER_SITE);
+    }
+    erased.forEach(
+        (period, count) ->
+            findings.note(
+                "%s erased at headquarters before %s was closed; recompute that period"
+                    .formatted(Units.entries(count), period)));
+    waiting.forEach(
+        (site, count) ->
+            findings.note(
+                "site %s: %s waiting for the closing of a later period"
+                    .formatted(site, Units.entries(count))));
+  }
+
+  private static Finding of(String site, Kind kind, Map<String, Long> places) {
+    List<String> details = new ArrayList<>();
+    places.entrySet().stream()
+        .limit(NAMED)
+        .forEach(one -> details.add(Units.number(one.getValue()) + " in " + one.getKey()));
+    if (places.size() > NAMED) {
+      details.add("and in %s more".formatted(Units.number(places.size() - NAMED)));
+    }
+    return new Finding(
+        Level.DOUBT,
+        List.of(kind.cause),
+        "%s: %s %s"
+            .formatted(
+                site.equals(UNKNOWN_SITE) ? "gone, and so perhaps of a site" : "site " + site,
+                Units.entries(places.values().stream().mapToLong(count -> count).sum()),
+                kind.text),
+        details);
+  }
+}
