@@ -84,7 +84,7 @@ class EraseCommandTest extends CommandFixture {
     piped("{\"streams\":[\"a\"],\"key\":\"/k\",\"rules\":3}", "views define v").expect(0);
     piped("{\"k\":\"077\"}\n{\"k\":\"77\"}\n", "append a --key-field k").expect(0);
     assertEquals("", parley("erase --key 077 --dry-run").expect(0, "Found 1 entry").err());
-    parley("erase --key 77.0 --dry-run").expect(0, "with 0 decimals", "read it as 77");
+    parley("erase --key 77.0 --dry-run").expect(0, "the key 77 are not", "read it as 77");
   }
 
   @Test

@@ -164,10 +164,10 @@ class PricesTest extends CommandFixture {
     parley("close bill 2020-01").expect(0, "due 10 EUR");
     parley("correct s --id 1 --key b --keep-payload --reason moved").expect(0);
     String erase = "erase --key b --reason asked";
-    parley(erase + " --dry-run").expect(0, "2020-01 of view bill owes a credit");
-    typed("n\n", erase).expect(6, "owes a credit");
+    parley(erase + " --dry-run").expect(0, "2020-01 of view bill needs a credit");
+    typed("n\n", erase).expect(6, "needs a credit");
     parley("close bill 2020-01").expect(0);
-    assertFalse(parley(erase).expect(0).err().contains("owes a credit"));
+    assertFalse(parley(erase).expect(0).err().contains("needs a credit"));
     parley("statement bill 2020-01 2 --key a").expect(0, "-10");
   }
 

@@ -110,7 +110,7 @@ public final class EraseCommand extends NodeCommand {
                       "Found %s to erase at this node"
                           .formatted(Units.entries(preview.number("found"))));
             }
-            ErasureImpact.warnings(preview).forEach(terminal()::warn);
+            ErasureImpact.warnings(preview, key).forEach(terminal()::warn);
           });
       return Exit.OK;
     }
@@ -125,7 +125,7 @@ public final class EraseCommand extends NodeCommand {
     if (!wantsJson()) {
       showErased(result);
     }
-    ErasureImpact.warnings(result).forEach(terminal()::warn);
+    ErasureImpact.warnings(result, key).forEach(terminal()::warn);
     if (limit == null) {
       print(result, "To wait until it is finished everywhere, run: parley erase --check --wait");
       return Exit.OK;

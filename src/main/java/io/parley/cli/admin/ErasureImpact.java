@@ -1,13 +1,17 @@
 package io.parley.cli.admin;
 
 import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
 import com.google.gson.JsonPrimitive;
 import io.parley.cli.remote.Fields;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** What an erasure's result says about copies, views and statements. */
 final class ErasureImpact {
@@ -34,7 +38,6 @@ final class ErasureImpact {
           "staysInTotals",
           "remaining",
           "otherCases",
-          "otherDecimals",
           "numberReadAs");
 
   private ErasureImpact() {}
@@ -104,9 +107,26 @@ final class ErasureImpact {
     return to;
   }
 
-  /** The node's warnings. */
-  static List<String> warnings(Fields result) {
-    return result.has("warnings") ? result.texts("warnings") : unexplained(result, REPORTS);
+  /** The node's warnings. A response never quotes the key, so its other forms are spelled here. */
+  static List<String> warnings(Fields result, @Nullable String key) {
+    Stream<String> given =
+        result.has("warnings")
+            ? withCode(result, code -> !code.equals("erasure-other-decimals")).stream()
+            : unexplained(result, REPORTS).stream();
+    return Stream.concat(given, otherDecimals(result, key)).toList();
+  }
+
+  private static Stream<String> otherDecimals(Fields result, @Nullable String key) {
+    if (key == null || !result.has("otherDecimals")) {
+      return Stream.empty();
+    }
+    String whole = key.replaceFirst("\\.0+$", "");
+    return result.json().getAsJsonArray("otherDecimals").asList().stream()
+        .map(JsonElement::getAsInt)
+        .map(decimals -> decimals == 0 ? whole : whole + "." + "0".repeat(decimals))
+        .map(
+            "entries with the key %1$s are not erased. If it means the same, repeat this with --key %1$s"
+                ::formatted);
   }
 
   /** The warnings about figures that the erasure leaves too high. */
@@ -114,9 +134,13 @@ final class ErasureImpact {
     if (!result.has("warnings")) {
       return unexplained(result, List.of("uncredited", "staysInTotals"));
     }
+    return withCode(result, TOO_HIGH::contains);
+  }
+
+  private static List<String> withCode(Fields result, Predicate<String> wanted) {
     List<String> codes = result.texts("warningCodes");
     return IntStream.range(0, codes.size())
-        .filter(i -> TOO_HIGH.contains(codes.get(i)))
+        .filter(i -> wanted.test(codes.get(i)))
         .mapToObj(result.texts("warnings")::get)
         .toList();
   }

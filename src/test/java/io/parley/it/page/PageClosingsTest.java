@@ -76,7 +76,7 @@ class PageClosingsTest {
     Path known = file(SampleClosing.FORMULAS, "", "");
     Map<String, String> changes =
         Map.of(
-            "\"reading\":2", "\"reading\":4",
+            "\"reading\":2", "\"reading\":5",
             "release\":3", "release\":5",
             "\"filter\":", "\"having\":",
             "\"sum\":", "\"median\":",

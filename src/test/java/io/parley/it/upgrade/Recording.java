@@ -120,11 +120,15 @@ public record Recording(Instant time, JsonObject responses, JsonObject keyed) {
 
   /**
    * The releases counted an erased entry of 14 bytes in the totals of the archived stream {@code
-   * history}. Today's node subtracts it once its archiver has run.
+   * history}. Today's node subtracts it once its archiver has run. And the totals of the view
+   * {@code fares} left out one of the two conflicts that its account had.
    */
   private static boolean isCorrected(String at, JsonValue want, JsonValue got) {
-    return at.matches("/streams\\S* \\S+\\.(entries|bytes)")
-        && List.of("822 821", "11226 11212").contains(want + " " + got);
+    String change = want + " " + got;
+    return (at.matches("/streams\\S* \\S+\\.(entries|bytes)")
+            && List.of("822 821", "11226 11212").contains(change))
+        || (at.matches("/views/fares/totals\\S* \\S+\\.omitted\\.conflicts")
+            && change.equals("1 2"));
   }
 
   private static void compare(String at, JsonValue want, JsonValue got, List<String> differences) {

@@ -97,7 +97,7 @@ record ErasureWarnings(Assessed erasure, @Nullable KeyRequest request, Spellings
         all,
         impact.uncredited(),
         "erasure-loses-credit",
-        "period %1$s of view %2$s owes a credit for %3$s, which no statement can give after the erasure. Close the period again before you erase");
+        "period %1$s of view %2$s needs a credit for %3$s, which no statement can give after the erasure. Close the period again before you erase");
     addPeriods(
         all,
         impact.staysInTotals(),
@@ -150,21 +150,14 @@ record ErasureWarnings(Assessed erasure, @Nullable KeyRequest request, Spellings
   }
 
   private void addSpellings(List<Warning> all) {
-    List<String> others = new ArrayList<>();
-    spellings
-        .otherCases()
-        .forEach(name -> others.add("entries that have this key in " + name + " case"));
-    spellings
-        .otherDecimals()
-        .forEach(
-            decimals ->
-                others.add(
-                    "entries that have this key with " + count(decimals, "decimal", "decimals")));
-    for (String other : others) {
-      all.add(
-          new Warning(
-              "erasure-other-spelling",
-              other + " are not erased. If it means the same, repeat this with that spelling"));
+    String stay =
+        "entries that have this key %s are not erased. If it means the same, repeat this with that spelling";
+    for (String name : spellings.otherCases()) {
+      all.add(new Warning("erasure-other-spelling", stay.formatted("in " + name + " case")));
+    }
+    for (int decimals : spellings.otherDecimals()) {
+      String places = count(decimals, "decimal", "decimals");
+      all.add(new Warning("erasure-other-decimals", stay.formatted("with " + places)));
     }
     spellings
         .numberReadAs()

@@ -142,7 +142,7 @@ final class SiteNotes {
         chunk -> {
           Map<Key, String> sites = new HashMap<>();
           chunk.stream()
-              .filter(row -> !row.voidedBy().isEmpty() && !isByHeadquarters(row))
+              .filter(row -> row.status() == ViewRow.Status.VOIDED && !isByHeadquarters(row))
               .filter(row -> row.site() != null)
               .forEach(row -> sites.put(row.event(), Objects.requireNonNull(row.site())));
           Map<Key, List<ViewRow>> versions =

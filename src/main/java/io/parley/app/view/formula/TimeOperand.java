@@ -66,7 +66,7 @@ record TimeOperand(Node node, @Nullable WrittenTime constant) {
 
   /** A text such as 05.01.2027 would fall on either side of a time by accident. */
   private void requireOrderOfTexts(Scope scope, String text) throws UnreadableException {
-    boolean isWord = text.chars().noneMatch(one -> one >= '0' && one <= '9');
+    boolean isWord = !Traits.LIKE_A_DATE.matcher(text).matches();
     if (!YEAR_OR_MONTH.matcher(text).matches() && !(isWord && scope.ordersWordsAmongTimes())) {
       throw node.blame(UnreadableException.of(text, WrittenTime.WANT));
     }

@@ -26,7 +26,7 @@ public final class Traits {
    */
   public record TimeComparison(boolean evident, boolean orders, List<Pointer> paths) {}
 
-  private static final Pattern LIKE_A_DATE =
+  static final Pattern LIKE_A_DATE =
       Pattern.compile("(?s)(\\d{4}[-/.]\\d\\d?[-/.]\\d|\\d\\d?[-/.]\\d\\d?[-/.]\\d{4}).*");
 
   final List<ZoneId> zones = new ArrayList<>();

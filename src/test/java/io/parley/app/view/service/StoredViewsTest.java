@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.fail;
 
 import io.parley.app.view.EventTime;
 import io.parley.app.view.query.Total;
@@ -111,8 +110,8 @@ class StoredViewsTest {
     }
     try (Database database = Database.h2(folder)) {
       ViewNode node = ViewNode.on(database.store(), "a", network);
-      node.searching = () -> fail("the log is read again");
       assertMonthlyTotals(rest, node);
+      assertEquals(0, node.entriesFound.get(), "entries that were read again");
     }
   }
 

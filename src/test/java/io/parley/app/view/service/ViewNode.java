@@ -56,8 +56,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -96,6 +96,9 @@ public final class ViewNode implements Writes {
 
   /** Runs before each search of the log. */
   Runnable searching = () -> {};
+
+  /** What all searches of the log have returned. */
+  final AtomicLong entriesFound = new AtomicLong();
 
   /** Runs before each read of the log's entries. */
   public Runnable reading = () -> {};
@@ -141,8 +144,12 @@ public final class ViewNode implements Writes {
             (proxy, method, arguments) -> {
               if (method.getName().equals("search")) {
                 searching.run();
+                reading.run();
+                List<?> found = (List<?>) call(index, method, arguments);
+                entriesFound.addAndGet(found.size());
+                return found;
               }
-              if (Set.of("search", "entries").contains(method.getName())) {
+              if (method.getName().equals("entries")) {
                 reading.run();
               }
               return method.getName().equals("generation")
