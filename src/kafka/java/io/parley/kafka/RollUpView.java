@@ -5,7 +5,7 @@ import io.parley.app.view.Measure;
 import io.parley.app.view.TimeRules;
 import io.parley.app.view.ViewDefinition;
 import io.parley.crdt.InvalidInputException;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.util.HashSet;

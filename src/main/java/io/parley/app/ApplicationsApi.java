@@ -26,7 +26,7 @@ import io.parley.node.Service;
 import io.parley.node.state.DefinitionConflict;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.StreamPattern;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonArrayBuilder;

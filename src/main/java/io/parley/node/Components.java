@@ -6,7 +6,7 @@ import io.parley.node.erasure.ErasureStep;
 import io.parley.replica.Changes;
 import io.parley.replica.WriteBatch;
 import io.parley.retention.internal.StatementHolds;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

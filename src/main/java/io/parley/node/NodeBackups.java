@@ -14,7 +14,7 @@ import io.parley.node.config.Settings;
 import io.parley.node.config.SigningSettings;
 import io.parley.node.writer.NodeClock;
 import io.parley.persistence.chunk.JpaChunkStore;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -64,7 +64,7 @@ import io.parley.replica.Stamp;
 import io.parley.replica.UserCell;
 import io.parley.replica.internal.IdentityPolicy;
 import io.parley.retention.Cleaner;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.transaction.UserTransaction;
 import java.security.SecureRandom;

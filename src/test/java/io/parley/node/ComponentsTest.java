@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.node.admin.GossipChange;
 import io.parley.run.Secrets;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -11,7 +11,7 @@ import io.parley.node.Service;
 import io.parley.node.admin.Administration;
 import io.parley.node.admin.PeerView;
 import io.parley.node.monitor.NodeMonitor;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObjectBuilder;

@@ -5,7 +5,7 @@ import io.parley.access.Rights;
 import io.parley.access.Role;
 import io.parley.archive.format.Layout;
 import io.parley.node.state.DefinitionConflict;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -4,7 +4,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.parley.access.Caller;
 import io.parley.access.Rights;
 import io.parley.access.Scope;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.servlet.http.HttpServletRequest;

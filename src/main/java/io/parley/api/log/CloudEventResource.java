@@ -20,7 +20,7 @@ import io.parley.node.config.Setting;
 import io.parley.node.config.Settings;
 import io.parley.node.state.Appended;
 import io.parley.replica.StreamPattern;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObjectBuilder;

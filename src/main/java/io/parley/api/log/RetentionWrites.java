@@ -19,7 +19,7 @@ import io.parley.replica.StreamPattern;
 import io.parley.replica.internal.Patterns;
 import io.parley.retention.CleanerStatus;
 import io.parley.retention.RetentionPreview;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.util.ArrayList;

@@ -25,7 +25,7 @@ import io.parley.replica.EntryAttributes;
 import io.parley.replica.NewEntry;
 import io.parley.replica.StreamPattern;
 import io.parley.replica.internal.Patterns;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObjectBuilder;

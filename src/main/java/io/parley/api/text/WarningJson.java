@@ -1,6 +1,6 @@
 package io.parley.api.text;
 
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import jakarta.json.JsonObjectBuilder;
 import java.util.List;
 

@@ -17,7 +17,7 @@ import io.parley.node.token.Issued;
 import io.parley.node.token.TokenId;
 import io.parley.node.token.Tokens;
 import io.parley.replica.EntryAttributes;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.net.URI;

@@ -2,7 +2,7 @@ package io.parley.app.statement;
 
 import io.parley.app.view.EventTime;
 import io.parley.app.view.Period;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;

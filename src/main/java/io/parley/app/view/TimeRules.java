@@ -3,7 +3,7 @@ package io.parley.app.view;
 import io.parley.app.view.formula.Formula;
 import io.parley.app.view.formula.Traits;
 import io.parley.json.Pointer;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -11,7 +11,7 @@ import io.parley.replica.UnknownKindException;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Provenance;
 import io.parley.replica.internal.RecordKind;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -14,7 +14,7 @@ import io.parley.replica.NamedCell;
 import io.parley.replica.PartitionCell;
 import io.parley.replica.Store;
 import io.parley.replica.StoreException;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

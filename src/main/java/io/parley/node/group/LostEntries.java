@@ -12,7 +12,7 @@ import io.parley.replica.EntryRef;
 import io.parley.replica.FailedEntry;
 import io.parley.replica.LogIndex;
 import io.parley.replica.PartitionCheckpoint;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;

@@ -26,7 +26,7 @@ import io.parley.replica.ReplicaState;
 import io.parley.replica.StateRef;
 import io.parley.replica.Store;
 import io.parley.replica.Usage;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

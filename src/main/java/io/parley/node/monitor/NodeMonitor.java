@@ -15,7 +15,7 @@ import io.parley.persistence.admin.StoredClusterEvents;
 import io.parley.persistence.admin.StoredSettings;
 import io.parley.replica.Digest;
 import io.parley.replica.ReplicaState;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -11,7 +11,7 @@ import io.parley.node.writer.NodeClock;
 import io.parley.node.writer.Writer;
 import io.parley.persistence.admin.StoredSettings;
 import io.parley.replica.StoreException;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;

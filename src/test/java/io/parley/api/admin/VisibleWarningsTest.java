@@ -6,7 +6,7 @@ import io.parley.access.Caller;
 import io.parley.access.Rights;
 import io.parley.access.Role;
 import io.parley.replica.StreamPattern;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

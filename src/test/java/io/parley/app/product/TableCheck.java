@@ -10,7 +10,7 @@ import io.parley.app.product.Model.Sale;
 import io.parley.app.product.Model.State;
 import io.parley.app.sink.service.Repair;
 import io.parley.app.sink.service.SinkStatus;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -20,7 +20,7 @@ import io.parley.replica.FailedEntry;
 import io.parley.replica.Replica;
 import io.parley.replica.Replicas;
 import io.parley.replica.WriteBatch;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;

@@ -15,7 +15,7 @@ import io.parley.replica.Digest;
 import io.parley.replica.OriginState;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Usage;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.parley.app.correction.http;
 import io.parley.api.text.Json;
 import io.parley.api.text.WarningJson;
 import io.parley.app.correction.service.CorrectionService;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.util.List;

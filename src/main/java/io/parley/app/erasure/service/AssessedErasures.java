@@ -14,7 +14,7 @@ import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
 import io.parley.replica.internal.StatementStreams;
 import io.parley.retention.Erasures;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -6,7 +6,7 @@ import io.parley.node.retention.ErasureTargets.Target;
 import io.parley.node.writer.Write;
 import io.parley.replica.ErasureCell;
 import io.parley.retention.Erasures;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -9,7 +9,7 @@ import io.parley.crdt.VersionVector;
 import io.parley.group.Group;
 import io.parley.node.error.MergeConflictException;
 import io.parley.node.error.ReplicationException;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;

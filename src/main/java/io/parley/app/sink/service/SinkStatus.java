@@ -7,7 +7,7 @@ import io.parley.node.group.GroupLag;
 import io.parley.node.group.Skipped;
 import io.parley.replica.EntryRef;
 import io.parley.replica.internal.Definition;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

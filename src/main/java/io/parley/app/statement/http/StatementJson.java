@@ -15,7 +15,7 @@ import io.parley.app.view.Period;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.http.ScopedJson;
 import io.parley.app.view.http.ViewJson;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import jakarta.json.JsonObjectBuilder;
 import java.util.Collection;
 import java.util.LinkedHashSet;

@@ -34,7 +34,7 @@ import io.parley.app.view.service.View;
 import io.parley.app.view.service.ViewBehindException;
 import io.parley.app.view.service.Views;
 import io.parley.replica.EntryFilter;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import jakarta.json.JsonObjectBuilder;
 import java.net.URI;
 import java.util.ArrayList;

@@ -6,7 +6,7 @@ import io.parley.app.statement.Summary;
 import io.parley.app.view.Fate;
 import io.parley.app.view.Fates;
 import io.parley.app.view.Period;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

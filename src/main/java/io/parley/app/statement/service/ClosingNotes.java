@@ -24,7 +24,7 @@ import io.parley.app.view.service.DroppedVersions;
 import io.parley.app.view.service.SiteReports;
 import io.parley.replica.RegisterCell;
 import io.parley.replica.StreamPattern;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.parley.app.statement.service;
 import io.parley.app.view.service.ViewConflicts;
 import io.parley.app.view.service.Views;
 import io.parley.node.state.DefinitionConflict;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import java.util.Set;
 import java.util.stream.Stream;
 

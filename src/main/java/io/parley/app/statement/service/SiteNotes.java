@@ -13,7 +13,7 @@ import io.parley.app.view.rows.Key;
 import io.parley.app.view.service.SiteReports;
 import io.parley.app.view.trace.Trace;
 import io.parley.crdt.VersionVector;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;

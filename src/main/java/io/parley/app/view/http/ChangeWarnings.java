@@ -4,7 +4,7 @@ import io.parley.app.view.Measure;
 import io.parley.app.view.Trial;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.formula.Formula;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;

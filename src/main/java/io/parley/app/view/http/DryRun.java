@@ -17,7 +17,7 @@ import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.GroupCell;
 import io.parley.replica.internal.Corrections;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.util.ArrayList;

@@ -11,7 +11,7 @@ import io.parley.app.view.service.Views;
 import io.parley.json.Differences;
 import io.parley.node.state.WholeLog;
 import io.parley.replica.EntryFilter;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import jakarta.json.JsonObject;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

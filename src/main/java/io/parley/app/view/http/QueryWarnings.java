@@ -13,7 +13,7 @@ import io.parley.app.view.query.ResultPage;
 import io.parley.app.view.query.Selection;
 import io.parley.app.view.query.TotalsQuery;
 import io.parley.app.view.words.Words;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

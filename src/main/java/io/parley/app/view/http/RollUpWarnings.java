@@ -10,7 +10,7 @@ import io.parley.app.view.query.TotalsQuery;
 import io.parley.json.JsonTree;
 import io.parley.json.UnreadableException;
 import io.parley.replica.Entry;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;

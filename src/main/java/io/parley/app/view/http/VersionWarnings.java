@@ -9,7 +9,7 @@ import io.parley.app.view.query.Filter;
 import io.parley.app.view.query.Selection;
 import io.parley.app.view.query.TotalsQuery;
 import io.parley.json.Pointer;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -31,7 +31,7 @@ import io.parley.node.state.EventLog;
 import io.parley.node.state.WholeLog;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -31,7 +31,7 @@ import io.parley.node.writer.Write;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.StreamPattern;
 import io.parley.replica.internal.Definition;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonReader;

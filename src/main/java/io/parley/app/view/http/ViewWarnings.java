@@ -10,7 +10,7 @@ import io.parley.app.view.service.DroppedVersions;
 import io.parley.app.view.service.View;
 import io.parley.app.view.service.ViewConflicts;
 import io.parley.app.view.service.Views;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import jakarta.json.JsonObjectBuilder;
 import java.util.ArrayList;
 import java.util.List;

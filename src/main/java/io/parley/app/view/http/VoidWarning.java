@@ -1,6 +1,6 @@
 package io.parley.app.view.http;
 
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 
 /** What a view without periods says if it may lack corrections. */
 final class VoidWarning {

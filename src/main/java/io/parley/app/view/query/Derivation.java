@@ -6,7 +6,7 @@ import io.parley.app.view.ViewLimits;
 import io.parley.app.view.Window;
 import io.parley.app.view.formula.Formula;
 import io.parley.app.view.formula.TotalNames.WindowFunction;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;

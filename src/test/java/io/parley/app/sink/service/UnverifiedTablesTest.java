@@ -20,7 +20,7 @@ import io.parley.replica.Identity;
 import io.parley.replica.NewEntry;
 import io.parley.replica.internal.IdWindow;
 import io.parley.replica.internal.Provenance;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

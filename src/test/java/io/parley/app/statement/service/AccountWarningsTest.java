@@ -8,7 +8,7 @@ import io.parley.app.view.Fate;
 import io.parley.app.view.Fates;
 import io.parley.app.view.Period;
 import io.parley.app.view.ViewDefinition;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import java.util.List;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;

@@ -11,7 +11,7 @@ import io.parley.app.view.http.ViewType;
 import io.parley.crdt.InvalidInputException;
 import io.parley.node.error.MergeConflictException;
 import io.parley.replica.EntryFilter;
-import io.parley.text.Warning;
+import io.parley.text.internal.Warning;
 import jakarta.json.JsonObject;
 import java.time.Duration;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.parley.text;
+package io.parley.text.internal;
 
 import org.jspecify.annotations.NullMarked;
 
