@@ -82,6 +82,18 @@ class VerifyClosingsTest {
         .expect(0, "x = 2.345 EUR");
   }
 
+  @Test
+  void theRulesThatAStatementNamesDecideHowTimesAreCompared() throws IOException {
+    SampleClosing closing = SampleClosing.TIMES_COMPARED;
+    var sample =
+        new SampleStatements(
+            folder.resolve("archive"),
+            closing,
+            json -> json.replaceAll(SampleClosing.RULES_4, "3"));
+    verify(sample).expect(1, "add up to \"111\", but the signed line says \"221\"");
+    recompute(sample, closing.period).expect(1, "x = 221, but the entries give 111");
+  }
+
   @ParameterizedTest
   @EnumSource
   void aTrueFigureIsProved(SampleClosing closing) throws IOException {

@@ -55,6 +55,19 @@ class PageClosingsTest {
   }
 
   @Test
+  void theRulesThatAStatementNamesDecideHowTimesAreCompared() throws IOException {
+    var sample =
+        new SampleStatements(
+            folder,
+            SampleClosing.TIMES_COMPARED,
+            json -> json.replaceAll(SampleClosing.RULES_4, "3"));
+    dialog.check(
+        sample.save(folder.resolve("acme.json")),
+        "Verification failed",
+        "The entries give “111” for values.x, but the signed statement has “221”");
+  }
+
+  @Test
   void creditsAreAddedUp() throws IOException {
     for (boolean dated : List.of(true, false)) {
       for (CreditFiles.Case one : new CreditFiles(folder, dated).cases) {

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * A customer may check today's statements with the command or page of commit 9c5ddad3. Both prove a
  * statement that uses nothing new, and say of any other that it is from a later release. Those of
- * later releases prove them all.
+ * later releases prove all but those that compare times under rules 4.
  */
 @NullMarked
 @Tag(Tier.FULL)
@@ -134,7 +134,10 @@ class ReleasedVerifiersIT {
     List<Path> corrected = correctedFiles();
     List<Path> files = new ArrayList<>(List.of(corrected.get(0), corrected.get(2)));
     assertRecomputes(release, folder.resolve("archive"), SampleCredit.PERIOD, policy);
-    for (SampleClosing closing : SampleClosing.values()) {
+    Run newer =
+        commandOf(release, "verify", fileOf(SampleClosing.TIMES_COMPARED), "--policy", policy);
+    assertTrue(newer.code() != 0 && newer.out().contains("later release"), newer.toString());
+    for (SampleClosing closing : EnumSet.complementOf(EnumSet.of(SampleClosing.TIMES_COMPARED))) {
       var sample = new SampleStatements(folder.resolve(closing.name()), closing, json -> json);
       sample.publish();
       files.add(sample.save(folder.resolve(closing + ".json")));

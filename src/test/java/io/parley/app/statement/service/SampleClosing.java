@@ -92,10 +92,23 @@ public enum SampleClosing {
       "'period':'month','values':{'x':{'unique':'/u'}}",
       "2",
       "'u':'" + "x".repeat(600) + "'",
-      "'u':'" + "x".repeat(601) + "'");
+      "'u':'" + "x".repeat(601) + "'"),
+  /** Rules 3 compare these times as texts, and give 111. */
+  TIMES_COMPARED(
+      "2020-01",
+      "'rules':4,'period':'month','values':{'x':{'sum':'cost'}},'computed':{'cost':"
+          + "'case when t at time zone `Europe/Berlin` >= `2020-01-05T12:00:00` then 2 * n else n end'}"
+              .replace("`", "\\u0027"),
+      "221",
+      "'t':'2020-01-05T10:30:00Z','n':1",
+      "'t':'2020-01-05T11:30:00Z','n':10",
+      "'t':'2020-01-05T13:00:00+01:00','n':100");
 
   /** Finds the figure in the JSON of a line or a summary. */
   public static final String FIGURE = "(?<=\"values\":\\{\"x\":\")[^\"]*";
+
+  /** Finds the number of the rules in the JSON of a statement that follows rules 4. */
+  public static final String RULES_4 = "(?<=(\"reading|release)\":)4";
 
   public final String period;
 
@@ -115,7 +128,8 @@ public enum SampleClosing {
   /** Returns the whole log of the node n1, once it has sealed the statement. */
   public List<Entry> log() {
     StatementNode at = new StatementNode("n1", new LocalNetwork(1_600_000_000_000_000L, 1));
-    at.node.define(StatementNode.VIEW, "{'streams':'use','rules':2,'time':'/at'," + members + "}");
+    String rules = members.startsWith("'rules'") ? "" : "'rules':2,";
+    at.node.define(StatementNode.VIEW, "{'streams':'use','time':'/at'," + rules + members + "}");
     for (String payload : payloads.lines().toList()) {
       String time = payload.startsWith("'at'") ? "" : "'at':'2020-01-20T10:00Z',";
       at.node.append("use", "acme", null, "{" + time + payload + "}");
