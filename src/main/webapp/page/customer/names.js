@@ -62,3 +62,9 @@ export const groupColumn = name => [labelOf(name), total => groupValue(total, na
 
 /** @type {(definition: Definition) => Column<Pick<Total, 'values'>>[]} */
 export const valueColumns = ({values = {}}) => Object.entries(values).map(([name, how]) => [headOf(labelOf(name), how), one => figure(one.values[name], how), alignmentOf(how)]);
+
+/**
+ * The value to ask for if a query's figures do not matter. Unique values would be counted from all entries.
+ * @param {Definition} definition
+ */
+export const cheapValue = ({values = {}}) => Object.entries(values).find(([, how]) => how.unique === undefined)?.[0];

@@ -9,7 +9,7 @@ import {windowName} from '../views/views/times.js';
 import {address, addressWith, go} from './address.js';
 import {breakdown} from './breakdown.js';
 import {entries} from './entries.js';
-import {holderOf, labelOf, lengthOf, periodTitle} from './names.js';
+import {cheapValue, holderOf, labelOf, lengthOf, periodTitle} from './names.js';
 import {Part} from './part.js';
 import {statements} from './statements.js';
 import {summary} from './summary.js';
@@ -47,9 +47,7 @@ export function overview(portal) {
   }
 
   async function loadPeriods() {
-    // Unique values would be counted from all entries.
-    const values = Object.entries(definition.values ?? {}).find(([, how]) => how.unique === undefined)?.[0];
-    const {page, remarks} = await readSoFar(totalsAddress(everything, {window: length, sort: '-start', values, limit: String(MAX_PERIODS)}), true, tab.signal);
+    const {page, remarks} = await readSoFar(totalsAddress(everything, {window: length, sort: '-start', values: cheapValue(definition), limit: String(MAX_PERIODS)}), true, tab.signal);
     periods = page.items.map((/** @type {Period} */ {start, end}) => periodOf(start, end));
     if (!isChosen) {
       // An entry with a mistyped year must not take the page into the future.

@@ -3,17 +3,18 @@
 import {get} from '../client.js';
 import {el} from '../dom.js';
 import {table} from '../table.js';
+import {count} from '../text.js';
 import {button, facts, heading, loading, panel, select} from '../ui.js';
 import {downloadCsv} from '../views/views/csv.js';
 import {tile} from '../views/views/figures.js';
 import {fitted, lineNotes} from '../views/views/lines.js';
 import {badges, explained} from '../views/views/marks.js';
-import {changed, parametersOf, routeOf} from '../views/views/query.js';
-import {readAllLines} from '../views/views/requests.js';
+import {changed, parametersOf, routeOf, totalsAddress} from '../views/views/query.js';
+import {readAllLines, readSoFar} from '../views/views/requests.js';
 import {rangeName} from '../views/views/times.js';
 import {address, addressWith, go} from './address.js';
 import {offered} from './breakdown.js';
-import {dayOf, dimensionsOf, groupColumn, holderOf, labelOf, periodTitle, valueColumns} from './names.js';
+import {cheapValue, dayOf, dimensionsOf, groupColumn, holderOf, labelOf, periodTitle, valueColumns} from './names.js';
 import {Part} from './part.js';
 
 /** @import {Column} from '../table.js' */
@@ -30,8 +31,16 @@ const PROVISIONAL = {label: 'Provisional', tone: 'warning', text: 'This statemen
 /** @type {Mark} */
 const PARTIAL = {label: 'Partial', tone: 'warning', text: 'These figures may lack entries that are no longer stored.'};
 
-/** @param {Statement} statement */
-export const marksOf = ({status, partial}) => [...(status === 'final' ? [] : [PROVISIONAL]), ...(partial ? [PARTIAL] : [])];
+/** @type {(statement: Statement, uncounted?: number) => Mark[]} a link's statement has no account, so `uncounted` is of its whole period */
+export function marksOf({status, partial}, uncounted = 0) {
+  /** @type {(Mark | false)[]} */
+  const marks = [
+    status !== 'final' && PROVISIONAL,
+    partial && PARTIAL,
+    uncounted > 0 && {label: 'Entries left out', tone: 'warning', text: `The figures of this period leave out ${count(uncounted, 'entry', 'entries')} that could not be counted.`},
+  ];
+  return marks.filter(mark => mark !== false);
+}
 
 /** @type {(statement: Statement, definition: Definition) => string} */
 export const statementTitle = (statement, definition) => `${periodTitle(statement, definition)}${statement.number > 1 ? `, statement ${statement.number}` : ''}`;
@@ -63,14 +72,26 @@ export async function statementPage(portal) {
   let whole;
   /** @type {ReturnType<typeof offered> | undefined} */
   let isOffered;
+  let uncounted = 0;
+  /** @type {Part | undefined} */
+  let omissions;
   const part = new Part(tab, load, draw);
 
   async function load() {
     if (whole?.status !== 'final') {
       whole = await readAllLines(read);
     }
-    isOffered ??= offered(portal, new URLSearchParams({view, from: whole.start, to: whole.end}), draw);
+    const period = new URLSearchParams({view, from: whole.start, to: whole.end});
+    isOffered ??= offered(portal, period, draw);
+    omissions ??= new Part(tab, () => loadOmissions(period), draw);
     return whole.status !== 'final';
+  }
+
+  /** @param {URLSearchParams} period */
+  async function loadOmissions(period) {
+    const {remarks} = await readSoFar(totalsAddress(period, {values: cheapValue(portal.definition)}), true, tab.signal);
+    uncounted = (remarks.omitted?.rejected ?? 0) + (remarks.omitted?.conflicts ?? 0);
+    return remarks.isEarly;
   }
 
   function draw() {
@@ -81,7 +102,7 @@ export async function statementPage(portal) {
   /** @param {Whole} statement */
   function sheet(statement) {
     const {definition, start, end, closed, id, values, number} = statement;
-    const marks = marksOf(statement);
+    const marks = marksOf(statement, uncounted);
     const about = number > 1 ? 'Late entries and corrections since the period’s previous statement' : labelOf(view);
     const tools = [csvButton(tab, statement, by), button('Print', () => print()), hasOneKey && verifyButton(portal, statement, {...statement, key: scope.keys[0]}, {class: 'primary'})];
     const details = {From: issuer, For: holderOf(scope), Period: rangeName(start, end, definition), Issued: dayOf(closed, definition.zone), Status: badges(statement, marks), Reference: el('code', {}, id)};
@@ -90,6 +111,7 @@ export async function statementPage(portal) {
       {class: 'stack statement', 'data-key': '/statement'},
       heading(`Statement for ${statementTitle(statement, definition)}`, about, tools),
       explained(marks),
+      omissions?.problem('Whether entries were left out'),
       el('div', {class: 'panel form'}, facts(details)),
       el('div', {class: 'tiles'}, Object.entries(definition.values ?? {}).map(([name, how]) => tile(labelOf(name), values[name], how))),
       lines(statement),

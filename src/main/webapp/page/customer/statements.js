@@ -29,13 +29,16 @@ export function statements(portal, draw) {
   /** @param {Statement} one a file proves one key's line, so several keys are verified on the statement's page */
   const actions = one => [csvButton(tab, one), ' ', scope.keys.length === 1 && verifyButton(portal, one, {...one, key: scope.keys[0]})];
 
+  /** @param {Statement} statement */
+  const rejectedIn = ({period}) => periods.items.find(one => one.period === period)?.rejected;
+
   function render() {
     const all = periods.items.flatMap(period => [...period.statements].reverse());
     /** @type {Column<Statement>[]} */
     const columns = [
       ['Period', one => el('a', {href: link(one)}, statementTitle(one, definition))],
       ['Issued', one => dayOf(one.closed, definition.zone)],
-      ['Status', one => el('div', {class: 'marks'}, badges(one, marksOf(one)))],
+      ['Status', one => el('div', {class: 'marks'}, badges(one, marksOf(one, rejectedIn(one))))],
       ...valueColumns(definition),
       ['Actions', actions, 'actions screen-only'],
     ];

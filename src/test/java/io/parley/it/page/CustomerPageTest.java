@@ -58,6 +58,33 @@ class CustomerPageTest {
   }
 
   @Test
+  void aStatementSaysWhatItsPeriodLeavesOut() throws IOException {
+    String definition =
+        "'definition':{'zone':'UTC','period':'month','values':{'plan':{'latest':'plan'}}}";
+    String statement =
+        """
+        'view':'plans','period':'2020-01','number':1,'status':'final','partial':false,'entries':1,
+        'id':'n1~0000000000000001~9','start':'2020-01-01T00:00:00Z','end':'2020-02-01T00:00:00Z',
+        'closed':'2020-02-04T10:00:00Z','values':{'plan':'Gold'}""";
+    respond("plans", "{" + definition + "}");
+    respond(
+        "periods",
+        "{'items':[{'period':'2020-01','rejected':2,'statements':[{" + statement + "}]}]}");
+    respond("1", "{" + statement + "," + definition + ",'items':[]}");
+    open("#token=any&period=2020-01");
+    page.seeMatch(keyed("2020-01/1"), ".*Final\\s+Entries left out.*");
+
+    page.click(keyed("2020-01/1") + " a");
+    page.see(keyed("/Entries left out"), "leave out 3 entries that could not be counted");
+    assertEquals(List.of(), page.accessibilityViolations());
+
+    node.responses.remove("totals");
+    page.browser().navigate().refresh();
+    page.see("Whether entries were left out cannot be shown");
+    page.see(keyed("/statement"), "Gold");
+  }
+
+  @Test
   void anAddressWithoutATokenUsesNoLoginAndAStaffTokenShowsNothing() {
     open("");
     page.see("This link is incomplete");
