@@ -15,7 +15,7 @@ import {checkStatement} from './file.js';
 
 /**
  * @typedef {object} Options
- * @property {boolean} [requireSites] fails unless a site's signature is proved for every billed and credited entry
+ * @property {boolean} [requireSites] demands a site's signature for every billed and credited entry
  * @property {boolean} [trusted] whether the policy is the user's own, and not one from the node
  * @property {Progress} [progress]
  */
@@ -26,17 +26,18 @@ export async function verifyStatement(fileText, policyText, {requireSites = fals
     const policy = await Policy.parse(policyText);
     const checked = await checkStatement(fileText, policy, progress);
     const unsigned = checked.signers.flatMap(counts => counts.unsigned());
-    if (requireSites && unsigned.length > 0) {
-      throw new Error(`A site’s signature is required, but the line has ${unsigned.join('; ')}.`);
+    const doubt = requireSites && unsigned.length > 0 ? `A site’s signature is required, but the line has ${unsigned.join('; ')}.` : undefined;
+    if (doubt && checked.signers.some(counts => counts.hasOwn)) {
+      throw new Error(doubt);
     }
-    return el('div', {class: 'stack'}, statementReport(checked, policy.sites.size > 0, trusted));
+    return el('div', {class: 'stack'}, statementReport(checked, policy.sites.size > 0, trusted, doubt));
   } catch (failure) {
     return failed(failure);
   }
 }
 
-/** @type {(checked: Checked, withSites: boolean, trusted: boolean) => unknown[]} */
-function statementReport(checked, withSites, trusted) {
+/** @type {(checked: Checked, withSites: boolean, trusted: boolean, doubt?: string) => unknown[]} `doubt` says which required signatures cannot be checked */
+function statementReport(checked, withSites, trusted, doubt) {
   const {opening, line, final, proved, id, opened, signers} = checked;
   const {text, gaps} = recountText(checked);
   const lacksKeys = signers.some(counts => counts.lacksKeys);
@@ -44,11 +45,12 @@ function statementReport(checked, withSites, trusted) {
     gaps.push('Some entries name a site whose key is not in the policy.');
   }
   const phrases = signers.flatMap(counts => [...counts.signed(), ...counts.unsigned()]).concat(checked.causes.phrases(line.credited ?? 0));
-  const title = gaps.length > 0 ? 'Partly verified' : trusted ? 'Verified with your trusted keys' : 'Verified with the issuer’s keys';
+  const title = doubt ? 'Not proved' : gaps.length > 0 ? 'Partly verified' : trusted ? 'Verified with your trusted keys' : 'Verified with the issuer’s keys';
   return [
     verdict(
-      final && gaps.length === 0 ? 'good' : 'warning',
-      final ? title : `${title}, but provisional`,
+      final && gaps.length === 0 && !doubt ? 'good' : 'warning',
+      final || doubt ? title : `${title}, but provisional`,
+      doubt,
       'These totals were signed for this account and period, as they are shown below.',
       text,
       ...gaps,

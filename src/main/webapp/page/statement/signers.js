@@ -54,6 +54,11 @@ export class SignerCounts {
     return this.#keyless.size > 0;
   }
 
+  /** Whether an entry is no site's. Unlike an absent entry or an unknown site, that is evidence. */
+  get hasOwn() {
+    return this.#own > 0;
+  }
+
   /** A phrase for each site that has signed some. */
   signed() {
     return [...this.#signed].sort().map(([site, some]) => `${count(some, ...this.#nouns)} signed by site ${site}`);

@@ -45,6 +45,9 @@ import picocli.CommandLine.ParentCommand;
     },
     description = "Checks a receipt, a statement file or a checkpoint's proof, offline.")
 final class VerifyCommand implements Callable<Integer> {
+  private static final String NOT_INCLUDED =
+      "the files do not show that every receipt's entry is billed";
+
   @ParentCommand @Nullable Main main;
 
   @Parameters(
@@ -167,10 +170,22 @@ final class VerifyCommand implements Callable<Integer> {
     List<Inclusion.Verdict> verdicts =
         Stream.of(sought).map(one -> one.verdict(statements)).toList();
     verdicts.forEach(one -> terminal.print(one.text()));
-    if (!verdicts.stream().allMatch(Inclusion.Verdict::isBilled)) {
-      throw new VerificationException("the files do not show that every receipt's entry is billed");
+    Exit included = verdicts.stream().map(Inclusion.Verdict::exit).reduce(Exit.OK, Exit::worst);
+    if (included == Exit.FAILED) {
+      throw new VerificationException(NOT_INCLUDED);
     }
-    return Exit.OK.code;
+    List<String> doubts = new ArrayList<>();
+    statements.forEach(one -> one.doubt().ifPresent(text -> doubts.add(one.path() + ": " + text)));
+    if (included == Exit.UNPROVED) {
+      doubts.add(NOT_INCLUDED);
+    }
+    if (doubts.isEmpty()) {
+      return Exit.OK.code;
+    }
+    doubts.forEach(one -> terminal.print("NOT PROVED " + one));
+    terminal.print(
+        "Nothing contradicts the statements. A file lacks the entries that were erased or have expired, but it cannot prove why one is absent.");
+    return Exit.UNPROVED.code;
   }
 
   /** Prints what a file proves. The result is empty for a receipt. */

@@ -59,6 +59,11 @@ public final class SignerCounts {
     return !keyless.isEmpty();
   }
 
+  /** Whether a site's signature is proved for all that were added. */
+  public boolean arePresentOnesSigned() {
+    return own == 0 && refuted == 0 && keyless.isEmpty();
+  }
+
   /** How many were never added. */
   public long absent() {
     return Math.max(0, absent);

@@ -176,14 +176,25 @@ final class EntryCheck implements StatementFile.Lists {
                 .formatted(String.join(", ", skipped)));
   }
 
-  /** Says who has signed the entries, or fails if a required signature is not proved. */
-  List<String> signers() {
+  /**
+   * Fails if a required signature is not proved, unless the only reason is that entries are absent
+   * from the file's lists. A lawful erasure causes that, so it is only a doubt, which is returned.
+   */
+  Optional<String> requireSignatures(StatementFile file) {
     List<SignerCounts> both = List.of(billedBy, creditedBy);
     List<String> unsigned = both.stream().flatMap(one -> one.unsigned().stream()).toList();
-    StatementFile.require(
-        !proofs.areRequired() || unsigned.isEmpty(),
-        "a site's signature is required, but the line has " + String.join("; ", unsigned));
-    return proofs.hasKeys() || both.stream().anyMatch(SignerCounts::lacksKeys)
+    if (!proofs.areRequired() || unsigned.isEmpty()) {
+      return Optional.empty();
+    }
+    String lack = "a site's signature is required, but the line has " + String.join("; ", unsigned);
+    StatementFile.require(both.stream().allMatch(SignerCounts::arePresentOnesSigned), lack);
+    StatementFile.require(file.listsEntries(), lack + "; fetch the file with --entries");
+    return Optional.of(lack);
+  }
+
+  /** Says who has signed the entries. */
+  List<String> signers() {
+    return proofs.hasKeys() || billedBy.lacksKeys() || creditedBy.lacksKeys()
         ? Stream.of(billedBy, creditedBy, causes.count(line.credited()))
             .flatMap(one -> one.phrases().stream())
             .toList()

@@ -24,6 +24,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +39,9 @@ public final class FileCheck {
    *
    * @param title the statement's view, period and number
    * @param identity tells it apart from another statement with that title
+   * @param listsEntries whether it was fetched with its entries, so that absent ones may be gone
    * @param report the lines to print
+   * @param doubt says which required signatures cannot be checked, because their entries are absent
    */
   public record Result(
       Path path,
@@ -47,7 +50,9 @@ public final class FileCheck {
       boolean isFinal,
       boolean lacksEntries,
       boolean lacksCredits,
-      List<String> report) {
+      boolean listsEntries,
+      List<String> report,
+      Optional<String> doubt) {
     boolean yieldsTo(Result other) {
       return other.isFinal && title.equals(other.title) && !identity.equals(other.identity);
     }
@@ -60,6 +65,7 @@ public final class FileCheck {
   private @Nullable SignedLine signed;
   private @Nullable EntryCheck entries;
   private boolean skippedEntries;
+  private Optional<String> doubt = Optional.empty();
 
   private FileCheck(Policy policy, SiteProofs proofs, List<Inclusion> sought) {
     this.sought = sought;
@@ -106,7 +112,9 @@ public final class FileCheck {
         file.isSealed(),
         file.entryReceipts() < file.entries(),
         file.creditReceipts() < file.credited(),
-        report);
+        file.listsEntries(),
+        report,
+        doubt);
   }
 
   static String identity(SignedTotals totals) {
@@ -215,6 +223,7 @@ public final class FileCheck {
     }
     add("added up", added);
     EntryCheck checked = entries == null ? new EntryCheck(line, receipts, proofs, sought) : entries;
+    doubt = checked.requireSignatures(file);
     checked.signers().forEach(phrase -> add("sites", phrase));
     add("definition", heading.definition().json().toString());
     describeSignatures(line.totals());

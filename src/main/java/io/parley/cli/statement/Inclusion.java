@@ -4,6 +4,7 @@ import io.parley.app.view.Correction;
 import io.parley.app.view.EntryReader;
 import io.parley.app.view.Reading;
 import io.parley.app.view.Sighting;
+import io.parley.cli.support.Exit;
 import io.parley.merkle.Hash;
 import io.parley.replica.Entry;
 import io.parley.retention.internal.Originals;
@@ -12,6 +13,7 @@ import io.parley.tlog.Receipt;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,8 +33,12 @@ public final class Inclusion {
 
   private record Found(SignedTotals statement, Side side, Hash leaf, Match match) {}
 
-  /** What the files say of the entry. */
-  public record Verdict(boolean isBilled, String text) {}
+  /**
+   * What the files say of the entry.
+   *
+   * @param exit {@link Exit#UNPROVED} if only entries that may be erased or expired leave it open
+   */
+  public record Verdict(Exit exit, String text) {}
 
   private final Path path;
   private final Entry wanted;
@@ -95,14 +101,10 @@ public final class Inclusion {
         found.stream().filter(one -> one.side == Side.CREDITED).map(Found::leaf).toList();
     Optional<String> billed = where(one -> one.match == Match.SAME && !credited.contains(one.leaf));
     // Only a credit can undo a billed entry.
-    Optional<String> doubt =
+    Optional<FileCheck.Result> lacking =
         files.stream()
             .filter(one -> one.lacksCredits() || (billed.isEmpty() && one.lacksEntries()))
-            .findFirst()
-            .map(
-                one ->
-                    "cannot tell, because %s lacks some or all of its entries"
-                        .formatted(one.path()));
+            .min(Comparator.comparing(FileCheck.Result::listsEntries));
     Optional<String> denial =
         where(one -> one.match == Match.REPLACEMENT && !credited.contains(one.leaf))
             .map(title -> "replaced by a correction, which is billed in " + title)
@@ -119,10 +121,23 @@ public final class Inclusion {
                     where(one -> one.match == Match.SAME_ID && billed.isEmpty())
                         .map(
                             title ->
-                                "cannot tell without the receipt's body; its id is in " + title))
-            .or(() -> doubt);
-    String text = billed.map(title -> "billed in " + title).orElse("absent from the given files");
-    return new Verdict(billed.isPresent() && denial.isEmpty(), path + ": " + denial.orElse(text));
+                                "cannot tell without the receipt's body; its id is in " + title));
+    if (denial.isPresent()) {
+      return verdict(Exit.FAILED, denial.get());
+    }
+    if (lacking.isPresent()) {
+      return verdict(
+          lacking.get().listsEntries() ? Exit.UNPROVED : Exit.FAILED,
+          "cannot tell, because %s lacks some or all of its entries"
+              .formatted(lacking.get().path()));
+    }
+    return billed
+        .map(title -> verdict(Exit.OK, "billed in " + title))
+        .orElseGet(() -> verdict(Exit.FAILED, "absent from the given files"));
+  }
+
+  private Verdict verdict(Exit exit, String text) {
+    return new Verdict(exit, path + ": " + text);
   }
 
   private Optional<String> where(Predicate<Found> test) {

@@ -249,6 +249,12 @@ public final class StatementFile {
     return members.get("entries") instanceof JsonNumber count ? count.longValue() : 0;
   }
 
+  /** Whether it has a list for each side of its line. Erased and expired entries are in none. */
+  boolean listsEntries() {
+    return (entries() == 0 || seen.contains(Side.BILLED.receipts))
+        && (credited() == 0 || seen.contains(Side.CREDITED.receipts));
+  }
+
   boolean hasTotalsOnly() {
     return members.get("format") instanceof JsonString text
         && text.getString().equals(TOTALS_FORMAT);

@@ -31,7 +31,7 @@ public enum Exit {
   public boolean appliesTo(String command) {
     return switch (this) {
       case UNLINKED -> command.equals("audit");
-      case UNPROVED -> command.equals("recompute");
+      case UNPROVED -> Set.of("verify", "recompute").contains(command);
       case BEHIND -> Set.of("audit", "recompute").contains(command);
       case FAILED ->
           Set.of("verify", "audit", "recompute", "export", "import", "sinks", "checkpoints")

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @NullMarked
 class SiteSignaturesTest {
   private static final String REQUIRE = "--require-sites";
+  private static final String ABSENT = "1 entry absent, and so not checked";
   private static List<SiteCase> cases = List.of();
 
   @TempDir Path folder;
@@ -61,7 +62,12 @@ class SiteSignaturesTest {
   void verifyJudgesTheFile(SiteCase one) {
     Run.of("verify", one.file(), "--policy", one.policy())
         .expect(code(one, false), one.texts().toArray(String[]::new));
-    Run.of("verify", one.file(), "--policy", one.policy(), REQUIRE).expect(code(one, true));
+    Run strict = Run.of("verify", one.file(), "--policy", one.policy(), REQUIRE);
+    if (one.texts().contains(ABSENT)) {
+      strict.expect(5, "NOT PROVED " + one.file(), ABSENT, "Nothing contradicts");
+    } else {
+      strict.expect(code(one, true));
+    }
   }
 
   @ParameterizedTest
@@ -75,7 +81,7 @@ class SiteSignaturesTest {
             || one.recomputed().contains("PARTLY CHECKED"),
         run.out().contains("PARTLY CHECKED"),
         run.out());
-    if (one.texts().contains("1 entry absent, and so not checked")) {
+    if (one.texts().contains(ABSENT)) {
       recompute(one, one.policy(), REQUIRE).expect(5, "NOT PROVED", "cannot be checked");
     } else {
       recompute(one, one.policy(), REQUIRE).expect(code(one, true));
@@ -108,6 +114,41 @@ class SiteSignaturesTest {
   }
 
   @Test
+  void anAbsentEntryExcusesNoOtherFault() throws IOException {
+    SiteCase erased = named("a sale is ERASED");
+    Object[] strictly = {"--policy", erased.policy(), REQUIRE};
+    String file = Files.readString(erased.file());
+    Run.of("verify", write(file.replaceFirst("\"entries\":", "\"entries\":1")), strictly)
+        .expect(1, "entries: the file says");
+    Path keyless = write(Files.readString(erased.policy()).replaceAll("site berlin.*", ""));
+    Run.of("verify", erased.file(), "--policy", keyless, REQUIRE)
+        .expect(1, "no key of site berlin", ABSENT);
+
+    SampleShops shops = new SampleShops("berlin");
+    Entry sale = shops.sell("berlin", SampleShops.entry("acme", "1", 1));
+    shops.append(SampleShops.entry("acme", "2", 2));
+    Run.of("verify", closeWithout(shops, sale), "--policy", policyOf(shops), REQUIRE)
+        .expect(1, "1 entry signed only by headquarters", ABSENT);
+  }
+
+  @Test
+  void aReceiptWhoseEntryIsGoneIsNotProved() throws IOException {
+    SampleShops shops = new SampleShops("berlin");
+    Entry kept = shops.sell("berlin", SampleShops.entry("acme", "1", 1));
+    Entry gone = shops.sell("berlin", SampleShops.entry("acme", "2", 2));
+    Path first = closeWithout(shops, gone);
+    Object[] verify = {"verify", "--policy", policyOf(shops), first};
+    Run.of(verify, includes(kept, true)).expect(0, "billed in statement 1");
+    Run.of(verify, includes(kept, true), REQUIRE).expect(5, "billed in statement 1", ABSENT);
+    Run.of(verify, includes(kept, true), includes(gone, true))
+        .expect(5, "cannot tell, because " + first, "NOT PROVED the files do not show");
+
+    shops.correctAtTheShop(kept, null);
+    Run.of(verify, close(shops), includes(gone, true), includes(kept, true), REQUIRE)
+        .expect(1, "credited in statement 2");
+  }
+
+  @Test
   void verifyLooksForATillsReceipt() throws IOException {
     SampleShops shops = new SampleShops("berlin", "paris");
     Entry kept = shops.sell("berlin", SampleShops.entry("acme", "1", 1));
@@ -135,8 +176,18 @@ class SiteSignaturesTest {
     Run.of(both, includes(voided, true)).expect(1, "cannot tell, because " + second);
   }
 
+  private Path policyOf(SampleShops shops) throws IOException {
+    return write(SampleLog.POLICY + shops.keys());
+  }
+
   private Path close(SampleShops shops) throws IOException {
+    return closeWithout(shops);
+  }
+
+  /** Gives the file as it is after these billed entries were erased. */
+  private Path closeWithout(SampleShops shops, Entry... gone) throws IOException {
     SampleShops.Closed closed = shops.close(SampleShops.PERIOD);
+    closed.billed().removeAll(List.of(gone));
     return new SampleStatements(folder, shops.log(), json -> json)
         .save(write(""), closed.billed(), closed.credited());
   }

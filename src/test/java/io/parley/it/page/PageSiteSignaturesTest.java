@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 class PageSiteSignaturesTest {
   private static final String VERIFIED = "Verified with your trusted keys";
   private static final String FAILED = "Verification failed";
+  private static final String NOT_PROVED = "Not proved";
   private static final String VERIFY =
       """
       const [file, policy, requireSites, trusted] = arguments;
@@ -44,7 +45,7 @@ class PageSiteSignaturesTest {
       expect(honest, report(honest, policy, true, false), "Verified with the issuer’s keys");
       expect(
           honest, report(honest, SampleLog.POLICY, false, true), VERIFIED, "no key of site berlin");
-      expect(honest, report(honest, SampleLog.POLICY, true, true), FAILED);
+      expect(honest, report(honest, SampleLog.POLICY, true, true), NOT_PROVED, "no key of site");
       String swapped = policy.replace("log ", "site rome ").replace("site berlin", "log");
       expect(honest, report(honest, swapped, false, true), FAILED, "receipts.opening: Unknown key");
 
@@ -53,6 +54,7 @@ class PageSiteSignaturesTest {
           Files.writeString(folder.resolve("bare.json"), bare), VERIFIED, "7 entries absent");
       page.find("[name=requireSites]").click();
       page.see(VerifyFileDialog.RESULT, "A site’s signature is required");
+      page.see(VerifyFileDialog.RESULT, NOT_PROVED);
       dialog.check(honest.file(), VERIFIED, honest.texts().get(0));
       assertEquals(List.of(), page.accessibilityViolations());
     }
@@ -67,7 +69,13 @@ class PageSiteSignaturesTest {
           case FALSE -> FAILED;
         };
     expect(one, report(one, policy, false, true), title, one.texts().toArray(String[]::new));
-    expect(one, report(one, policy, true, true), one.outcome().passes(true) ? VERIFIED : FAILED);
+    String required =
+        switch (one.outcome()) {
+          case SIGNED -> VERIFIED;
+          case PARTLY_CHECKED -> NOT_PROVED;
+          case NOT_ALL_SIGNED, FALSE -> FAILED;
+        };
+    expect(one, report(one, policy, true, true), required);
   }
 
   private String report(SiteCase one, String policy, boolean required, boolean trusted)
