@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.parley.kafka.UsageEvents.Sum;
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
@@ -69,12 +70,25 @@ class KafkaCrashIT extends KafkaFixture {
     awaitWorking(2);
     long before = usage.position();
     events.make(EVENTS / 20, producer::send);
-    eventually("a commit", usage::position, position -> position > before);
+    awaitCommitAfter(before);
     events.make(EVENTS / 10, producer::send);
     var rest = CompletableFuture.runAsync(() -> events.make(EVENTS / 20, producer::send));
     kill.run();
     restart.execute();
     rest.get();
+  }
+
+  /** Only the copies' logs tell a stop or a stall from a slow machine. */
+  private void awaitCommitAfter(long before) throws IOException {
+    try {
+      eventually("a commit", usage::position, position -> position > before);
+    } catch (AssertionError e) {
+      StringBuilder report = new StringBuilder(e.toString());
+      for (KafkaProgram copy : copies) {
+        report.append("\n").append(copy.process).append("\n").append(copy.output());
+      }
+      throw new AssertionError(report.toString(), e);
+    }
   }
 
   private void awaitWorking(int count) {

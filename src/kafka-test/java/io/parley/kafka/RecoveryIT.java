@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.gson.JsonParser;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
 import io.parley.cli.support.Terminal;
@@ -135,10 +136,13 @@ class RecoveryIT {
     whileRunning(() -> command(Exit.OK, "wait"));
   }
 
-  private void renew() {
+  /** Returns the warnings. */
+  private List<String> renew() {
     Settings settings = settings();
     try (Broker kafka = new Broker(settings)) {
-      var unused = new Binding(settings, kafka, new ParleyApi(settings)).renew(false);
+      Binding binding = new Binding(settings, kafka, new ParleyApi(settings));
+      var unused = binding.renew(false);
+      return binding.warnings;
     }
   }
 
@@ -190,7 +194,7 @@ class RecoveryIT {
 
     overrides.add("parley.repeats=30d");
     overrides.add("parley.view.%s=view.json".formatted(future.plusMonths(1)));
-    renew();
+    assertEquals(List.of(), renew());
     try (Broker kafka = new Broker(settings())) {
       String wanted = Long.toString(Duration.ofDays(67).toMillis());
       eventually(
@@ -201,6 +205,38 @@ class RecoveryIT {
 
     overrides.add("parley.view.%s=view.json".formatted(future));
     assertHas(future + " is new", assertThrows(CommandException.class, this::renew).getMessage());
+  }
+
+  @Test
+  void aNewViewGetsAWarningIfAnEarlierReleaseHasReadEvents() throws Exception {
+    create("upgraded", "parley.view=view.json");
+    assertEquals(List.of(), renew());
+    ParleyApi api = new ParleyApi(settings());
+    String register = "producers/usage/binding";
+    var released = JsonParser.parseString(api.register(register, null).orElseThrow());
+    List.of("truncations", "knowsAhead").forEach(released.getAsJsonObject()::remove);
+    api.put(register, released.toString());
+    assertEquals(List.of(), renew());
+
+    YearMonth future = YearMonth.now(ZoneOffset.UTC).plusMonths(2);
+    overrides.add("parley.view.%s=view.json".formatted(future));
+    assertHas(future + " is new, and it is unknown", String.join("\n", renew()));
+    assertEquals(List.of(), renew());
+  }
+
+  @Test
+  void anOffsetWithoutAnEpochGetsAWarningUntilTheNextRecord() throws Throwable {
+    create("epochless");
+    send("acme", "{}", "{}");
+    drain();
+    assertEquals(List.of(), renew());
+    var released = Map.of(new TopicPartition(topic, 0), new OffsetAndMetadata(2));
+    admin.alterConsumerGroupOffsets(topic, released).all().get();
+    assertHas("whether an unclean election has cut epochless-0 back", command(Exit.OK, "accept"));
+
+    send("acme", "{}");
+    drain();
+    assertEquals(List.of(), renew());
   }
 
   @Test

@@ -38,6 +38,8 @@ final class Binding {
    * @param starts the first offset that each partition had, unless that was 0
    * @param views a hash of each definition, by its first period
    * @param truncations see {@link Sources}. It is null in the register of 1.1.0
+   * @param knowsAhead whether {@link Progress#ahead} covers all events. It is false for ever once
+   *     1.1.0 has written the register
    * @param accepted whether the user has accepted changes since the last start
    */
   private record Stored(
@@ -47,9 +49,13 @@ final class Binding {
       Map<String, Long> starts,
       Map<String, String> views,
       @Nullable Map<String, List<Long>> truncations,
+      boolean knowsAhead,
       boolean accepted) {}
 
   final Map<String, String> topicIds = new TreeMap<>();
+
+  /** What {@link #renew} could not check. */
+  final List<String> warnings = new ArrayList<>();
 
   /** The number of tasks that add events up. It stays when the input gets more partitions. */
   final int tasks;
@@ -115,6 +121,9 @@ final class Binding {
    * @return the changes
    */
   List<String> renew(boolean accept) {
+    // In this order, an instance that starts at the same time is not taken for an earlier run.
+    boolean hasRun = !broker.committed(settings.senderGroup()).isEmpty();
+    Stored before = stored().orElse(null);
     knownTopics.putAll(topicIds);
     Stored now =
         new Stored(
@@ -124,10 +133,8 @@ final class Binding {
             new TreeMap<>(),
             views,
             truncations,
+            before == null ? !hasRun : before.knowsAhead(),
             accept);
-    // In this order, an instance that starts at the same time is not taken for an earlier run.
-    boolean hasRun = !broker.committed(settings.senderGroup()).isEmpty();
-    Stored before = stored().orElse(null);
     List<String> changes = new ArrayList<>();
     if (settings.rollsUp() && hasRun) {
       // Kafka Streams would make them again without a word.
@@ -225,9 +232,16 @@ final class Binding {
         .tailMap("", false)
         .forEach(
             (from, view) -> {
-              if (!before.views().containsKey(from) && mayHaveEvents(view.periodNamed(from))) {
+              if (before.views().containsKey(from)) {
+                return;
+              }
+              if (mayHaveEvents(view.periodNamed(from))) {
                 changes.add(
                     "parley.view.%s is new, but would not reach the events that this period or a later one has had"
+                        .formatted(from));
+              } else if (!before.knowsAhead()) {
+                warnings.add(
+                    "parley.view.%s is new, and it is unknown whether release 1.1.0 has read events of this period or a later one. They would keep the earlier view, so check that Parley has no older roll-ups there"
                         .formatted(from));
               }
             });
@@ -280,6 +294,8 @@ final class Binding {
                 (earlier, added) -> Stream.concat(earlier.stream(), added.stream()).toList());
           }
         });
+    committed.keySet().removeAll(cuts.keySet());
+    Truncations.warning(committed).ifPresent(warnings::add);
     return cuts;
   }
 

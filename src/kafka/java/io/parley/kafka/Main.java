@@ -131,7 +131,9 @@ public final class Main {
         case "retry" -> retry(broker, argument.orElseThrow());
         case "resend" -> resend(broker, argument.orElseThrow());
         case "accept" -> {
-          List<String> changes = new Binding(settings, broker, parley).renew(true);
+          Binding binding = new Binding(settings, broker, parley);
+          List<String> changes = binding.renew(true);
+          binding.warnings.forEach(terminal::warn);
           terminal.print(
               changes.isEmpty()
                   ? "Nothing has changed"

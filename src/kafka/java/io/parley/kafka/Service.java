@@ -45,6 +45,7 @@ final class Service {
             () -> {
               Binding binding = new Binding(settings, broker, parley);
               var unused = binding.renew(false);
+              binding.warnings.forEach(LOG::warning);
               bound.add(binding);
             });
       }

@@ -36,10 +36,14 @@ record Stall(long time, String reason) {
   }
 
   static String reasonFor(List<String> partitions) {
-    return "nothing is being read from %s%s. Check that all instances have the same parley.topics, and see their logs"
-        .formatted(
-            String.join(", ", partitions.subList(0, Math.min(10, partitions.size()))),
-            partitions.size() > 10 ? " and others" : "");
+    return "nothing is being read from %s. Check that all instances have the same parley.topics, and see their logs"
+        .formatted(listOf(partitions));
+  }
+
+  /** Names the first ten. */
+  static String listOf(List<String> partitions) {
+    return String.join(", ", partitions.subList(0, Math.min(10, partitions.size())))
+        + (partitions.size() > 10 ? " and others" : "");
   }
 
   private static String registerOf(Settings settings) {

@@ -3,6 +3,7 @@ package io.parley.kafka;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.LogTruncationException;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -48,6 +49,24 @@ final class Truncations {
           }
         });
     return cuts;
+  }
+
+  /**
+   * Names the partitions in which {@link #find} misses a cut once the log has grown again. It is
+   * empty if there are none.
+   */
+  static Optional<String> warning(Map<TopicPartition, OffsetAndMetadata> committed) {
+    List<String> unknown =
+        committed.entrySet().stream()
+            .filter(one -> one.getValue().offset() > 0 && one.getValue().leaderEpoch().isEmpty())
+            .map(one -> one.getKey().toString())
+            .sorted()
+            .toList();
+    return unknown.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "it is unknown whether an unclean election has cut %s back, because the committed offsets have no leader epoch. That is usual after an upgrade from 1.1.0 or a move of the offsets, and ends with a partition's next record. If the brokers' logs show such an election, the records at the reused offsets are skipped, so send them again"
+                .formatted(Stall.listOf(unknown)));
   }
 
   private static void validate(
