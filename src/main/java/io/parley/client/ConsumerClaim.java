@@ -3,34 +3,60 @@ package io.parley.client;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.IntFunction;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * Warns a consumer whose work another one does too, with a cursor in another database. The nodes
- * know no consumers, so the first one writes its database's id into a register, and all compare
- * that with their own. One thread checks, and any thread may ask for the warnings.
+ * know no consumers, so the first one writes its database's {@link Mark} into a register, and all
+ * compare that with their own.
+ *
+ * <p>A copy of a database has the same id, so the mark also has a version. A consumer that starts
+ * raises it in the database, and only then in the register. Servers that share a database therefore
+ * never find a higher version in the register, whereas one of two copies does. The step is random,
+ * so that copies which start at the same time differ too.
+ *
+ * <p>One thread checks, and any thread may ask for the warnings.
  */
 @NullMarked
 final class ConsumerClaim {
+  /** What tells a database from others, and from its copies. */
+  record Mark(String id, long version) {
+    /** Whether this database has, or has had, the mark with this {@link #text}. */
+    boolean covers(String claimed) {
+      String[] parts = claimed.split(" ", -1);
+      return parts.length == 2
+          && parts[0].equals(id)
+          && parts[1].matches("[0-9]{1,18}")
+          && Long.parseLong(parts[1]) <= version;
+    }
+
+    String text() {
+      return id + " " + version;
+    }
+  }
+
   private static final System.Logger LOG = System.getLogger(LogConsumer.class.getName());
 
   /** Two nodes may each accept a claim, and the loser learns that only from a later check. */
   private static final Duration INTERVAL = Duration.ofMinutes(1);
 
   private static final int MAX_NAME_CHARS = 100;
-  private static final int FORBIDDEN = 403;
+  private static final int MAX_STEP = 1_000_000;
 
   private final String consumer;
-  private final Supplier<String> database;
+  private final IntFunction<Mark> database;
   private final Register<String> claim;
   private volatile List<String> warnings = List.of();
   private long nextCheck = System.nanoTime();
   private boolean forbidden;
+  private boolean raised;
 
-  /** {@code database} gives the id of the database that has the consumer's cursor. */
-  ConsumerClaim(LogView log, String consumer, Supplier<String> database) {
+  /** {@code database} adds a step to the version of the cursor's database, and returns its mark. */
+  ConsumerClaim(LogView log, String consumer, IntFunction<Mark> database) {
     this.consumer = consumer;
     this.database = database;
     this.claim =
@@ -65,43 +91,66 @@ final class ConsumerClaim {
   /** It never fails, because the consumer works without it. */
   void check() {
     try {
-      String own = database.get();
-      List<String> found = firstDatabase(own).equals(own) ? List.of() : List.of(warning());
-      if (!found.equals(warnings)) {
-        found.forEach(warning -> LOG.log(System.Logger.Level.WARNING, warning));
-      }
-      warnings = found;
+      warn(holdsClaim() ? List.of() : List.of(warning()));
     } catch (RuntimeException e) {
-      forbidden = e instanceof RefusedException refusal && refusal.status() == FORBIDDEN;
-      LOG.log(
-          System.Logger.Level.INFO,
-          "The consumer \"{0}\" cannot tell whether another database has its cursor too. That takes the register {1}: {2}",
-          consumer,
-          claim.name(),
-          e.getMessage());
+      forbidden = e instanceof RefusedException refusal && refusal.status() == Calls.FORBIDDEN;
+      String unknown =
+          "The consumer \"%s\" cannot tell whether it runs with another database too"
+              .formatted(consumer);
+      if (forbidden) {
+        warn(
+            List.of(
+                "%s. Let its user read and write the register %s, and restart it"
+                    .formatted(unknown, claim.name())));
+      } else {
+        LOG.log(System.Logger.Level.INFO, "{0}, and will try again: {1}", unknown, e.getMessage());
+      }
     }
   }
 
-  private String firstDatabase(String own) {
-    return claim.get().map(Stored::value).orElseGet(() -> claim(own));
+  private void warn(List<String> found) {
+    if (!found.equals(warnings)) {
+      found.forEach(warning -> LOG.log(System.Logger.Level.WARNING, warning));
+    }
+    warnings = found;
   }
 
-  private String claim(String own) {
+  private boolean holdsClaim() {
+    // In this order, a server that starts with the same database cannot seem to be ahead.
+    Optional<String> claimed = claim.get().map(Stored::value);
+    Mark own = database.apply(0);
+    if (claimed.isPresent() && !own.covers(claimed.get())) {
+      return false;
+    }
+    if (!raised) {
+      own = database.apply(ThreadLocalRandom.current().nextInt(1, MAX_STEP));
+      raised = true;
+    }
+    if (claimed.isEmpty()) {
+      return create(own);
+    }
+    if (!claimed.get().equals(own.text())) {
+      claim.put(own.text());
+    }
+    return true;
+  }
+
+  private boolean create(Mark own) {
     try {
-      claim.create(own);
-      return own;
+      claim.create(own.text());
+      return true;
     } catch (RefusedException e) {
       if (!ElementLines.hasFailedCondition(e)) {
         throw e;
       }
-      return claim.get().map(Stored::value).orElse(own);
+      return claim.get().map(first -> database.apply(0).covers(first.value())).orElse(true);
     }
   }
 
   private String warning() {
-    return ("The consumer \"%s\" has run with another database too, so each entry is handled once in each."
+    return ("The consumer \"%s\" has run with another database too, or with a copy of this one, so each entry is handled once in each."
             + " To share the work, give the servers one database, or use a processor."
-            + " If the other database is no longer in use, delete the register %s")
+            + " If the other database is no longer in use, as after a restore, delete the register %s")
         .formatted(consumer, claim.name());
   }
 }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If an application runs on several servers that share the database, each may have a consumer of
  * the same name. When several are at the same position, one does the work and the others continue
- * after it. Servers with a database each all do the work, and all but the first {@linkplain
+ * after it. Servers with a database each all do the work, and all but one {@linkplain
  * LogConsumer#warnings are warned}. Each instance serves one consumer at a time.
  */
 public final class DatabaseCursors implements CursorStore {
@@ -35,10 +35,13 @@ public final class DatabaseCursors implements CursorStore {
   /** There is no row yet; the first one begins with 0. */
   private static final long NONE = -1;
 
+  private static final String SELECT =
+      "SELECT changes, reached FROM parley_cursor WHERE consumer = ?";
+
   private static final String INSERT =
       "INSERT INTO parley_cursor (reached, consumer, changes) VALUES (?, ?, 0)";
 
-  /** The name of the row that has the database's id in place of a cursor. */
+  /** The name of the row that has the database's id and version in place of a cursor. */
   private static final String ID_ROW = "(database)";
 
   private final String consumer;
@@ -49,7 +52,6 @@ public final class DatabaseCursors implements CursorStore {
   private long changes = NONE;
 
   private boolean checked;
-  private @Nullable String databaseId;
 
   /**
    * @param consumer the consumer's name, up to 200 characters
@@ -78,9 +80,7 @@ public final class DatabaseCursors implements CursorStore {
 
   private String select() throws SQLException {
     try (Connection connection = database.getConnection();
-        PreparedStatement select =
-            connection.prepareStatement(
-                "SELECT changes, reached FROM parley_cursor WHERE consumer = ?")) {
+        PreparedStatement select = connection.prepareStatement(SELECT)) {
       select.setString(1, consumer);
       try (ResultSet rows = select.executeQuery()) {
         if (!checked) {
@@ -98,41 +98,55 @@ public final class DatabaseCursors implements CursorStore {
     return consumer;
   }
 
-  /** A random id that all servers of this database share. Call it after {@link #load}. */
-  String databaseId() {
-    if (databaseId == null) {
-      try (Connection connection = database.getConnection()) {
-        String stored = selectId(connection);
-        databaseId = stored == null ? insertId(connection) : stored;
-      } catch (SQLException e) {
-        throw failed(e);
+  /**
+   * Adds a step to the database's version, and returns the mark that all its servers share. Call it
+   * after {@link #load}.
+   */
+  ConsumerClaim.Mark mark(int step) {
+    try (Connection connection = database.getConnection()) {
+      if (step > 0) {
+        raiseVersion(connection, step);
       }
+      ConsumerClaim.Mark stored = selectMark(connection);
+      ConsumerClaim.Mark mark = stored == null ? insertMark(connection) : stored;
+      if (!connection.getAutoCommit()) {
+        connection.commit();
+      }
+      return mark;
+    } catch (SQLException e) {
+      throw failed(e);
     }
-    return databaseId;
   }
 
-  private static @Nullable String selectId(Connection connection) throws SQLException {
-    try (PreparedStatement select =
-        connection.prepareStatement("SELECT reached FROM parley_cursor WHERE consumer = ?")) {
+  private static void raiseVersion(Connection connection, int step) throws SQLException {
+    try (PreparedStatement update =
+        connection.prepareStatement(
+            "UPDATE parley_cursor SET changes = changes + ? WHERE consumer = ?")) {
+      update.setInt(1, step);
+      update.setString(2, ID_ROW);
+      update.executeUpdate();
+    }
+  }
+
+  private static ConsumerClaim.@Nullable Mark selectMark(Connection connection)
+      throws SQLException {
+    try (PreparedStatement select = connection.prepareStatement(SELECT)) {
       select.setString(1, ID_ROW);
       try (ResultSet rows = select.executeQuery()) {
-        return rows.next() ? rows.getString(1) : null;
+        return rows.next() ? new ConsumerClaim.Mark(rows.getString(2), rows.getLong(1)) : null;
       }
     }
   }
 
   /** It fails if another server was faster, and the next call then reads that server's id. */
-  private static String insertId(Connection connection) throws SQLException {
+  private static ConsumerClaim.Mark insertMark(Connection connection) throws SQLException {
     String id = UUID.randomUUID().toString();
     try (PreparedStatement insert = connection.prepareStatement(INSERT)) {
       insert.setString(1, id);
       insert.setString(2, ID_ROW);
       insert.executeUpdate();
     }
-    if (!connection.getAutoCommit()) {
-      connection.commit();
-    }
-    return id;
+    return new ConsumerClaim.Mark(id, 0);
   }
 
   @Override

@@ -59,7 +59,7 @@ public final class LogConsumer implements Runnable, AutoCloseable {
     this.handler = handler;
     this.claim =
         cursors instanceof DatabaseCursors stored
-            ? new ConsumerClaim(log, stored.consumer(), stored::databaseId)
+            ? new ConsumerClaim(log, stored.consumer(), stored::mark)
             : null;
   }
 
@@ -224,8 +224,8 @@ public final class LogConsumer implements Runnable, AutoCloseable {
 
   /**
    * Says whether a consumer of the same name and entries has had its {@link DatabaseCursors} in
-   * another database first, so that both handle every entry. It is logged too, and stops nothing.
-   * Any thread may call it.
+   * another database too, so that both handle every entry, or whether it lacks the rights to find
+   * that out. It is logged too, and stops nothing. Any thread may call it.
    *
    * @since 1.2.0
    */
