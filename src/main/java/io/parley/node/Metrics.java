@@ -102,6 +102,7 @@ public final class Metrics {
         state,
         ReplicaState::contributingNodes);
     gauge("parley.origins", "Origins that are known", state, s -> s.states().size());
+    gauge("parley.gossip.paused", "1 while gossip is paused here", status, s -> s.paused() ? 1 : 0);
     count("parley.gossip.rounds", "Rounds", gossip, GossipStatistics::rounds);
     count(
         "parley.gossip.syncs",

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
 import io.parley.gossip.ClockStatus;
 import io.parley.gossip.GossipStatistics;
 import io.parley.gossip.GossipStatus;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 class MetricsTest {
@@ -53,20 +55,38 @@ class MetricsTest {
         scraped.contains("parley_gossip_refused_total{reason=\"unknown_kind\"} 7.0"), scraped);
   }
 
+  @Test
+  void aPauseOfGossipHasAGauge() {
+    AtomicBoolean paused = new AtomicBoolean();
+    Metrics metrics = new Metrics();
+    metrics.watch(
+        () -> new ReplicaState(new Origin("a", 1), new TreeMap<>()), () -> status(1, paused.get()));
+    assertTrue(metrics.registry().scrape().contains("parley_gossip_paused 0.0"));
+    paused.set(true);
+    assertTrue(metrics.registry().scrape().contains("parley_gossip_paused 1.0"));
+  }
+
+  private static GossipStatus status(long count, boolean paused) {
+    return new GossipStatus(
+        false,
+        new GossipStatistics(count, 0, 0, 0, 0, 0, 0, Map.of(Refusal.UNKNOWN_KIND, count)),
+        List.of(),
+        List.of(),
+        Map.of(),
+        Set.of(),
+        new ClockStatus(count, false, OptionalLong.empty()),
+        Limits.MAX_ORIGINS,
+        VersionVector.EMPTY,
+        1,
+        false,
+        paused);
+  }
+
   /** Registers suppliers that nothing else references, as a node does. */
   private static void watch(Metrics metrics, long seven) {
     metrics.watch(
         () -> new ReplicaState(new Origin("a", seven), new TreeMap<>()),
-        () ->
-            new GossipStatus(
-                seven == 0,
-                new GossipStatistics(seven, 0, 0, 0, 0, 0, 0, Map.of(Refusal.UNKNOWN_KIND, seven)),
-                List.of(),
-                List.of(),
-                Map.of(),
-                Set.of(),
-                new ClockStatus(seven, false, OptionalLong.empty()),
-                Limits.MAX_ORIGINS));
+        () -> status(seven, false));
     metrics.watchTransport(() -> new TransportStatistics(seven, 0, 0, 0, Map.of(), 0, 0, Set.of()));
   }
 }
