@@ -31,9 +31,12 @@ const STATES = {
 
 const ORDER = Object.keys(STATES);
 
+/** @param {Site['omissions']} ranges an erasure is meant to last, so it is no problem */
+const leavesOut = ranges => ranges?.some(one => one.cause !== 'erased');
+
 /** @param {Site} site */
-function rank({state, error, problem, gap, downGap, lostAtSite, skewSeconds, erasures}) {
-  const isMarked = state !== 'revoked' && (error || problem || gap || downGap || lostAtSite || skewSeconds || erasures?.unconfirmed);
+function rank({state, error, problem, gap, downGap, lostAtSite, omissions, skewSeconds, erasures}) {
+  const isMarked = state !== 'revoked' && (error || problem || gap || downGap || lostAtSite || leavesOut(omissions) || skewSeconds || erasures?.unconfirmed);
   // A mark puts a site before the others of its state, and before all that are merely paused or invited.
   return isMarked ? Math.min(ORDER.indexOf(state), ORDER.indexOf('paused')) - 0.5 : ORDER.indexOf(state);
 }
@@ -170,9 +173,9 @@ const siteTable = sites =>
   });
 
 /** @param {Site} site */
-function errorText({error, problem, gap, downGap, lostAtSite, skewSeconds}) {
+function errorText({error, problem, gap, downGap, lostAtSite, omissions, skewSeconds}) {
   const text = problem ?? error?.message;
-  const marks = [(gap || downGap || lostAtSite) && 'Entries missed', skewSeconds && 'Wrong clock'].flatMap(mark => (mark ? [badge('warning', mark), ' '] : []));
+  const marks = [(gap || downGap || lostAtSite) && 'Entries missed', leavesOut(omissions) && 'Entries left out', skewSeconds && 'Wrong clock'].flatMap(mark => (mark ? [badge('warning', mark), ' '] : []));
   return text || marks.length > 0 ? el('span', {class: 'excerpt', title: text}, marks, text) : '–';
 }
 
