@@ -16,6 +16,7 @@ import io.parley.replica.NewEntry;
 import io.parley.replica.RetentionLimits;
 import io.parley.retention.StreamPolicy;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -182,6 +183,82 @@ class UnheardWritesTest {
     }
     assertEquals(List.of(), company.table());
     assertEquals(List.of(), restored.erasures.report().heldBy());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anErasedLastRowSaysNothingAboutTheRowsBeforeIt(boolean restores) throws Exception {
+    open(1, 0);
+    Cluster.Backup backup = company.hq.backup();
+    sell(first, "hq", 1, "bob");
+    sell(first, "hq", 2, "ann");
+    company.rest();
+
+    company.tableIsDown = true;
+    if (restores) {
+      company.hq.restore(backup);
+    } else {
+      bill();
+      first.change(new StreamPolicy("sales.*", SOON, NONE, true)::write);
+      company.hq.restart(first);
+    }
+    Server node = company.hq.first();
+    node.commit(node.data.retention().erasingKey("ann", null, "asked", null));
+    cutWithoutArchive(node);
+    company.rest();
+
+    assertEquals(List.of("bob"), company.table().stream().map(Answers.Item::key).toList());
+    SinkStatus status = node.sinks.status(Company.SINK);
+    assertEquals(restores ? 1 : 0, status.loss().rows());
+    assertEquals(restores, status.isUnverified());
+  }
+
+  private void bill() {
+    company.clock.pass(Duration.ofDays(1));
+    var unused = company.close(first, day, false);
+    company.run(8);
+  }
+
+  @Test
+  void aRowThatMayBeLostOrExpiredMakesItsTableUnverified() throws Exception {
+    open(1, 0);
+    Cluster.Backup backup = company.hq.backup();
+    sell(first, "hq", 1, "ann");
+    company.rest();
+
+    company.tableIsDown = true;
+    company.hq.restore(backup);
+    Server node = company.hq.first();
+    node.commit(node.sinks.deleting(Company.SINK, true));
+    for (int number = 2; number <= 30; number++) {
+      sell(node, "hq", number, "bob");
+    }
+    node.change(new StreamPolicy("sales.*", SOON, SOON, true)::write);
+    cutWithoutArchive(node);
+    String sink = "{'view':'sales','start':'now','sql':{'dataSource':'jdbc/dwh','table':'SALES'}}";
+    node.commit(node.sinks.putting(Company.SINK, sink.replace('\'', '"')));
+    company.rest();
+
+    assertEquals(1, company.table().size());
+    assertTrue(node.sinks.status(Company.SINK).isUnverified());
+  }
+
+  @Test
+  void aTableFollowsAChangeOfPriceThatNewRulesOfTheZoneMoveFar() throws Exception {
+    open(1, 0);
+    LocalDate next = LocalDate.parse(day).plusDays(1);
+    Instant evening = next.atStartOfDay(ZoneOffset.UTC).toInstant().minus(Duration.ofHours(5));
+    company.clock.pass(Duration.between(Clock.instant(company.clock.now()), evening));
+    sell(first, "hq", 1, "ann");
+    company.defineView(first, 2, next.toString());
+    company.rest();
+    assertEquals(1, company.table().get(0).amount().intValueExact());
+
+    ChangingZone.set(6, true);
+    company.hq.restart(first);
+    company.rest();
+    assertEquals(2, company.table().get(0).amount().intValueExact());
+    assertFalse(company.hq.first().sinks.status(Company.SINK).isUnverified());
   }
 
   private void cutWithoutArchive(Server node) {

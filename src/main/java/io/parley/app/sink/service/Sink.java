@@ -32,7 +32,10 @@ final class Sink {
 
   private static final long HEAD_START = 3 * SECOND;
 
-  /** After so many supervisions without a failure, another node is taken to have caught up. */
+  /**
+   * For so many supervisions without a failure, retention here waits for another node that sends.
+   * If that is too short and an entry expires first, the table gets a doubt.
+   */
   private static final int ROUNDS_OF_ANOTHER_SENDER = 20;
 
   private final Sinks.Parts parts;

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -162,12 +163,16 @@ record Positions(Session session, String table) {
   }
 
   /** The times at which the rows change from one of the view's definitions to the next. */
-  Optional<String> changeTimes() throws SQLException {
-    return text(CHANGE_TIMES);
+  List<Long> changeTimes() throws SQLException {
+    return Pattern.compile("-?[0-9]+")
+        .matcher(text(CHANGE_TIMES).orElse(""))
+        .results()
+        .map(number -> Long.valueOf(number.group()))
+        .toList();
   }
 
-  void putChangeTimes(String times) throws SQLException {
-    annex(Annex.MIRRORED).putText(CHANGE_TIMES, times);
+  void putChangeTimes(List<Long> times) throws SQLException {
+    annex(Annex.MIRRORED).putText(CHANGE_TIMES, times.toString());
   }
 
   /** Empty until a sender of this release has compared the table with its view. */

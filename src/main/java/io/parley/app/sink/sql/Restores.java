@@ -1,5 +1,6 @@
 package io.parley.app.sink.sql;
 
+import io.parley.app.sink.Doubt.Cause;
 import io.parley.app.sink.NodeLog;
 import io.parley.app.sink.Target;
 import io.parley.app.sink.sql.Positions.Cursor;
@@ -7,7 +8,9 @@ import io.parley.app.sink.sql.Positions.State;
 import io.parley.app.view.index.RemovalSet;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
+import io.parley.replica.ErasureCell;
 import io.parley.replica.ReplicaState;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -26,6 +29,10 @@ import java.util.TreeSet;
  * <p>A log changes its history only while its node is stopped, so each origin is compared once.
  * That waits while a cursor covers writes that this node may yet receive. Only the rows are
  * compared meanwhile, because a new row would hide a lost one before it.
+ *
+ * <p>An origin's last row stands for all earlier ones. If a cut has taken its header, its expiry is
+ * the evidence instead. If that is later than all that the table has seen, nothing tells the row
+ * from a lost one, and the table gets a doubt.
  */
 final class Restores {
   private static final int ROWS_AT_ONCE = 200;
@@ -82,9 +89,18 @@ final class Restores {
     boolean lostWrites = false;
     boolean lostErasures = false;
     Set<Origin> due = due(state);
+    if (due.stream().anyMatch(origin -> log.isCutAfter(origin, seen(origin, state)))) {
+      // An erasure of a key explains why an entry is gone even if the log has never had it. So
+      // those rows are no evidence, and go first.
+      for (ErasureCell erasure : log.removals().erasures().all()) {
+        if (!state.owner().hasHad(erasure)) {
+          Upkeep.erase(erasure, table, positions, log);
+        }
+      }
+    }
     for (Origin origin : List.copyOf(due)) {
       if (isAwaited(origin, reached(state).get(origin), reached(state))
-          && rowsMatch(origin, table, state)) {
+          && rowsMatch(origin, table, positions, state)) {
         due.remove(origin);
         continue;
       }
@@ -108,10 +124,11 @@ final class Restores {
   }
 
   /** Whether the log has the entries of the origin's rows, up to this node's version. */
-  private boolean rowsMatch(Origin origin, Table table, State state) throws SQLException {
+  private boolean rowsMatch(Origin origin, Table table, Positions positions, State state)
+      throws SQLException {
     ReplicaState here = log.state();
     for (Table.Mark last : table.marks(origin, here.version(origin), 1)) {
-      if (!isInLog(origin, last, here, seen(origin, state))) {
+      if (!isInLog(origin, last, positions, seen(origin, state))) {
         return false;
       }
     }
@@ -154,9 +171,9 @@ final class Restores {
     ReplicaState here = log.state();
     long end = here.version(origin);
     long seen = seen(origin, positions.read().orElseThrow());
-    boolean lostRows = !last.isEmpty() && !isInLog(origin, last.get(0), here, seen);
+    boolean lostRows = !last.isEmpty() && !isInLog(origin, last.get(0), positions, seen);
     if (lostRows) {
-      end = lastInLog(origin, table, here, seen);
+      end = lastInLog(origin, table, positions, seen);
       table.detach(origin, end, Long.MAX_VALUE, Table.LOST);
       // An entry may have come again and been erased before its earlier row was known to be lost.
       Positions.Owner owner = positions.read().orElseThrow().owner();
@@ -186,12 +203,12 @@ final class Restores {
   }
 
   /** The version of the last row whose entry the log has. It then has all earlier ones too. */
-  private long lastInLog(Origin origin, Table table, ReplicaState here, long seen)
+  private long lastInLog(Origin origin, Table table, Positions positions, long seen)
       throws SQLException {
-    for (long upTo = here.version(origin); upTo > 0; ) {
+    for (long upTo = log.state().version(origin); upTo > 0; ) {
       List<Table.Mark> rows = table.marks(origin, upTo, ROWS_AT_ONCE);
       for (Table.Mark row : rows) {
-        if (isInLog(origin, row, here, seen)) {
+        if (isInLog(origin, row, positions, seen)) {
           return row.version();
         }
       }
@@ -206,29 +223,28 @@ final class Restores {
    *
    * @param seen the origin's time when the table last heard of it
    */
-  private boolean isInLog(Origin origin, Table.Mark row, ReplicaState here, long seen) {
-    if (row.version() > here.version(origin)) {
+  private boolean isInLog(Origin origin, Table.Mark row, Positions positions, long seen)
+      throws SQLException {
+    if (row.version() > log.state().version(origin)) {
       return false;
     }
     EntryRef ref = new EntryRef(origin, row.version());
-    return log.header(ref)
-        .or(
-            () ->
-                row.version() > log.startSince(origin, seen)
-                    ? log.anyHeader(ref)
-                    : Optional.empty())
-        .map(entry -> entry.digest().hex().equals(row.digest()))
-        .orElseGet(() -> row.version() <= log.startSince(origin, seen) && mayBeCut(ref, row, seen));
-  }
-
-  /** A cut takes only entries that have expired, were erased, or are in the archive. */
-  private boolean mayBeCut(EntryRef ref, Table.Mark row, long seen) {
-    if (!log.isCutAfter(ref.origin(), seen)) {
+    boolean kept = row.version() > log.startSince(origin, seen);
+    Optional<Entry> header = kept ? log.anyHeader(ref) : log.header(ref);
+    if (kept || header.isPresent()) {
+      return header.filter(entry -> entry.digest().hex().equals(row.digest())).isPresent();
+    }
+    if (!log.isCutAfter(origin, seen)) {
       return true;
     }
-    RemovalSet removals = log.removals();
-    return row.version() < log.expiredAfter(ref.origin(), Math.max(seen, row.appended()))
-        && (removals.expiries().covers(ref, row.stream())
-            || removals.erasures().all().stream().anyMatch(row::isErasedBy));
+    RemovalSet.Expiries expiries = log.removals().expiries();
+    long unseen = log.expiredAfter(origin, seen);
+    if (row.version() >= unseen || !expiries.covers(ref, row.stream())) {
+      return false;
+    }
+    if (unseen < Long.MAX_VALUE && expiries.covers(new EntryRef(origin, unseen), row.stream())) {
+      new StoredDoubts(positions).raise(Cause.OVERRUN, log.now(), VersionVector.EMPTY);
+    }
+    return true;
   }
 }

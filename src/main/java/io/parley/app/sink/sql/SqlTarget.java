@@ -295,8 +295,9 @@ public final class SqlTarget implements Target {
     return access.connected(
         session -> {
           staleEntries.markChangedVerdicts(session, past.erasures(), onOverrun);
+          Stale next = staleReader.next(session, expected.reached(), sendable, onOverrun);
           doubts = access.doubts(session).read();
-          return staleReader.next(session, expected.reached(), sendable, onOverrun);
+          return next;
         });
   }
 

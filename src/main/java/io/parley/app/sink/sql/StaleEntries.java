@@ -4,7 +4,6 @@ import io.parley.app.sink.Doubt.Cause;
 import io.parley.app.sink.NodeLog;
 import io.parley.app.sink.Target;
 import io.parley.app.sink.TargetException;
-import io.parley.app.view.Period;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.index.PeriodRows;
 import io.parley.app.view.index.RemovalSet;
@@ -14,17 +13,13 @@ import io.parley.app.view.index.ViewRow;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.EntryRef;
 import java.sql.SQLException;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -249,10 +244,13 @@ final class StaleEntries {
             .map(Map.Entry::getKey)
             .toList();
     // An entry that has begun to be left out matters only if it has a row, which the reader checks.
-    List<EntryRef> counted = stale.stream().filter(stored::contains).toList();
-    return new Differences(
-        EntrySet.of(stale),
-        !counted.isEmpty() && readView(reader -> reader.rowsAt(counted)).size() < counted.size());
+    EntrySet differing = EntrySet.of(stale);
+    Set<EntryRef> gone = new HashSet<>(stale.stream().filter(stored::contains).toList());
+    if (!gone.isEmpty()) {
+      readView(reader -> reader.rowsAt(gone)).forEach(row -> gone.remove(row.ref()));
+      gone.forEach(differing::remove);
+    }
+    return new Differences(differing, !gone.isEmpty());
   }
 
   private Differences compareAll(StoredEntrySet leftOut) throws SQLException, TargetException {
@@ -307,67 +305,27 @@ final class StaleEntries {
     VersionVector read = log.state().version();
     ViewDefinition view =
         view().with(readView(reader -> new Verdicts(reader).definition().closed()));
-    // New rules of the zone can move a change of definition, and with it some entries.
-    List<Long> changeTimes =
-        view.earlier().stream().map(one -> view.periodNamed(one.until()).start()).toList();
-    boolean moved =
-        !access.positions(session).changeTimes().equals(Optional.of(changeTimes.toString()));
-    if (outdated.isEmpty() && !moved) {
+    Positions positions = access.positions(session);
+    ChangedTimes changed = new ChangedTimes(outdated.orElse(view), positions.changeTimes(), view);
+    if (outdated.isEmpty() && !changed.haveMoved()) {
       return;
     }
-    ViewDefinition before = outdated.orElse(view);
-    Map<Period, Boolean> periods = new HashMap<>();
-    LongPredicate changed =
-        time ->
-            periods.computeIfAbsent(
-                view.periodAt(time), period -> !before.at(period).hasMeaningOf(view.at(period)));
-    EntrySet stale = readView(reader -> countedIn(new PeriodRows(reader), view, changed));
+    EntrySet stale = readView(reader -> changed.countedIn(new PeriodRows(reader)));
     if (!access.locked(session).isCoveredBy(read) || !access.outdated(session).equals(outdated)) {
       throw access.overtaken();
     }
     // Only the table knows the entries that a new filter skips, and those that have expired.
     Table table = access.table(session);
-
     for (List<Stored> page = table.after("", PAGE);
         !page.isEmpty();
         page = table.after(page.get(page.size() - 1).id(), PAGE)) {
       page.stream()
-          .filter(
-              row ->
-                  row.position()
-                      .filter(
-                          at ->
-                              changed.test(at.getValue())
-                                  || (moved
-                                      && isNear(at.getValue(), changeTimes)
-                                      && !row.hasExpired(log.removals())))
-                      .isPresent())
+          .filter(row -> changed.concern(row, log.removals()))
           .forEach(row -> stale.add(row.ref().orElseThrow()));
     }
-    Positions positions = access.positions(session);
     StoredEntrySet.stale(positions).addAll(stale);
     positions.putView(view.stored());
-    positions.putChangeTimes(changeTimes.toString());
+    positions.putChangeTimes(changed.changeTimesOf(view));
     session.connection.commit();
-  }
-
-  private static boolean isNear(long time, List<Long> others) {
-    return others.stream().anyMatch(other -> Math.abs(time - other) <= TimeUnit.HOURS.toMicros(3));
-  }
-
-  private static EntrySet countedIn(PeriodRows all, ViewDefinition view, LongPredicate periods) {
-    EntrySet counted = new EntrySet();
-    Consumer<List<ViewRow>> add =
-        chunk ->
-            chunk.stream()
-                .filter(row -> row.status() == ViewRow.Status.COUNTED)
-                .map(ViewRow::ref)
-                .forEach(counted::add);
-    all.spans().stream()
-        .mapToLong(PeriodRows.Span::period)
-        .distinct()
-        .filter(periods)
-        .forEach(start -> all.forEach(view.periodAt(start), null, add));
-    return counted;
   }
 }

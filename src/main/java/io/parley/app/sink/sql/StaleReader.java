@@ -1,5 +1,7 @@
 package io.parley.app.sink.sql;
 
+import io.parley.app.sink.Doubt.Cause;
+import io.parley.app.sink.Message;
 import io.parley.app.sink.NodeLog;
 import io.parley.app.sink.Target;
 import io.parley.app.sink.TargetException;
@@ -72,18 +74,40 @@ final class StaleReader {
     Set<EntryRef> expired = new HashSet<>(passed);
     read.forEach(entry -> expired.remove(EntryRef.of(entry)));
     // Totals keep expired entries only through statements.
-    if (Objects.requireNonNull(rows.view).period() != null
-        && !access.table(session).rowsOf(List.copyOf(expired)).isEmpty()) {
+    boolean billed = Objects.requireNonNull(rows.view).period() != null;
+    if (billed && !access.table(session).rowsOf(List.copyOf(expired)).isEmpty()) {
       onOverrun.run();
     }
     read.removeIf(sendable.negate());
     read.forEach(entry -> passed.remove(EntryRef.of(entry)));
     if (!passed.isEmpty()) {
       access.locked(session);
+      if (billed && lacksRowOfAny(expired, session)) {
+        access.doubts(session).raise(Cause.VERDICT, log.now(), VersionVector.EMPTY);
+      }
       stored.change(passed.stream().collect(Collectors.toMap(entry -> entry, entry -> false)));
       session.connection.commit();
     }
     return new Target.Stale(read, fill(stored, cursor), false);
+  }
+
+  /**
+   * Whether one of these stale entries was left out, and so had begun to count. Its event may have
+   * the row of a copy that has expired earlier, which stays in its place.
+   */
+  private boolean lacksRowOfAny(Set<EntryRef> expired, Session session) throws SQLException {
+    EntrySet leftOut = StoredEntrySet.leftOut(access.positions(session)).around(expired);
+    for (EntryRef ref : expired.stream().filter(leftOut::contains).toList()) {
+      Entry header = log.header(ref).filter(one -> one.header().identity() != null).orElse(null);
+      if (header == null
+          || access
+              .table(session)
+              .withIdBeginning(new Message(header, false).idInView())
+              .isEmpty()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Begins a new pass. */

@@ -45,25 +45,7 @@ record Table(Session session, String name, List<Column> columns, Map<String, Sch
   private static final int ROWS_OF_AN_INSERT = 50;
 
   /** What ties a row to its entry. */
-  record Mark(
-      long version,
-      @Nullable String digest,
-      String stream,
-      long appended,
-      @Nullable String keyHash) {
-    /** Whether an erasure covers the row's entry, as {@link ErasureCell#covers} would say. */
-    boolean isErasedBy(ErasureCell erasure) {
-      if (erasure.scope() != null || Patterns.anyCovers(erasure.except(), stream)) {
-        return false;
-      }
-      String target = erasure.target().hex();
-      return erasure.entry() != null
-          ? target.equals(digest)
-          : target.equals(keyHash)
-              && appended < erasure.absence().time()
-              && (erasure.stream() == null || stream.equals(erasure.stream()));
-    }
-  }
+  record Mark(long version, @Nullable String digest, String stream) {}
 
   String target() {
     return session.qualified(name);
@@ -282,23 +264,15 @@ record Table(Session session, String name, List<Column> columns, Map<String, Sch
   /** An origin's last rows up to a version, the latest first. */
   List<Mark> marks(Origin origin, long upTo, int max) throws SQLException {
     return session.query(
-        "SELECT %1$s, %2$s, %6$s, %7$s, %8$s FROM %3$s WHERE %4$s = ? AND %1$s BETWEEN 1 AND ? ORDER BY %1$s DESC FETCH FIRST %5$s ROWS ONLY"
+        "SELECT %1$s, %2$s, %6$s FROM %3$s WHERE %4$s = ? AND %1$s BETWEEN 1 AND ? ORDER BY %1$s DESC FETCH FIRST %5$s ROWS ONLY"
             .formatted(
                 quoted(Rows.VERSION),
                 quoted(Rows.DIGEST),
                 target(),
                 quoted(Rows.ORIGIN),
                 max,
-                quoted(Rows.STREAM),
-                quoted(Rows.APPENDED),
-                quoted(Rows.KEY_HASH)),
-        row ->
-            new Mark(
-                row.getLong(1),
-                row.getString(2),
-                row.getString(3),
-                row.getLong(4),
-                row.getString(5)),
+                quoted(Rows.STREAM)),
+        row -> new Mark(row.getLong(1), row.getString(2), row.getString(3)),
         origin.toString(),
         upTo);
   }

@@ -1,6 +1,7 @@
 package io.parley.app.sink.sql;
 
 import io.parley.app.sink.Doubt.Cause;
+import io.parley.app.sink.NodeLog;
 import io.parley.app.sink.Target;
 import io.parley.app.sink.sql.Positions.Cursor;
 import io.parley.app.sink.sql.Positions.Owner;
@@ -76,12 +77,7 @@ final class Upkeep {
             .toList();
 
     for (ErasureCell erasure : due) {
-      if (erasure.scope() == null) {
-        table.erase(erasure);
-      } else if (!new SiteRows(table, erasure, erasure.scope()).delete()) {
-        new StoredDoubts(positions)
-            .raise(Cause.AMBIGUITY, detached.log().now(), VersionVector.EMPTY);
-      }
+      erase(erasure, table, positions, detached.log());
       detached.erase(erasure, past.moved());
     }
 
@@ -91,6 +87,16 @@ final class Upkeep {
             known.erased().merge(greatest(due, ErasureCell::version)),
             known.times().merge(greatest(due, ErasureCell::timestamp)),
             known.moves()));
+  }
+
+  /** Deletes the rows that an erasure names. Call it under the lock. */
+  static void erase(ErasureCell erasure, Table table, Positions positions, NodeLog log)
+      throws SQLException {
+    if (erasure.scope() == null) {
+      table.erase(erasure);
+    } else if (!new SiteRows(table, erasure, erasure.scope()).delete()) {
+      new StoredDoubts(positions).raise(Cause.AMBIGUITY, log.now(), VersionVector.EMPTY);
+    }
   }
 
   /** A sender that lacks an erasure may insert a row that it covers, which makes it due again. */

@@ -42,6 +42,7 @@ class UnverifiedTablesTest {
   private LocalNetwork network = new LocalNetwork(1_800_000_000_000_000L, 1);
   @TempDir private Path secrets;
   private SinkNode a;
+  private String period = "";
 
   @AfterEach
   void close() {
@@ -54,7 +55,8 @@ class UnverifiedTablesTest {
     }
     a = nodes.get(0);
     network.settle();
-    a.node.define("v", "{'streams':'sales','time':'/t','values':{'n':{'sum':'/n'}}}");
+    a.node.define(
+        "v", "{'streams':'sales','time':'/t',%s'values':{'n':{'sum':'/n'}}}".formatted(period));
     a.put(SINK, "{%s,'sql':{'dataSource':'jdbc/dwh','table':'t'}}".formatted(source));
     run(6);
   }
@@ -136,6 +138,24 @@ class UnverifiedTablesTest {
     }
     assertThrows(MergeConflictException.class, () -> repair(false, false));
     pause(false);
+    assertEquals(0, rows());
+    assertOnlyAcceptingSettles("table-verdict");
+  }
+
+  @Test
+  void anEntryThatHasBegunToCountExpiresBeforeItsRowIsWritten() {
+    period = "'period':'month',";
+    start(VIEW, "a");
+    sell(a, "ann", "1", 1);
+    Entry rival = sell(a, "bob", "1", 2);
+    run(6);
+    database.refused = "INSERT INTO \"t\"";
+    a.node.erase("ann");
+    run(6);
+    assertEquals(SinkStatus.State.FAILING, a.sinks.status(SINK).state());
+    expireUpTo(a, rival);
+    database.refused = null;
+    run(30);
     assertEquals(0, rows());
     assertOnlyAcceptingSettles("table-verdict");
   }

@@ -1,0 +1,96 @@
+package io.parley.app.sink.sql;
+
+import io.parley.app.view.Period;
+import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.index.PeriodRows;
+import io.parley.app.view.index.RemovalSet;
+import io.parley.app.view.index.ViewRow;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/**
+ * The times of events whose rows follow another definition than their view does. Either the view
+ * was changed from a period on, or new rules of its zone have moved the start of such a period.
+ */
+final class ChangedTimes {
+  private final ViewDefinition before;
+  private final List<Long> recorded;
+  private final ViewDefinition view;
+  private final List<Long> present;
+  private final Map<Period, Boolean> redefined = new HashMap<>();
+
+  /**
+   * @param before the definition that the rows follow
+   * @param recorded its change times when the rows were written
+   */
+  ChangedTimes(ViewDefinition before, List<Long> recorded, ViewDefinition view) {
+    this.before = before;
+    this.recorded = recorded;
+    this.view = view;
+    this.present = changeTimesOf(before);
+  }
+
+  /** When a definition changes from one version to the next, by the view's present calendar. */
+  List<Long> changeTimesOf(ViewDefinition definition) {
+    return definition.earlier().stream().map(one -> view.periodNamed(one.until()).start()).toList();
+  }
+
+  boolean haveMoved() {
+    return !present.equals(recorded);
+  }
+
+  /** Release 1.0.0 records no times. */
+  private boolean areRecorded() {
+    return recorded.size() == present.size();
+  }
+
+  boolean concern(Stored row, RemovalSet removals) {
+    return row.position()
+        .map(Map.Entry::getValue)
+        .filter(
+            time ->
+                isRedefined(time)
+                    || (isMoved(time) && (areRecorded() || !row.hasExpired(removals))))
+        .isPresent();
+  }
+
+  /** The view's counted entries at these times. */
+  EntrySet countedIn(PeriodRows all) {
+    EntrySet counted = new EntrySet();
+    Consumer<List<ViewRow>> add =
+        chunk ->
+            chunk.stream()
+                .filter(row -> row.status() == ViewRow.Status.COUNTED)
+                .filter(row -> include(row.reading().time()))
+                .map(ViewRow::ref)
+                .forEach(counted::add);
+    all.spans().stream()
+        .map(span -> view.periodAt(span.period()))
+        .distinct()
+        .filter(period -> include(period.start()) || include(period.end() - 1))
+        .forEach(period -> all.forEach(period, null, add));
+    return counted;
+  }
+
+  private boolean include(long time) {
+    return isRedefined(time) || isMoved(time);
+  }
+
+  private boolean isRedefined(long time) {
+    return redefined.computeIfAbsent(
+        view.periodAt(time), period -> !before.at(period).hasMeaningOf(view.at(period)));
+  }
+
+  /** Without a record, that holds for the periods on both sides of each change. */
+  private boolean isMoved(long time) {
+    if (!areRecorded()) {
+      Period period = view.periodAt(time);
+      return present.contains(period.start()) || present.contains(period.end());
+    }
+    return IntStream.range(0, present.size())
+        .anyMatch(i -> (time < recorded.get(i)) != (time < present.get(i)));
+  }
+}
