@@ -3,22 +3,17 @@ package io.parley.app.sink.service;
 import io.parley.app.sink.Message;
 import io.parley.app.sink.Target;
 import io.parley.app.sink.TargetException;
-import io.parley.app.view.Correction;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.group.Group;
-import io.parley.group.GroupRefusedException;
 import io.parley.group.Partition;
 import io.parley.node.group.PollService;
 import io.parley.node.group.PollService.Item;
-import io.parley.node.writer.Operation;
 import io.parley.replica.Absence;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
 import io.parley.replica.FailedEntry;
-import io.parley.replica.PartitionCheckpoint;
 import io.parley.replica.internal.MovedRanges;
-import io.parley.replica.internal.StatementStreams;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -53,6 +48,8 @@ final class Delivery {
   private final Target target;
   private final BooleanSupplier wanted;
   private final Partition partition;
+  private final Messages selection;
+  private final GroupProgress progress;
   private final Set<EntryRef> replayed = new HashSet<>();
   private long deadline;
   private MovedRanges moved = MovedRanges.NONE;
@@ -86,6 +83,8 @@ final class Delivery {
     this.target = target;
     this.wanted = wanted;
     this.partition = group.partition(0);
+    this.selection = new Messages(parts, group, target.corrections());
+    this.progress = new GroupProgress(parts, sink, group);
     this.deadline = parts.time().getAsLong() + MAX_MICROS;
   }
 
@@ -159,8 +158,8 @@ final class Delivery {
     target.expect(
         items.stream()
             .filter(item -> item.entry().absence() == null && !requested.contains(ref(item)))
-            .filter(item -> !ref(item).equals(notes.aside()) && isSelected(item.entry()))
-            .map(this::messageOf)
+            .filter(item -> !ref(item).equals(notes.aside()) && selection.isSelected(item.entry()))
+            .map(selection::of)
             .toList(),
         message -> parts.views().removals().erasures().coversFirstWrite(message.entry()));
     try {
@@ -174,7 +173,7 @@ final class Delivery {
       return ((!more || storeIdle) && sendStale(past)) || more;
     } finally {
       if (progressed) {
-        acknowledge(acknowledged);
+        progress.acknowledge(acknowledged, cursor, replayed);
       }
     }
   }
@@ -199,7 +198,8 @@ final class Delivery {
             past,
             entry ->
                 !parked.contains(EntryRef.of(entry))
-                    && (isDeliverable(entry, past) || voidOf(entry).isPresent()),
+                    && (selection.isDeliverable(entry, past)
+                        || selection.voidOf(entry).isPresent()),
             this::reportOverrun);
     // The search may have used up the time, and must not be in vain.
     deadline = parts.time().getAsLong() + MAX_MICROS;
@@ -281,10 +281,10 @@ final class Delivery {
             absence.cause() == Absence.Cause.LOST
                 || (item.replay() && absence.cause() == Absence.Cause.EXPIRED);
       }
-      if (isDeliverable(entry, past)) {
-        messages.add(messageOf(item));
+      if (selection.isDeliverable(entry, past)) {
+        messages.add(selection.of(item));
       } else {
-        voidOf(entry).ifPresent(messages::add);
+        selection.voidOf(entry).ifPresent(messages::add);
       }
       if (!item.replay()) {
         ends.put(entry.origin(), entry.version());
@@ -318,7 +318,8 @@ final class Delivery {
         int half = items.size() / 2;
         return send(items.subList(0, half)) && send(items.subList(half, items.size()));
       }
-      park(ref(items.get(0)), e.getMessage());
+      progress.park(EntryRef.of(first), e.getMessage(), notes.aside());
+      target.parked(EntryRef.of(first));
       passParked(first, next, past);
     }
     blocker = null;
@@ -329,35 +330,13 @@ final class Delivery {
     return true;
   }
 
-  private boolean isDeliverable(Entry entry, Target.Past past) {
-    return entry.absence() == null && !past.erasures().coversFirstWrite(entry) && isSelected(entry);
-  }
-
-  private boolean isSelected(Entry entry) {
-    return !StatementStreams.isUnnamed(entry.stream(), group.definition().streams())
-        && (target.corrections() != Target.Corrections.SKIPPED || Correction.in(entry).isEmpty());
-  }
-
-  private Message messageOf(Item item) {
-    Entry entry = item.entry();
-    if (Correction.in(entry).isEmpty()) {
-      return new Message(entry, item.conflict());
-    }
-    boolean sent = target.corrections() == Target.Corrections.SENT;
-    return new Message(
-        entry, false, false, sent ? new SinkLog(parts, null).idOfEvent(entry).orElse(null) : null);
-  }
-
-  /** A correction voids its event even if its replacement cannot be delivered. */
-  private Optional<Message> voidOf(Entry entry) {
-    return Optional.of(new Message(entry, false, true, null))
-        .filter(one -> target.corrections() == Target.Corrections.FOLLOWED && one.isCorrection());
-  }
-
   private void passParked(Entry entry, VersionVector next, Target.Past past)
       throws TargetException {
     Message voiding =
-        voidOf(entry).filter(one -> !EntryRef.of(entry).equals(notes.aside())).orElse(null);
+        selection
+            .voidOf(entry)
+            .filter(one -> !EntryRef.of(entry).equals(notes.aside()))
+            .orElse(null);
     if (voiding != null) {
       try {
         advance(List.of(voiding), next, past);
@@ -387,43 +366,6 @@ final class Delivery {
 
   private void reportOverrun() {
     parts.commit(batch -> Notes.overrun(batch, sink));
-  }
-
-  private void park(EntryRef entry, String error) throws TargetException {
-    Operation<FailedEntry> failing =
-        parts.groups().failing(group, group.epoch().toString(), parts.self(), entry, error);
-    try {
-      parts.commit(
-          batch -> {
-            failing.stage(batch);
-            if (entry.equals(notes.aside())) {
-              Notes.setAside(batch, sink, null);
-            }
-          });
-    } catch (GroupRefusedException e) {
-      if (e.reason() != GroupRefusedException.Reason.TOO_MANY) {
-        throw e;
-      }
-      throw TargetException.outage(
-          "The target has refused %d entries, which is the limit. Replay or discard the parked ones"
-              .formatted(PartitionCheckpoint.MAX_FAILED),
-          e);
-    }
-    target.parked(entry);
-  }
-
-  private void acknowledge(VersionVector before) {
-    // A table's cursor may be ahead of this node.
-    VersionVector here = cursor.minimum(parts.writer().state().version());
-    if (before.covers(here) && replayed.isEmpty() && partition.toDiscard().isEmpty()) {
-      return;
-    }
-    parts.commit(
-        batch ->
-            parts
-                .groups()
-                .progress(batch, group.name(), group.epoch().toString(), parts.self())
-                .acknowledge(Map.of(0, here), replayed));
   }
 
   private static EntryRef ref(Item item) {

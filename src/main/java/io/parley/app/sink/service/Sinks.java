@@ -3,13 +3,9 @@ package io.parley.app.sink.service;
 import io.parley.app.sink.SinkDefinition;
 import io.parley.app.sink.Target;
 import io.parley.app.sink.sql.TableReport;
-import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.service.BilledPeriods;
 import io.parley.app.view.service.Views;
-import io.parley.crdt.InvalidInputException;
 import io.parley.group.Group;
-import io.parley.group.Groups;
-import io.parley.json.DefinitionJson;
 import io.parley.node.error.MergeConflictException;
 import io.parley.node.group.GroupLag;
 import io.parley.node.group.GroupService;
@@ -26,12 +22,10 @@ import io.parley.replica.Store;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Definition;
 import io.parley.retention.internal.RowQuery;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -44,13 +38,7 @@ public final class Sinks {
   /** The kind of a sink's {@link Definition}. */
   public static final String KIND = SinkDefinition.KIND;
 
-  private static final int MAX = 32;
-
-  /** Leaves room for what the names of its group and its notes add. */
-  private static final int MAX_NAME_CHARS = 100;
-
-  private static final Duration LEASE = Duration.ofSeconds(15);
-  private static final int WEIGHT = 2000;
+  static final int WEIGHT = 2000;
 
   /**
    * What the sinks need of the node.
@@ -196,95 +184,7 @@ public final class Sinks {
 
   /** Validates a definition, and returns the write that creates or changes the sink. */
   public Write<DefinitionService.Stored> putting(String name, String json) {
-    if (GroupCell.requireName(KIND, name).length() > MAX_NAME_CHARS) {
-      throw new InvalidInputException(
-          "sink: got %d characters, want at most %d".formatted(name.length(), MAX_NAME_CHARS));
-    }
-    SinkDefinition.Request request = SinkDefinition.Request.parse(json, this::view);
-    SinkDefinition definition = request.definition();
-    targets.check(name, definition, parts);
-    requireNoConflict(name, definition);
-    Write<DefinitionService.Stored> put = definitions.putting(KIND, name, definition.stored(), MAX);
-    return new Write<>(
-        batch -> {
-          List<DefinitionService.Stored> stored = new ArrayList<>();
-          batch.together(
-              () -> {
-                stored.add(put.operation().stage(batch));
-                boolean created = stored.get(0).created();
-                createGroup(batch, name, request, created);
-                MissedSearches.defined(batch, name, definition);
-                if (created) {
-                  // An older release may have deleted a sink of this name, and left notes.
-                  Notes.delete(batch, name);
-                  Notes.pause(batch, name, request.paused());
-                }
-              });
-          return stored.get(0);
-        },
-        WEIGHT + put.bytes());
-  }
-
-  private ViewDefinition view(String name) {
-    return parts.views().all().stream()
-        .filter(one -> one.name().equals(name))
-        .findFirst()
-        .orElseThrow(() -> DefinitionJson.wrong("view", name, "the name of a view at this node"))
-        .definition();
-  }
-
-  private void requireNoConflict(String name, SinkDefinition next) {
-    for (Sink sink : refresh().values()) {
-      SinkDefinition present = sink.setup().definition();
-      String other = sink.setup().stored().name();
-      if (present == null) {
-        continue;
-      }
-      boolean sameTarget = present.destination().equals(next.destination());
-      if (!other.equals(name)) {
-        if (sameTarget && sink.setup().mayHaveTable()) {
-          throw new MergeConflictException(
-              "sql.table: sink \"%s\" fills it already".formatted(other));
-        }
-      } else if (!present.patterns().equals(next.patterns())
-          || !Objects.equals(present.view(), next.view())
-          || !Objects.equals(present.reads(), next.reads())
-          || !(sameTarget || (isWebhook(present) && isWebhook(next)))) {
-        throw new MergeConflictException(
-            "sink \"%s\": its streams, view and table cannot change. Delete it first, or use another name"
-                .formatted(name));
-      }
-    }
-  }
-
-  private static boolean isWebhook(SinkDefinition definition) {
-    return definition.destination() instanceof SinkDefinition.Webhook;
-  }
-
-  private void createGroup(
-      WriteBatch batch, String name, SinkDefinition.Request request, boolean newSink) {
-    String group = groupOf(name);
-    Optional<Group> present = Group.find(batch::named, group, batch.now());
-    if (present.isPresent()) {
-      if (newSink) {
-        throw new MergeConflictException(
-            "sink \"%s\": it needs the name of the consumer group \"%s\". Delete that, or use another name"
-                .formatted(name, group));
-      }
-      if (fits(present.get(), request.definition())) {
-        return;
-      }
-      Groups.delete(batch, group);
-    }
-    Groups.Options options =
-        new Groups.Options(
-            request.definition().patterns(),
-            1,
-            request.start().orElse(batch.nextTimestamp()),
-            LEASE,
-            1,
-            1);
-    parts.groups().putting(group, null, any -> {}, any -> options).operation().stage(batch);
+    return new SinkWrites(parts, targets, this::refresh).putting(name, json);
   }
 
   /**
@@ -293,33 +193,7 @@ public final class Sinks {
    * @param force confirms that erasures will no longer reach its table
    */
   public Write<Definition> deleting(String name, boolean force) {
-    Sink sink = refresh().get(name);
-    if (!force && sink != null && sink.setup().mayHaveTable()) {
-      throw new MergeConflictException(
-          "sink \"%s\": its table stays, and later erasures will not reach it.%s Force the deletion, and then drop the table or erase its rows yourself"
-              .formatted(
-                  name, sink.owesErasures() ? " It may still have rows of erased entries." : ""));
-    }
-    SinkDefinition definition = sink == null ? null : sink.setup().definition();
-    Write<Definition> delete = definitions.deleting(KIND, name);
-    return new Write<>(
-        batch -> {
-          List<Definition> deleted = new ArrayList<>();
-          batch.together(
-              () -> {
-                deleted.add(delete.operation().stage(batch));
-                Notes.delete(batch, name);
-                Optional<Group> group = Group.find(batch::named, groupOf(name), batch.now());
-                if (definition != null) {
-                  MissedSearches.deleted(batch, name, definition, Sink.epoch(group.orElse(null)));
-                }
-                if (group.isPresent()) {
-                  Groups.delete(batch, groupOf(name));
-                }
-              });
-          return deleted.get(0);
-        },
-        WEIGHT);
+    return new SinkWrites(parts, targets, this::refresh).deleting(name, force);
   }
 
   /** Pauses all sinks of a restored copy. */

@@ -93,8 +93,8 @@ final class Restores {
       // An erasure of a key explains why an entry is gone even if the log has never had it. So
       // those rows are no evidence, and go first.
       for (ErasureCell erasure : log.removals().erasures().all()) {
-        if (!state.owner().hasHad(erasure)) {
-          Upkeep.erase(erasure, table, positions, log);
+        if (erasure.scope() == null && !state.owner().hasHad(erasure)) {
+          table.erase(erasure);
         }
       }
     }

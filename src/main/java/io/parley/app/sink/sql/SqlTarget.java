@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import javax.naming.NamingException;
 import javax.sql.DataSource;
@@ -50,7 +49,7 @@ public final class SqlTarget implements Target {
   private final TableAccess access;
   private final Rows rows;
   private final NodeLog log;
-  private final Restores restores;
+  private final Upkeep upkeep;
   private final StaleEntries staleEntries;
   private final StaleReader staleReader;
   private final RawInserts inserts = new RawInserts();
@@ -67,16 +66,9 @@ public final class SqlTarget implements Target {
 
   private VersionVector deliveredEarlier = VersionVector.EMPTY;
 
-  /** Whether the table's detached rows must be counted again. */
-  private boolean detached = true;
-
-  /** Whether the table has rows of a fork's given-up side. */
-  private boolean moved;
-
   /** Whether corrections concern the table. Until they do, no event is looked up for them. */
   private boolean corrected;
 
-  private @Nullable Loss loss;
   private Doubts noted = Doubts.NONE;
   private Doubts doubts = Doubts.NONE;
 
@@ -93,8 +85,8 @@ public final class SqlTarget implements Target {
     this.rows = new Rows(view);
     this.access = new TableAccess(name, sql, rows, sources);
     this.log = log;
-    this.restores = new Restores(log);
     this.staleEntries = new StaleEntries(access, rows, log);
+    this.upkeep = new Upkeep(access, log, rows.areOfView() ? staleEntries : null);
     this.staleReader = new StaleReader(access, rows, log);
   }
 
@@ -150,13 +142,13 @@ public final class SqlTarget implements Target {
               if (!rows.areOfView()) {
                 inserts.inspect(session, sql.table());
               }
-              state = keepUp(session, state, past);
+              state = upkeep.keepUp(session, state, past);
               if (state.cursors().isEmpty()) {
                 beforeFilling.run();
               }
               if (!state.cursors().containsKey(epoch)) {
                 // The earlier cursor may have put off a comparison, which new rows would mislead.
-                state = keepUp(session, beginEpoch(session, past), past);
+                state = upkeep.keepUp(session, beginEpoch(session, past), past);
               }
               staleEntries.markChangedPeriods(session);
               Cursor cursor = Objects.requireNonNull(state.cursors().get(epoch));
@@ -164,8 +156,8 @@ public final class SqlTarget implements Target {
                 staleEntries.reset();
                 staleReader.reset();
               }
-              if (detached || !cursor.equals(expected)) {
-                countDetached(session, state);
+              if (upkeep.hasLostRows() || !cursor.equals(expected)) {
+                upkeep.countDetached(session, state);
               }
               corrected = new Voids(access.positions(session)).exist();
               doubts = access.shareDoubts(session, noted);
@@ -178,89 +170,19 @@ public final class SqlTarget implements Target {
         : expected.reached().minimum(acknowledged);
   }
 
-  /** Follows forks, restores and erasures, with a commit for each step. Returns the new state. */
-  private State keepUp(Session session, State before, Past past)
-      throws SQLException, TargetException {
-    Positions positions = access.positions(session);
-    State state = before;
-    // First, because an erasure must find the rows whose versions now name other entries.
-    if (Upkeep.hasFollowedForks(state, past)) {
-      state = followRestores(session, state, past);
-    }
-    while (!Upkeep.isDone(state, past)) {
-      Upkeep.step(access.locked(session), past, detachedRows(session, state));
-      state = positions.read().orElseThrow();
-      session.connection.commit();
-      if (detached || !past.moved().all().isEmpty()) {
-        countDetached(session, state);
-      }
-    }
-    state = followRestores(session, state, past);
-    return Upkeep.isDone(state, past) ? state : keepUp(session, state, past);
-  }
-
-  private DetachedRows detachedRows(Session session, State state) {
-    return new DetachedRows(
-        access.table(session), access.positions(session), log, restores.origins(state));
-  }
-
-  private State followRestores(Session session, State before, Past past)
-      throws SQLException, TargetException {
-    if (restores.due(before).isEmpty()) {
-      return before;
-    }
-    access.locked(session);
-    Restores.Finding finding =
-        restores.compare(access.table(session), access.positions(session), past);
-    if (finding.lostWrites() && rows.areOfView()) {
-      staleEntries.markRestore(session);
-    }
-    State state = access.positions(session).read().orElseThrow();
-    session.connection.commit();
-    restores.committed(finding);
-    if (finding.lostErasures()) {
-      loss = new Loss(0, true);
-    }
-    countDetached(session, state);
-    return state;
-  }
-
-  private void countDetached(Session session, State state) throws SQLException {
-    Set<Origin> origins = restores.origins(state);
-    long lost = access.table(session).countDetached(origins, Table.LOST);
-    moved = access.table(session).countDetached(origins, Table.MOVED) > 0;
-    detached = lost > 0;
-    loss = new Loss(lost, loss != null && loss.erasures());
-  }
-
   @Override
   public Optional<Loss> takeLoss() {
-    Optional<Loss> found = Optional.ofNullable(loss);
-    loss = null;
-    return found;
+    return upkeep.takeLoss();
   }
 
-  /** Deletes the rows of a fork's given-up side that no copy has taken over. */
   @Override
   public void caughtUp() throws TargetException {
-    if (moved) {
-      deleteDetached(Table.MOVED);
-      moved = false;
-    }
+    upkeep.deleteMoved();
   }
 
   @Override
   public void deleteLost() throws TargetException {
-    deleteDetached(Table.LOST);
-  }
-
-  private void deleteDetached(long mark) throws TargetException {
-    access.connected(
-        session -> {
-          access.table(session).deleteDetached(restores.origins(access.locked(session)), mark);
-          session.connection.commit();
-          return true;
-        });
+    upkeep.deleteDetached(Table.LOST);
   }
 
   private State beginEpoch(Session session, Past past) throws SQLException, TargetException {
@@ -358,7 +280,9 @@ public final class SqlTarget implements Target {
       Positions positions = access.positions(session);
       Mirror mirror = new Mirror(access.table(session), rows, log, removals, cursor, start);
       mirror.write(
-          events, new EventLookup(rows, removals, past.moved(), corrected, detached), positions);
+          events,
+          new EventLookup(rows, removals, past.moved(), corrected, upkeep.hasLostRows()),
+          positions);
       if (mirror.hasMetRetainedRival()
           && !Upkeep.isDone(state, new Past(past.moved(), removals.erasures()))) {
         throw new TargetException(
@@ -417,7 +341,7 @@ public final class SqlTarget implements Target {
     session.preferIndexes();
     State state = access.locked(session);
     if (!expected.equals(state.cursors().get(epoch))
-        || restores.isOverdue(state)
+        || upkeep.isOverdue(state)
         || access.outdated(session).isPresent()) {
       throw access.overtaken();
     }
@@ -446,21 +370,11 @@ public final class SqlTarget implements Target {
   public void erase(Past past) throws TargetException {
     access.connected(
         session -> {
-          // A table that has lost one of the view's columns may still have rows to erase.
-          if (!access.inspect(session).containsKey(Rows.ID)) {
-            return false;
-          }
-          Positions positions = access.positions(session);
-          positions.createIfMissing();
-          State state = positions.lock().orElse(null);
-          if (state == null) {
-            positions.claim(access.sink);
-            state = access.locked(session);
-          }
-          if (state.owner().sink().equals(access.sink)) {
-            state = keepUp(session, state, past);
+          State before = access.lockedForErasing(session).orElse(null);
+          if (before != null) {
+            State state = upkeep.keepUp(session, before, past);
             doubts = access.doubts(session).read();
-            detachedRows(session, state).requireErased(access);
+            upkeep.detachedRows(session, state).requireErased(access);
           }
           return true;
         });

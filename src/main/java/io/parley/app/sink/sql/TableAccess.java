@@ -189,6 +189,22 @@ final class TableAccess {
         .orElseThrow(this::overtaken);
   }
 
+  /** Empty if there is no table, or it is another sink's. The table need not fit. */
+  Optional<State> lockedForErasing(Session session) throws SQLException, TargetException {
+    // A table that has lost one of the view's columns may still have rows to erase.
+    if (!inspect(session).containsKey(Rows.ID)) {
+      return Optional.empty();
+    }
+    Positions positions = positions(session);
+    positions.createIfMissing();
+    State state = positions.lock().orElse(null);
+    if (state == null) {
+      positions.claim(sink);
+      state = locked(session);
+    }
+    return Optional.of(state).filter(one -> one.owner().sink().equals(sink));
+  }
+
   TargetException overtaken() {
     return new TargetException(TargetException.Kind.OVERTAKEN, about("has another sender"));
   }

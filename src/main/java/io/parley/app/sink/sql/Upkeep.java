@@ -3,9 +3,12 @@ package io.parley.app.sink.sql;
 import io.parley.app.sink.Doubt.Cause;
 import io.parley.app.sink.NodeLog;
 import io.parley.app.sink.Target;
+import io.parley.app.sink.Target.Loss;
+import io.parley.app.sink.TargetException;
 import io.parley.app.sink.sql.Positions.Cursor;
 import io.parley.app.sink.sql.Positions.Owner;
 import io.parley.app.sink.sql.Positions.State;
+import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.internal.MovedRange;
@@ -15,31 +18,144 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a table follow erasures and resolved forks. The table records which erasures it has had, so
- * they are applied again after it is restored from a backup.
+ * Makes a table follow erasures, restores and resolved forks. The table records which erasures it
+ * has had, so they are applied again after it is restored from a backup. For one thread.
  */
 final class Upkeep {
   private static final int ERASURES_AT_ONCE = 256;
 
-  private Upkeep() {}
+  private final TableAccess access;
+  private final NodeLog log;
+  private final Restores restores;
+  private final @Nullable StaleEntries staleEntries;
+
+  /** Whether the table's detached rows must be counted again. */
+  private boolean detached = true;
+
+  /** Whether the table has rows of a fork's given-up side. */
+  private boolean moved;
+
+  private @Nullable Loss loss;
+
+  /**
+   * @param staleEntries null for a table of whole entries
+   */
+  Upkeep(TableAccess access, NodeLog log, @Nullable StaleEntries staleEntries) {
+    this.access = access;
+    this.log = log;
+    this.restores = new Restores(log);
+    this.staleEntries = staleEntries;
+  }
+
+  /** Also true until they have been counted. */
+  boolean hasLostRows() {
+    return detached;
+  }
+
+  /** See {@link Restores#isOverdue}. */
+  boolean isOverdue(State state) {
+    return restores.isOverdue(state);
+  }
+
+  /** Follows forks, restores and erasures, with a commit for each step. Returns the new state. */
+  State keepUp(Session session, State before, Target.Past past)
+      throws SQLException, TargetException {
+    Positions positions = access.positions(session);
+    State state = before;
+    // First, because an erasure must find the rows whose versions now name other entries.
+    if (hasFollowedForks(state, past)) {
+      state = followRestores(session, state, past);
+    }
+    while (!isDone(state, past)) {
+      step(access.locked(session), past, detachedRows(session, state));
+      state = positions.read().orElseThrow();
+      session.connection.commit();
+      if (detached || !past.moved().all().isEmpty()) {
+        countDetached(session, state);
+      }
+    }
+    state = followRestores(session, state, past);
+    return isDone(state, past) ? state : keepUp(session, state, past);
+  }
+
+  DetachedRows detachedRows(Session session, State state) {
+    return new DetachedRows(
+        access.table(session), access.positions(session), log, restores.origins(state));
+  }
+
+  private State followRestores(Session session, State before, Target.Past past)
+      throws SQLException, TargetException {
+    if (restores.due(before).isEmpty()) {
+      return before;
+    }
+    access.locked(session);
+    Restores.Finding finding =
+        restores.compare(access.table(session), access.positions(session), past);
+    if (finding.lostWrites() && staleEntries != null) {
+      staleEntries.markRestore(session);
+    }
+    State state = access.positions(session).read().orElseThrow();
+    session.connection.commit();
+    restores.committed(finding);
+    if (finding.lostErasures()) {
+      loss = new Loss(0, true);
+    }
+    countDetached(session, state);
+    return state;
+  }
+
+  void countDetached(Session session, State state) throws SQLException {
+    Set<Origin> origins = restores.origins(state);
+    long lost = access.table(session).countDetached(origins, Table.LOST);
+    moved = access.table(session).countDetached(origins, Table.MOVED) > 0;
+    detached = lost > 0;
+    loss = new Loss(lost, loss != null && loss.erasures());
+  }
+
+  Optional<Loss> takeLoss() {
+    Optional<Loss> found = Optional.ofNullable(loss);
+    loss = null;
+    return found;
+  }
+
+  /** Deletes the rows of a fork's given-up side that no copy has taken over. */
+  void deleteMoved() throws TargetException {
+    if (moved) {
+      deleteDetached(Table.MOVED);
+      moved = false;
+    }
+  }
+
+  void deleteDetached(long mark) throws TargetException {
+    access.connected(
+        session -> {
+          access.table(session).deleteDetached(restores.origins(access.locked(session)), mark);
+          session.connection.commit();
+          return true;
+        });
+  }
 
   static boolean isDone(State state, Target.Past past) {
     return hasFollowedForks(state, past)
         && past.erasures().all().stream().allMatch(state.owner()::hasHad);
   }
 
-  static boolean hasFollowedForks(State state, Target.Past past) {
+  private static boolean hasFollowedForks(State state, Target.Past past) {
     return state.owner().moves() >= past.moved().all().size()
         && state.cursors().values().stream()
             .allMatch(one -> past.moved().correct(one.reached()).equals(one.reached()));
   }
 
   /** Call it under the lock. */
-  static void step(State state, Target.Past past, DetachedRows detached) throws SQLException {
+  private static void step(State state, Target.Past past, DetachedRows detached)
+      throws SQLException {
     Table table = detached.table();
     Positions positions = detached.positions();
     List<MovedRange> givenUp = new ArrayList<>();
@@ -77,7 +193,12 @@ final class Upkeep {
             .toList();
 
     for (ErasureCell erasure : due) {
-      erase(erasure, table, positions, detached.log());
+      if (erasure.scope() == null) {
+        table.erase(erasure);
+      } else if (!new SiteRows(table, erasure, erasure.scope()).delete()) {
+        new StoredDoubts(positions)
+            .raise(Cause.AMBIGUITY, detached.log().now(), VersionVector.EMPTY);
+      }
       detached.erase(erasure, past.moved());
     }
 
@@ -87,16 +208,6 @@ final class Upkeep {
             known.erased().merge(greatest(due, ErasureCell::version)),
             known.times().merge(greatest(due, ErasureCell::timestamp)),
             known.moves()));
-  }
-
-  /** Deletes the rows that an erasure names. Call it under the lock. */
-  static void erase(ErasureCell erasure, Table table, Positions positions, NodeLog log)
-      throws SQLException {
-    if (erasure.scope() == null) {
-      table.erase(erasure);
-    } else if (!new SiteRows(table, erasure, erasure.scope()).delete()) {
-      new StoredDoubts(positions).raise(Cause.AMBIGUITY, log.now(), VersionVector.EMPTY);
-    }
   }
 
   /** A sender that lacks an erasure may insert a row that it covers, which makes it due again. */

@@ -1,0 +1,39 @@
+package io.parley.app.sink.service;
+
+import io.parley.app.sink.Message;
+import io.parley.app.sink.Target;
+import io.parley.app.view.Correction;
+import io.parley.group.Group;
+import io.parley.node.group.PollService.Item;
+import io.parley.replica.Entry;
+import io.parley.replica.internal.StatementStreams;
+import java.util.Optional;
+
+/** Decides which entries a sink's target gets, and in which form. */
+record Messages(Sinks.Parts parts, Group group, Target.Corrections corrections) {
+
+  boolean isDeliverable(Entry entry, Target.Past past) {
+    return entry.absence() == null && !past.erasures().coversFirstWrite(entry) && isSelected(entry);
+  }
+
+  boolean isSelected(Entry entry) {
+    return !StatementStreams.isUnnamed(entry.stream(), group.definition().streams())
+        && (corrections != Target.Corrections.SKIPPED || Correction.in(entry).isEmpty());
+  }
+
+  Message of(Item item) {
+    Entry entry = item.entry();
+    if (Correction.in(entry).isEmpty()) {
+      return new Message(entry, item.conflict());
+    }
+    boolean sent = corrections == Target.Corrections.SENT;
+    return new Message(
+        entry, false, false, sent ? new SinkLog(parts, null).idOfEvent(entry).orElse(null) : null);
+  }
+
+  /** A correction voids its event even if its replacement cannot be delivered. */
+  Optional<Message> voidOf(Entry entry) {
+    return Optional.of(new Message(entry, false, true, null))
+        .filter(one -> corrections == Target.Corrections.FOLLOWED && one.isCorrection());
+  }
+}

@@ -1,0 +1,158 @@
+package io.parley.app.sink.service;
+
+import io.parley.app.sink.SinkDefinition;
+import io.parley.app.view.ViewDefinition;
+import io.parley.crdt.InvalidInputException;
+import io.parley.group.Group;
+import io.parley.group.Groups;
+import io.parley.json.DefinitionJson;
+import io.parley.node.error.MergeConflictException;
+import io.parley.node.state.DefinitionService;
+import io.parley.node.writer.Write;
+import io.parley.replica.GroupCell;
+import io.parley.replica.WriteBatch;
+import io.parley.replica.internal.Definition;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Validates and builds the writes that define and delete a sink, with its group and its notes.
+ *
+ * @param sinks the present ones, by name
+ */
+record SinkWrites(Sinks.Parts parts, Targets targets, Supplier<Map<String, Sink>> sinks) {
+  private static final int MAX = 32;
+
+  /** Leaves room for what the names of its group and its notes add. */
+  private static final int MAX_NAME_CHARS = 100;
+
+  private static final Duration LEASE = Duration.ofSeconds(15);
+
+  Write<DefinitionService.Stored> putting(String name, String json) {
+    if (GroupCell.requireName(Sinks.KIND, name).length() > MAX_NAME_CHARS) {
+      throw new InvalidInputException(
+          "sink: got %d characters, want at most %d".formatted(name.length(), MAX_NAME_CHARS));
+    }
+    SinkDefinition.Request request = SinkDefinition.Request.parse(json, this::view);
+    SinkDefinition definition = request.definition();
+    targets.check(name, definition, parts);
+    requireNoConflict(name, definition);
+    Write<DefinitionService.Stored> put =
+        parts.views().definitions().putting(Sinks.KIND, name, definition.stored(), MAX);
+    return new Write<>(
+        batch -> {
+          List<DefinitionService.Stored> stored = new ArrayList<>();
+          batch.together(
+              () -> {
+                stored.add(put.operation().stage(batch));
+                boolean created = stored.get(0).created();
+                createGroup(batch, name, request, created);
+                MissedSearches.defined(batch, name, definition);
+                if (created) {
+                  // An older release may have deleted a sink of this name, and left notes.
+                  Notes.delete(batch, name);
+                  Notes.pause(batch, name, request.paused());
+                }
+              });
+          return stored.get(0);
+        },
+        Sinks.WEIGHT + put.bytes());
+  }
+
+  private ViewDefinition view(String name) {
+    return parts.views().all().stream()
+        .filter(one -> one.name().equals(name))
+        .findFirst()
+        .orElseThrow(() -> DefinitionJson.wrong("view", name, "the name of a view at this node"))
+        .definition();
+  }
+
+  private void requireNoConflict(String name, SinkDefinition next) {
+    for (Sink sink : sinks.get().values()) {
+      SinkDefinition present = sink.setup().definition();
+      String other = sink.setup().stored().name();
+      if (present == null) {
+        continue;
+      }
+      boolean sameTarget = present.destination().equals(next.destination());
+      if (!other.equals(name)) {
+        if (sameTarget && sink.setup().mayHaveTable()) {
+          throw new MergeConflictException(
+              "sql.table: sink \"%s\" fills it already".formatted(other));
+        }
+      } else if (!present.patterns().equals(next.patterns())
+          || !Objects.equals(present.view(), next.view())
+          || !Objects.equals(present.reads(), next.reads())
+          || !(sameTarget || (isWebhook(present) && isWebhook(next)))) {
+        throw new MergeConflictException(
+            "sink \"%s\": its streams, view and table cannot change. Delete it first, or use another name"
+                .formatted(name));
+      }
+    }
+  }
+
+  private static boolean isWebhook(SinkDefinition definition) {
+    return definition.destination() instanceof SinkDefinition.Webhook;
+  }
+
+  private void createGroup(
+      WriteBatch batch, String name, SinkDefinition.Request request, boolean newSink) {
+    String group = Sinks.groupOf(name);
+    Optional<Group> present = Group.find(batch::named, group, batch.now());
+    if (present.isPresent()) {
+      if (newSink) {
+        throw new MergeConflictException(
+            "sink \"%s\": it needs the name of the consumer group \"%s\". Delete that, or use another name"
+                .formatted(name, group));
+      }
+      if (Sinks.fits(present.get(), request.definition())) {
+        return;
+      }
+      Groups.delete(batch, group);
+    }
+    Groups.Options options =
+        new Groups.Options(
+            request.definition().patterns(),
+            1,
+            request.start().orElse(batch.nextTimestamp()),
+            LEASE,
+            1,
+            1);
+    parts.groups().putting(group, null, any -> {}, any -> options).operation().stage(batch);
+  }
+
+  Write<Definition> deleting(String name, boolean force) {
+    Sink sink = sinks.get().get(name);
+    if (!force && sink != null && sink.setup().mayHaveTable()) {
+      throw new MergeConflictException(
+          "sink \"%s\": its table stays, and later erasures will not reach it.%s Force the deletion, and then drop the table or erase its rows yourself"
+              .formatted(
+                  name, sink.owesErasures() ? " It may still have rows of erased entries." : ""));
+    }
+    SinkDefinition definition = sink == null ? null : sink.setup().definition();
+    Write<Definition> delete = parts.views().definitions().deleting(Sinks.KIND, name);
+    return new Write<>(
+        batch -> {
+          List<Definition> deleted = new ArrayList<>();
+          batch.together(
+              () -> {
+                deleted.add(delete.operation().stage(batch));
+                Notes.delete(batch, name);
+                Optional<Group> group = Group.find(batch::named, Sinks.groupOf(name), batch.now());
+                if (definition != null) {
+                  MissedSearches.deleted(batch, name, definition, Sink.epoch(group.orElse(null)));
+                }
+                if (group.isPresent()) {
+                  Groups.delete(batch, Sinks.groupOf(name));
+                }
+              });
+          return deleted.get(0);
+        },
+        Sinks.WEIGHT);
+  }
+}
