@@ -254,7 +254,7 @@ class UnheardWritesTest {
     company.rest();
     assertEquals(1, company.table().get(0).amount().intValueExact());
 
-    ChangingZone.set(6, true);
+    ChangingZone.set(10, true);
     company.hq.restart(first);
     company.rest();
     assertEquals(2, company.table().get(0).amount().intValueExact());
