@@ -38,7 +38,7 @@ public final class IncompleteSearches {
         "entry %s had no body any more, so its equal copies, and its versions at a site, may remain. Erase its key, or a copy that still has its body"),
     SITE(
         "erasure-site-versions-unknown",
-        "a corrected event came from a site, and no version with a body leads back there. The site's original and its own corrections may remain, there and here. Erase the event at that site"),
+        "headquarters has corrected a site's event, and has no version with a body that leads back to that site. The site's original and its own corrections may remain at both ends. Erase the event at the site"),
     ARCHIVE(
         "erasure-corrections-unknown",
         "the archive could not be searched to the end for corrections of entry %s. Repeat the erasure, or erase the keys of its corrections"),
@@ -47,7 +47,10 @@ public final class IncompleteSearches {
         "some views could not be searched completely, so mentions of the key may remain. Repeat the erasure with --mentions once the views have caught up"),
     REPEAT(
         "erasure-repeat-unknown",
-        "a site has erased an entry that may repeat an earlier event, which has no body here to compare. If the correction %s is of that event, erase it too");
+        "a site has erased an entry that may repeat an earlier event, which has no body here to compare. If the correction %s is of that event, erase it too"),
+    TABLE(
+        "erasure-rows-unknown",
+        "the table of sink %s may keep a row of an entry that was erased across a site link, because its rows of expired entries do not tell which is meant. Delete that row, and then run parley sinks check %s --repair --accept-expired");
 
     public final String code;
     private final String message;
@@ -81,7 +84,7 @@ public final class IncompleteSearches {
                   "this erasure or earlier ones could not search everywhere. Their responses have the details"));
     }
 
-    private boolean is(Cause cause, String other) {
+    public boolean is(Cause cause, String other) {
       return code.equals(cause.code) && subject.equals(other);
     }
   }

@@ -1,5 +1,6 @@
 package io.parley.app.sink.service;
 
+import io.parley.app.sink.Doubt;
 import io.parley.app.sink.Doubts;
 import io.parley.app.sink.SinkDefinition;
 import io.parley.app.sink.Target;
@@ -12,6 +13,7 @@ import io.parley.node.group.SoleLease;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.internal.Patterns;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -62,6 +64,7 @@ final class Sink {
 
   // For the task alone.
 
+  private final AmbiguousErasures ambiguous;
   private long nextErasure;
 
   Sink(Sinks.Parts parts, Setup setup, Executor threads) {
@@ -69,6 +72,7 @@ final class Sink {
     this.name = setup.stored().name();
     this.setup = setup;
     this.attempts = new DeliveryAttempts(parts, name, () -> retired);
+    this.ambiguous = new AmbiguousErasures(parts, name);
     this.lease = new SoleLease(parts::submit);
     // Readiness reports a store that fails and a node that takes no writes.
     this.task =
@@ -210,6 +214,8 @@ final class Sink {
     Target.Past past = parts.past();
     try {
       target.erase(past);
+      // This comes first, so that no erasure is finished before it is listed as incomplete.
+      followAmbiguity(target);
       erased = past.erasures();
       compared = true;
       erasureProblem = null;
@@ -232,6 +238,14 @@ final class Sink {
       if (!found.isEmpty()) {
         parts.commit(batch -> Notes.addDoubts(batch, name, found));
       }
+      followAmbiguity(target);
+    }
+  }
+
+  private void followAmbiguity(Target target) {
+    if (target.doubts().all().containsKey(Doubt.Cause.AMBIGUITY)) {
+      Doubt doubt = notes(null).doubts().merge(target.doubts()).all().get(Doubt.Cause.AMBIGUITY);
+      ambiguous.follow(Objects.requireNonNull(doubt), setup.definition());
     }
   }
 

@@ -10,11 +10,14 @@ import io.parley.app.view.Correction;
 import io.parley.app.view.SampleCopy;
 import io.parley.app.view.service.ViewNode;
 import io.parley.local.LocalNetwork;
+import io.parley.merkle.Hash;
+import io.parley.node.erasure.IncompleteSearches;
 import io.parley.node.error.MergeConflictException;
 import io.parley.replica.Changes;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryRef;
+import io.parley.replica.ErasureCell;
 import io.parley.replica.ExpiryCell;
 import io.parley.replica.Identity;
 import io.parley.replica.NewEntry;
@@ -294,7 +297,59 @@ class UnverifiedTablesTest {
     cancel(a, copyFromSite(2));
     pause(false);
     assertEquals(List.of("1"), database.sql("SELECT `n` FROM `t`"));
+    assertEquals(List.of(), incomplete(), "nothing was erased");
     assertOnlyAcceptingSettles("table-ambiguity");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anErasureThatMayMeanEitherOfTwoRowsIsIncompleteUntilARepair(boolean paused) {
+    start(VIEW, "a", "b");
+    for (int amount = 1; amount <= 2; amount++) {
+      Entry copy = copyFromSite(amount);
+      run(6);
+      expireUpTo(a, copy);
+      run(20);
+    }
+    assertEquals(2, rows());
+    pause(paused);
+    Provenance.Scope scope = new Provenance.Scope("berlin", true, 1, 0, network.time());
+    Hash id = Identity.of("1").hash("sales");
+    a.node.local.write(
+        batch ->
+            batch.write(
+                stamp ->
+                    new ErasureCell(
+                        stamp,
+                        "asked",
+                        "site:berlin",
+                        id,
+                        "sales",
+                        List.of(),
+                        null,
+                        0,
+                        false,
+                        scope)));
+    for (int seconds = 0; seconds < 20 && !a.hasErased(); seconds++) {
+      run(1);
+    }
+    assertTrue(a.hasErased());
+    assertEquals(2, rows());
+    assertEquals(List.of("erasure-rows-unknown"), incomplete().stream().distinct().toList());
+
+    a.restart();
+    pause(false);
+    run(20);
+    assertEquals(List.of("erasure-rows-unknown"), incomplete());
+    assertOnlyAcceptingSettles("table-ambiguity");
+    run(6);
+    assertEquals(List.of(), incomplete());
+  }
+
+  private List<String> incomplete() {
+    return IncompleteSearches.stored(a.node.store).stream()
+        .map(IncompleteSearches.Item::code)
+        .toList();
   }
 
   private Entry copyFromSite(int amount) {

@@ -1,0 +1,62 @@
+package io.parley.app.sink.service;
+
+import io.parley.app.sink.Doubt;
+import io.parley.app.sink.SinkDefinition;
+import io.parley.node.erasure.IncompleteSearches;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.internal.Patterns;
+import java.util.List;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lists a table among the {@link IncompleteSearches} while its doubt about a site's id is open. The
+ * doubt does not say whether an erasure or a correction has raised it, so any erasure that has
+ * named such an id in the sink's streams counts. One thread at a time may use it.
+ */
+final class AmbiguousErasures {
+  private static final IncompleteSearches.Cause CAUSE = IncompleteSearches.Cause.TABLE;
+
+  private final Sinks.Parts parts;
+  private final String sink;
+
+  /** The doubt and the time of the last erasure that the list has followed. */
+  private List<?> followed = List.of();
+
+  AmbiguousErasures(Sinks.Parts parts, String sink) {
+    this.parts = parts;
+    this.sink = sink;
+  }
+
+  /** Call it before the table's erasures count as applied. */
+  void follow(Doubt doubt, @Nullable SinkDefinition definition) {
+    List<?> now = List.of(doubt, parts.views().removals().erasures().latest);
+    if (definition == null || now.equals(followed)) {
+      return;
+    }
+    OptionalLong due = doubt.settled() ? OptionalLong.empty() : lastErasure(definition);
+    OptionalLong listed =
+        IncompleteSearches.stored(parts.store()).stream()
+            .filter(one -> one.is(CAUSE, sink))
+            .mapToLong(IncompleteSearches.Item::time)
+            .max();
+    if (!due.equals(listed)) {
+      parts.commit(
+          batch -> {
+            IncompleteSearches.remove(batch, CAUSE, sink);
+            due.ifPresent(time -> IncompleteSearches.add(batch, time, CAUSE, sink));
+          });
+    }
+    followed = now;
+  }
+
+  /** A record with an empty span only carries an erasure to other sites. */
+  private OptionalLong lastErasure(SinkDefinition definition) {
+    return parts.views().removals().erasures().all().stream()
+        .filter(one -> one.scope() != null && one.scope().ofEntry() && one.scope().to() > 0)
+        .filter(
+            one -> one.stream() != null && Patterns.anyCovers(definition.patterns(), one.stream()))
+        .mapToLong(ErasureCell::timestamp)
+        .max();
+  }
+}
