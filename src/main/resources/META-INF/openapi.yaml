@@ -12030,6 +12030,16 @@ components:
         received: {$ref: '#/components/schemas/LinkProgress'}
         lostAtSite: {$ref: '#/components/schemas/LinkGap'}
         omissions: {type: array, items: {$ref: '#/components/schemas/LinkOmission'}, description: 'At most 200 ranges, from the entries in the database of the site. Absent if there are none'}
+        hqCorrections:
+          type: object
+          description: The voids and replacements that headquarters has made of this site's entries. Absent if that is unknown, as with a headquarters of 1.1.0 or earlier
+          required: [count, since]
+          properties:
+            count: {type: integer, format: int64}
+            latest: {type: string, format: date-time, description: When the last one was made}
+            since: {type: string, format: date-time, description: When headquarters began to report them. The count may lack earlier ones}
+        warnings: {type: array, items: {type: string}, description: Absent if there are none}
+        warningCodes: {type: array, items: {type: string}, description: The code of each warning}
     LinkOmission:
       type: object
       description: Entries that a site has recorded and headquarters lacks. They lie among the sequences `first` to `last` of a log of the site, and were recorded between `from` and `to`

@@ -2,8 +2,8 @@
 
 import {get, send} from '../../client.js';
 import {el} from '../../dom.js';
-import {count} from '../../text.js';
-import {button, empty, facts, heading, keyed, panel} from '../../ui.js';
+import {capitalised, count, number} from '../../text.js';
+import {button, empty, facts, heading, keyed, panel, timestamp} from '../../ui.js';
 import {contactStat, contactText, entryStat, failureNote, gapNotes, isRefusal, lagStat, lagText, note, omissionNote, ruleFacts, skewNote, stateOf} from './status.js';
 
 /** @import {User, View} from '../../view.js' */
@@ -22,6 +22,8 @@ import {contactStat, contactText, entryStat, failureNote, gapNotes, isRefusal, l
  * @property {Failure} [error]
  * @property {Gap} [lostAtSite]
  * @property {Omission[]} [omissions]
+ * @property {{count: number, latest?: string, since: string}} [hqCorrections] absent unless headquarters reports them
+ * @property {string[]} [warnings]
  * @property {{entries: number, conflicts: number, gap?: Gap}} sent
  * @property {{entries: number, gap?: Gap}} received
  */
@@ -65,7 +67,7 @@ export function linkPage(view, link) {
     });
 
   function draw() {
-    const {url, site, state, error, rules, sent, received} = link;
+    const {url, site, state, error, rules, sent, received, hqCorrections, warnings = []} = link;
     const isPaused = state === 'paused';
     const toggle = isPaused
       ? button('Go online', post('link/resume', 'Resumed the link.'), {class: 'primary'})
@@ -82,6 +84,7 @@ export function linkPage(view, link) {
         : error && failureNote(error),
       gapNotes(sent.gap, received.gap, link.lostAtSite),
       omissionNote(link.omissions),
+      warnings.length > 0 && note('/warnings', 'warning', 'The totals here may differ from those at headquarters', ...warnings.map(capitalised)),
       skewNote(link.skewSeconds),
       el(
         'div',
@@ -90,6 +93,12 @@ export function linkPage(view, link) {
         contactStat(link),
         entryStat('Sent', sent.entries, sent.conflicts > 0 ? count(sent.conflicts, 'conflict') : 'Stored at headquarters'),
         entryStat('Received', received.entries, 'From headquarters'),
+      ),
+      panel(
+        {title: 'Corrections at headquarters', description: 'Voids and replacements of the entries that this site has sent'},
+        hqCorrections
+          ? el('div', {class: 'form'}, facts({Corrections: number(hqCorrections.count), 'Counted since': timestamp(hqCorrections.since)}))
+          : empty('Unknown', 'Headquarters has not reported them. Releases up to 1.1.0 do not count them.'),
       ),
       panel(
         {title: 'Rules', description: 'Set by headquarters'},

@@ -307,6 +307,7 @@ class SitesCommandTest extends ScriptedFixture {
             "left out|entry n1~a/7",
             "sent|5 entries",
             "received|1 entry",
+            "HQ's corrections|unknown",
             "gap|" + UP_GAP,
             "gap|" + DOWN_GAP,
             "up|sales.berlin,till.*",
@@ -322,6 +323,14 @@ class SitesCommandTest extends ScriptedFixture {
     parley("link pause").expect(0, "Paused the link");
     parley("link resume").expect(0, "Resumed the link");
     assertEquals(List.of("POST /link/pause", "POST /link/resume"), requests);
+  }
+
+  @Test
+  void theLinkShowsTheCorrectionsOfHeadquarters() {
+    String counted =
+        "{'hqCorrections':{'count':2,'since':'2027-01-04T00:00:00Z'},'warnings':['some are void'],";
+    cluster.next("/link", json(200, counted + LINK.substring(1)));
+    parley("link").expect(0, "2, counted since 2027-01-04T00:00:00Z", "some are void");
   }
 
   @Test

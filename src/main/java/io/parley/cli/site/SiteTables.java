@@ -91,10 +91,20 @@ final class SiteTables {
     addContact(facts, link);
     facts.row("sent", counts(link.object("sent")));
     facts.row("received", counts(link.object("received")));
+    facts.row("HQ's corrections", hqCorrections(link.object("hqCorrections")));
     addIfAny(facts, "lost", LinkCommand.loss(link));
     addGaps(facts, link.object("sent").object("gap"), link.object("received").object("gap"));
     addRules(facts, link.object("rules"));
+    link.texts("warnings").forEach(message -> facts.row("warning", message));
     return facts;
+  }
+
+  private static String hqCorrections(Fields corrections) {
+    return corrections.has("count")
+        ? "%s, counted since %s"
+            .formatted(
+                Units.number(corrections.number("count")), Units.time(corrections.text("since")))
+        : "unknown";
   }
 
   /** Adds what both ends of a link report alike. */

@@ -227,6 +227,14 @@ public final class ErasureTargets {
     }
   }
 
+  /**
+   * Whether the event of any of a key's corrections is cut off from its site; see {@link
+   * EventVersions}. It may read the whole archive.
+   */
+  public boolean isCutOffFromSite(String key, List<Entry> corrections) {
+    return MovedVersions.of(finder, corrections, probe(key), Finder.ALL_HEADERS).cutOffFromSite();
+  }
+
   /** An erasure of a key at all times and in all streams, for a search. */
   ErasureCell probe(String key) {
     Stamp last = new Stamp(writer.state().current(), 1, Long.MAX_VALUE);

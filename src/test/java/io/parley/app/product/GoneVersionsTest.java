@@ -107,6 +107,65 @@ class GoneVersionsTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "true,  false, '[]',         '[]'",
+    "true,  true,  '[bob]',      '[erasure-site-versions-unknown]'",
+    "false, false, '[ann, bob]', '[]'",
+    "false, true,  '[bob]',      '[erasure-site-versions-unknown]'"
+  })
+  void aShopsErasureOfAReplacementSaysAtBothEndsIfItCannotFindTheShopsCorrection(
+      boolean replacementIsLast, boolean originalIsGone, String left, String incomplete)
+      throws Exception {
+    open(2, 1);
+    Cluster berlin = company.shops.get(0);
+    berlin.line = (route, secret, body) -> hq().serve(route, secret, body);
+    berlin.restart(shop());
+    Entry sale = sell(shop());
+    company.rest();
+    Server apart = company.hq.nodes().get(1);
+    move(shop(), sale, "bob");
+    if (replacementIsLast) {
+      company.hq.isolate(apart.id);
+      company.run(10);
+      assertEquals(List.of("ann", "bob"), keys(hq()));
+    }
+    assertEquals(List.of("ann"), keys(apart));
+    move(apart, withKey(apart, "ann"), "cy");
+    company.rest();
+    if (originalIsGone) {
+      eraseKey(hq(), "ann");
+      company.rest();
+    }
+
+    JsonObject result = eraseKey(shop(), "cy");
+    company.rest();
+    assertEquals(left, keys(shop()).toString());
+    assertEquals(left, keys(hq()).toString());
+    assertEquals(incomplete, listed(hq()).toString());
+    assertEquals(incomplete, listed(shop()).toString());
+    JsonObject progress = RetentionJson.progress(shop().erasures.status()).build();
+    if (originalIsGone) {
+      JsonObject search = progress.getJsonArray("incomplete").getJsonObject(0);
+      assertEquals(result.getString("time"), search.getString("time"));
+    }
+  }
+
+  @Test
+  void aShopsCorrectionThatArrivesAfterItsErasureOfAReplacementIsTheLastVersion() throws Exception {
+    open(2, 1);
+    Entry sale = sell(shop());
+    company.rest();
+    company.offline.add("berlin");
+    move(shop(), sale, "bob");
+    move(hq(), withKey(hq(), "ann"), "cy");
+    eraseKey(shop(), "cy");
+    company.rest();
+    assertEquals(List.of("ann", "bob"), keys(hq()));
+    assertEquals(List.of("ann", "bob"), keys(shop()));
+    assertEquals(List.of(), listed(shop()));
+  }
+
   @Test
   void anExpiredEntrysErasureStaysListedAfterItsWarningHasEnded() throws Exception {
     open(1, 0);

@@ -26,6 +26,7 @@ import io.parley.replica.EntryRef;
 import io.parley.replica.NamedCell;
 import io.parley.replica.Page;
 import io.parley.replica.Store;
+import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Definition;
 import io.parley.replica.internal.IdWindow;
 import io.parley.replica.internal.StatementStreams;
@@ -48,6 +49,11 @@ import org.jspecify.annotations.Nullable;
 public final class CorrectionService implements EventVersions.Finder, EventChanges {
   private static final int LINE_BYTES = 2000;
 
+  /** Counts the corrections of a site's events, in the commit that makes them. */
+  public interface SiteCounter {
+    void add(WriteBatch batch, String site, long corrections);
+  }
+
   private final Writes writer;
   private final Store store;
   private final WholeLog whole;
@@ -60,6 +66,7 @@ public final class CorrectionService implements EventVersions.Finder, EventChang
   private volatile Supplier<List<View>> views = List::of;
   private volatile LongSupplier time = () -> 0;
   private volatile StatementHolds holds = StatementHolds.NONE;
+  private volatile SiteCounter siteCounter = (batch, site, corrections) -> {};
 
   /** {@code siteKind} is the kind of the definitions of sites. */
   public CorrectionService(
@@ -97,7 +104,8 @@ public final class CorrectionService implements EventVersions.Finder, EventChang
                 batch,
                 log,
                 permission(stream, CorrectionLocks.read(batch::named)),
-                Expiry.in(batch, !writer.status().peers().isEmpty(), holds)),
+                Expiry.in(batch, !writer.status().peers().isEmpty(), holds),
+                (site, count) -> siteCounter.add(batch, site, count)),
         bytes + LINE_BYTES * changes.size());
   }
 
@@ -112,6 +120,10 @@ public final class CorrectionService implements EventVersions.Finder, EventChang
   /** Sets what tells the entries that retention keeps for a statement. */
   public void checkExpiryWith(StatementHolds statements) {
     holds = statements;
+  }
+
+  public void countForSitesWith(SiteCounter counter) {
+    siteCounter = counter;
   }
 
   public void checkGoneEventsWith(GoneEvents.Check check) {

@@ -26,6 +26,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
@@ -56,8 +58,14 @@ record Plan(
    * Decides on the writer, so that a rival request at this node cannot come in between.
    *
    * @param permission throws if the stream may not be corrected
+   * @param ofSite gets each site whose events are changed, with the number of its corrections
    */
-  List<Outcome> stage(WriteBatch batch, EventLog log, Runnable permission, Expiry expiry) {
+  List<Outcome> stage(
+      WriteBatch batch,
+      EventLog log,
+      Runnable permission,
+      Expiry expiry,
+      BiConsumer<String, Long> ofSite) {
     Set<Hash> identities = new HashSet<>();
     events.forEach(all -> all.forEach(event -> identities.addAll(event.correctionIdentities())));
     known.catchUp(identities);
@@ -83,8 +91,20 @@ record Plan(
             }
             outcomes.add(outcome);
           }
+          countBySite(outcomes).forEach(ofSite);
         });
     return outcomes;
+  }
+
+  private Map<String, Long> countBySite(List<Outcome> outcomes) {
+    Map<String, Long> counts = new TreeMap<>();
+    for (int i = 0; i < outcomes.size(); i++) {
+      String site = events.get(i).get(0).site();
+      if (site != null && outcomes.get(i).kind() != Kind.UNCHANGED) {
+        counts.merge(site, 1L, Long::sum);
+      }
+    }
+    return counts;
   }
 
   List<Outcome> dryRun(Runnable permission) {

@@ -121,7 +121,7 @@ public record ErasureReceiver(ExchangeHost host) {
 
   /** {@code time} is by the sender's clock. */
   private boolean hasErased(Source source, KeyErasure key, long time) {
-    ErasureCell wanted = probe(key, time);
+    ErasureCell wanted = probe(host, key, time);
     return host.store().named(ErasureCell.KIND, wanted.name()).stream()
         .filter(one -> one.target().equals(wanted.target()))
         .filter(one -> Objects.equals(one.stream(), wanted.stream()))
@@ -153,7 +153,12 @@ public record ErasureReceiver(ExchangeHost host) {
     int spared = 0;
     if (source.isSite()) {
       found.addAll(copiesWithKeys(sentBy(source.name()), erasures.getKeysList(), patterns, search));
-      found.addAll(correctionsWithKeys(source, erasures.getKeysList(), patterns, search));
+      ErasedReplacements replacements = new ErasedReplacements(host, source);
+      List<Entry> replaced = replacements.find(erasures.getKeysList(), patterns);
+      replaced.forEach(one -> found.add(ErasedEntry.byKey(one)));
+      if (!keepsCopies) {
+        replacements.reportIncomplete(erasures.getKeysList(), replaced);
+      }
     } else {
       erasures
           .getEntriesList()
@@ -337,7 +342,7 @@ public record ErasureReceiver(ExchangeHost host) {
         Math.max(1, time));
   }
 
-  private ErasureCell probe(KeyErasure erasure, long time) {
+  static ErasureCell probe(ExchangeHost host, KeyErasure erasure, long time) {
     Stamp last = new Stamp(host.state().current(), 1, Long.MAX_VALUE);
     return cell(erasure, last, "search", null, erasure.getExceptList(), time);
   }
@@ -347,7 +352,7 @@ public record ErasureReceiver(ExchangeHost host) {
       FirstCopy firstCopy, List<KeyErasure> erasures, Set<String> patterns, Search search) {
     Map<Hash, List<ErasureCell>> byKey =
         erasures.stream()
-            .map(one -> probe(one, one.getTime()))
+            .map(one -> probe(host, one, one.getTime()))
             .collect(Collectors.groupingBy(ErasureCell::target));
     List<ErasedEntry> found = new ArrayList<>();
     for (EntryRef ref : search.withKeys(byKey.keySet(), patterns)) {
@@ -363,21 +368,6 @@ public record ErasureReceiver(ExchangeHost host) {
       }
     }
     return found;
-  }
-
-  /** What this cluster has written in place of a site's entries belongs to that site too. */
-  private List<ErasedEntry> correctionsWithKeys(
-      Source source, List<KeyErasure> erasures, Set<String> patterns, Search search) {
-    List<ErasureCell> probes =
-        erasures.stream().map(one -> probe(one, one.getTime() - source.skew())).toList();
-    return search.withKeys(probes.stream().map(ErasureCell::target).toList(), patterns).stream()
-        .flatMap(ref -> search.withBody(ref).stream())
-        .filter(
-            entry ->
-                entry.attributes().from() == null && source.name().equals(FirstWrite.site(entry)))
-        .filter(entry -> probes.stream().anyMatch(one -> one.covers(entry)))
-        .map(ErasedEntry::byKey)
-        .toList();
   }
 
   /** Returns how many entries a lock has kept. */
@@ -396,7 +386,7 @@ public record ErasureReceiver(ExchangeHost host) {
               return locked;
             });
     List<ErasureCell> probes =
-        erasures.stream().map(one -> probe(one, one.getTime() - source.skew())).toList();
+        erasures.stream().map(one -> probe(host, one, one.getTime() - source.skew())).toList();
     return (int)
         search.withKeys(probes.stream().map(ErasureCell::target).toList(), locks).stream()
             .flatMap(ref -> search.withBody(ref).stream())

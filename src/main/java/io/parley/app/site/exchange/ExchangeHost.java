@@ -1,5 +1,6 @@
 package io.parley.app.site.exchange;
 
+import io.parley.app.site.proto.KeyErasure;
 import io.parley.app.view.index.RemovalSet;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
@@ -97,6 +98,12 @@ public interface ExchangeHost {
 
   /** Records that an erasure may have left this correction, given as ORIGIN/SEQUENCE. */
   void reportDoubtful(WriteBatch batch, String correction);
+
+  /** Whether any of a key's corrections is of a site's event, and no body leads to that site. */
+  boolean isCutOffFromSite(String key, List<Entry> corrections);
+
+  /** Lists the erasure of such a key as incomplete. */
+  void reportCutOff(WriteBatch batch, KeyErasure erasure);
 
   /** Erases the expired entries whose rows are selected. Returns false if it must be repeated. */
   boolean eraseRows(List<RowQuery> queries, String reason, String by);

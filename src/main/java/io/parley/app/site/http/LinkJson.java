@@ -1,7 +1,9 @@
 package io.parley.app.site.http;
 
 import io.parley.api.text.Json;
+import io.parley.api.text.WarningJson;
 import io.parley.app.site.proto.Progress;
+import io.parley.app.site.service.link.HqCorrections;
 import io.parley.app.site.service.link.LinkStatus;
 import jakarta.json.JsonObjectBuilder;
 import java.util.Optional;
@@ -21,6 +23,16 @@ final class LinkJson {
     Optional.ofNullable(link.rules()).ifPresent(rules -> json.add("rules", LinkParts.rules(rules)));
     Optional.ofNullable(link.failure())
         .ifPresent(failure -> json.add("error", LinkParts.failure(failure)));
+    HqCorrections corrections = link.hqCorrections();
+    if (corrections != null) {
+      json.add(
+          "hqCorrections",
+          Json.object()
+              .add("count", corrections.count())
+              .addAll(LinkParts.time("latest", corrections.latest()))
+              .addAll(LinkParts.time("since", corrections.since())));
+      WarningJson.add(json, corrections.warnings(now));
+    }
     return json.add("sent", progress(link.sent()).add("conflicts", link.sent().getConflicts()))
         .addAll(LinkParts.gap("lostAtSite", link.lost()))
         .addAll(LinkParts.omissions(link.omissions()))

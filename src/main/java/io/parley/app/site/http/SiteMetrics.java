@@ -121,6 +121,12 @@ public final class SiteMetrics {
   void addLink(LinkStatus link, long now) {
     addLoss("link", Tags.empty(), link.lost());
     addOmissions("link", Tags.empty(), link.omissions());
+    if (link.hqCorrections() != null) {
+      linkGauge(
+          "hq.corrections",
+          "Voids and replacements that headquarters has made of this site's entries",
+          link.hqCorrections().count());
+    }
     LinkStatus.State state = link.state();
     linkGauge(
         "connected",

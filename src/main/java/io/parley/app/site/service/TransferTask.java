@@ -31,7 +31,7 @@ public final class TransferTask {
               return false;
             })
         .erasure(erasureStep(transfers))
-        .warnings("site-link-problem", () -> transfers.link().map(Link::warnings).orElse(List.of()))
+        .warnings(() -> transfers.link().map(Link::warnings).orElse(List.of()))
         .stop(
             deadline -> {
               task.stop(deadline);

@@ -8,6 +8,7 @@ import io.parley.app.site.exchange.Received;
 import io.parley.app.site.exchange.RegisterIndex;
 import io.parley.app.site.exchange.Senders;
 import io.parley.app.site.exchange.SharedRecords;
+import io.parley.app.site.exchange.SiteFeedback;
 import io.parley.app.site.service.hub.Hub;
 import io.parley.app.site.service.hub.Sites;
 import io.parley.app.site.service.link.Link;
@@ -63,6 +64,7 @@ public final class Transfers {
                 sites.isEmpty() && !Link.hasRules(host) && !mayHaveForgottenRules()
                     ? batch -> {}
                     : erasures.describing(entry, isSent(entry.stream())));
+    corrections.countForSitesWith(SiteFeedback::countCorrections);
     if (link != null) {
       host.data().registers().guardWith(link::requireOwn);
 

@@ -11,6 +11,7 @@ import io.parley.app.site.proto.Progress;
 import io.parley.app.site.proto.Report;
 import io.parley.app.site.service.hub.Site;
 import io.parley.app.site.service.hub.SiteStatus;
+import io.parley.app.site.service.link.HqCorrections;
 import io.parley.app.site.service.link.LinkStatus;
 import io.parley.crdt.Origin;
 import io.parley.replica.internal.Definition;
@@ -108,6 +109,10 @@ final class Samples {
   }
 
   static LinkStatus link(LinkStatus.State state) {
+    return link(state, null);
+  }
+
+  static LinkStatus link(LinkStatus.State state, HqCorrections corrections) {
     return new LinkStatus(
         URI.create("https://hq.example.org/parley"),
         "berlin",
@@ -121,6 +126,7 @@ final class Samples {
         UP,
         Progress.newBuilder().setEntries(5).build(),
         Gap.getDefaultInstance(),
-        omissions());
+        omissions(),
+        corrections);
   }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.api.text.Json;
 import io.parley.app.site.service.hub.SiteStatus.State;
+import io.parley.app.site.service.link.HqCorrections;
 import io.parley.app.site.service.link.LinkStatus;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
@@ -81,6 +82,16 @@ class SiteJsonTest {
         'sent':{'entries':11,'conflicts':12,'gap':{'time':@20,'latest':@19}},'received':{'entries':5}}
         """,
         LinkJson.of(Samples.link(LinkStatus.State.FAILING), NOW));
+  }
+
+  @Test
+  void aLinkCountsTheCorrectionsOfHeadquartersAndWarnsOfThem() {
+    HqCorrections corrections = new HqCorrections(2, 20_000_000, 9_000_000);
+    JsonObject link = LinkJson.of(Samples.link(LinkStatus.State.OFFLINE, corrections), NOW).build();
+    assertEquals(
+        "{'count':2,'latest':'1970-01-01T00:00:20.000000Z','since':'1970-01-01T00:00:09.000000Z'}",
+        link.get("hqCorrections").toString().replace('"', '\''));
+    assertEquals("site-entries-corrected", link.getJsonArray("warningCodes").getString(0));
   }
 
   @Test

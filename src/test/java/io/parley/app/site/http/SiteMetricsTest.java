@@ -8,6 +8,7 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.parley.app.site.proto.Missed;
 import io.parley.app.site.service.hub.SiteStatus.State;
+import io.parley.app.site.service.link.HqCorrections;
 import io.parley.app.site.service.link.LinkStatus;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -96,6 +97,13 @@ class SiteMetricsTest {
             .lines()
             .toList(),
         series(""));
+  }
+
+  @Test
+  void aLinkCountsTheCorrectionsOfHeadquarters() {
+    metrics.addLink(
+        Samples.link(LinkStatus.State.CONNECTED, new HqCorrections(2, 1, 1)), Samples.NOW);
+    assertEquals(List.of("parley_link_hq_corrections 2.0"), series("corrections"));
   }
 
   /** An alert on a missing metric never fires. */

@@ -13,6 +13,7 @@ import io.parley.app.site.exchange.RegisterIndex;
 import io.parley.app.site.exchange.RegisterSender;
 import io.parley.app.site.exchange.Sender;
 import io.parley.app.site.exchange.SentCorrections;
+import io.parley.app.site.exchange.SiteFeedback;
 import io.parley.app.site.exchange.Source;
 import io.parley.app.site.proto.DownRequest;
 import io.parley.app.site.proto.DownResponse;
@@ -212,9 +213,13 @@ public final class Hub {
         rules.getCorrections()
             ? Locks.narrowed(host.correctionLocks(), rules.getUpList())
             : List.of();
+    UpResponse.Builder response = UpResponse.newBuilder();
+    if (host.writer().status().protocol() >= SiteFeedback.SINCE) {
+      response.setFeedback(SiteFeedback.of(host.records(), site.name()));
+    }
     return stored.thenApply(
         received ->
-            UpResponse.newBuilder()
+            response
                 .setRules(rules)
                 .setTime(host.now())
                 .setProgress(received.progress())

@@ -31,6 +31,7 @@ import io.parley.replica.Stamp;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Patterns;
 import io.parley.replica.internal.Provenance;
+import io.parley.text.internal.Warning;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -102,7 +103,7 @@ public final class Link {
   private volatile boolean sending;
   private volatile boolean paused;
   private volatile boolean stopped;
-  private volatile List<String> warnings = List.of();
+  private volatile List<Warning> warnings = List.of();
 
   // For supervise alone.
   private final SoleLease lease;
@@ -187,11 +188,7 @@ public final class Link {
     up.tick();
     down.tick();
     Optional<Failure> failure = paused ? Optional.empty() : failure(state());
-    warnings =
-        Stream.concat(
-                failure.map(one -> "link: " + one.getMessage()).stream(),
-                omissions.warning().stream())
-            .toList();
+    warnings = warningsOf(failure);
     String type = failure.map(Failure::getType).orElse("");
     if (sending && !paused && !type.equals(logged)) {
       logged = type;
@@ -207,6 +204,17 @@ public final class Link {
       erasures.contents().forget(this::peers);
     }
     rules.ifPresent(omissions::step);
+  }
+
+  private List<Warning> warningsOf(Optional<Failure> failure) {
+    Stream<Warning> problems =
+        Stream.concat(
+                failure.map(one -> "link: " + one.getMessage()).stream(),
+                omissions.warning().stream())
+            .map(message -> new Warning("site-link-problem", message));
+    Stream<Warning> corrections =
+        records.hqCorrections().stream().flatMap(one -> one.warnings(host.now()).stream());
+    return Stream.concat(problems, corrections).toList();
   }
 
   private List<ErasedContents.Peer> peers() {
@@ -370,7 +378,8 @@ public final class Link {
         state.getProgress(),
         Received.from(host.records(), Provenance.HQ).progress(),
         records.lost(),
-        omissions.result());
+        omissions.result(),
+        records.hqCorrections().orElse(null));
   }
 
   private LinkStatus.State stateOf(LinkState state, @Nullable Failure failure) {
@@ -458,7 +467,7 @@ public final class Link {
   }
 
   /** As of the last {@link #supervise}. */
-  public List<String> warnings() {
+  public List<Warning> warnings() {
     return warnings;
   }
 

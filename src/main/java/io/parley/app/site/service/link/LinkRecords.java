@@ -3,12 +3,15 @@ package io.parley.app.site.service.link;
 import io.parley.app.site.exchange.SharedRecords;
 import io.parley.app.site.proto.EntryName;
 import io.parley.app.site.proto.EntryNames;
+import io.parley.app.site.proto.Feedback;
 import io.parley.app.site.proto.Flag;
 import io.parley.app.site.proto.Gap;
 import io.parley.app.site.proto.LinkState;
 import io.parley.app.site.proto.ManifestState;
 import io.parley.app.site.proto.Prefixes;
+import io.parley.app.site.proto.Ref;
 import io.parley.app.site.proto.Rules;
+import io.parley.app.site.proto.UpResponse;
 import io.parley.app.site.service.transfer.Host;
 import io.parley.node.writer.Write;
 import io.parley.replica.Stamp;
@@ -27,6 +30,7 @@ record LinkRecords(Host host) {
   private static final String BARRIER = "link/barrier";
   private static final String MANIFESTS = "link/manifests";
   private static final String ASIDE = "link/aside";
+  private static final String FEEDBACK = "link/feedback";
   private static final int MAX_ASIDE = 1000;
 
   /** Empty until headquarters has given any. */
@@ -114,6 +118,41 @@ record LinkRecords(Host host) {
       host.commit(
           batch ->
               SharedRecords.write(batch, ASIDE, EntryNames.newBuilder().addAllAll(all).build()));
+    }
+  }
+
+  private Feedback feedback() {
+    return host.records()
+        .get(FEEDBACK, Feedback.parser())
+        .latest()
+        .orElse(Feedback.getDefaultInstance());
+  }
+
+  /** Empty unless headquarters reports them. */
+  Optional<HqCorrections> hqCorrections() {
+    Feedback feedback = feedback();
+    long count = feedback.getCorrectionsList().stream().mapToLong(Ref::getVersion).sum();
+    return feedback.getSince() == 0
+        ? Optional.empty()
+        : Optional.of(new HqCorrections(count, feedback.getCorrected(), feedback.getSince()));
+  }
+
+  /** Stores the feedback of a response, and lists the erasures that it newly calls incomplete. */
+  void adoptFeedback(UpResponse response) {
+    Feedback before = feedback();
+    long since = before.getSince() == 0 ? response.getTime() : before.getSince();
+    Feedback next =
+        response.hasFeedback()
+            ? response.getFeedback().toBuilder().setSince(since).build()
+            : before.toBuilder().clearSince().build();
+    if (!next.equals(before)) {
+      host.commit(
+          batch -> {
+            next.getIncompleteList().stream()
+                .filter(one -> !before.getIncompleteList().contains(one))
+                .forEach(one -> host.reportCutOff(batch, one));
+            return SharedRecords.write(batch, FEEDBACK, next);
+          });
     }
   }
 

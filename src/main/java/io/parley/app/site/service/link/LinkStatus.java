@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param received what this site has of headquarters
  * @param lost the entries that this site has sent and no longer has
  * @param omissions the entries that headquarters has not taken, has set aside or has erased
+ * @param hqCorrections null unless headquarters reports them
  */
 public record LinkStatus(
     URI url,
@@ -35,7 +36,8 @@ public record LinkStatus(
     Progress sent,
     Progress received,
     Gap lost,
-    List<Omission> omissions) {
+    List<Omission> omissions,
+    @Nullable HqCorrections hqCorrections) {
 
   /** The type of a failure whose cause is at the site. */
   public static final String LOCAL = "local";

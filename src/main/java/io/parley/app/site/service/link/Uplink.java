@@ -235,6 +235,7 @@ final class Uplink {
             .build();
     link.records.adopt(response.getRules());
     link.records.noteAside(theirs.getAsideList());
+    link.records.adoptFeedback(response);
     locks.adopt(response.getLocksList());
     link.records.adoptCorrectionLocks(response.getCorrectionLocksList());
     last = response;

@@ -1,8 +1,10 @@
 package io.parley.app.site.service.transfer;
 
 import io.parley.app.sink.SinkDefinition;
+import io.parley.app.site.Wire;
 import io.parley.app.site.exchange.ExchangeHost;
 import io.parley.app.site.exchange.SharedRecords;
+import io.parley.app.site.proto.KeyErasure;
 import io.parley.app.statement.Manifest;
 import io.parley.app.view.index.RemovalSet;
 import io.parley.app.view.service.Views;
@@ -223,6 +225,19 @@ public record Host(
   @Override
   public void reportDoubtful(WriteBatch batch, String correction) {
     IncompleteSearches.add(batch, now(), IncompleteSearches.Cause.REPEAT, correction);
+  }
+
+  @Override
+  public boolean isCutOffFromSite(String key, List<Entry> corrections) {
+    return data.retention().targets().isCutOffFromSite(key, corrections);
+  }
+
+  @Override
+  public void reportCutOff(WriteBatch batch, KeyErasure erasure) {
+    // The other end's clock may be wrong, and this time must be one that the status can show.
+    long time = Math.max(0, Math.min(now(), erasure.getTime()));
+    IncompleteSearches.add(
+        batch, time, IncompleteSearches.Cause.SITE, Wire.hash(erasure.getKeyHash()).hex());
   }
 
   @Override
