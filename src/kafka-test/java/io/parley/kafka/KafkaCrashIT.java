@@ -29,7 +29,10 @@ class KafkaCrashIT extends KafkaFixture {
 
   @Test
   void statementsAndSupplementsHaveTheSumsOfTheGenerator() throws Throwable {
-    startServers(new LocalBroker(folder.resolve("broker"), Map.of()));
+    // This is Kafka's default. In the first seconds after a crash, partitions have no leader. If
+    // Kafka 4.4.0 aborts a transaction then, it skips their markers, and the transaction hangs.
+    var timeouts = Map.of("transaction.abort.timed.out.transaction.cleanup.interval.ms", "10000");
+    startServers(new LocalBroker(folder.resolve("broker"), timeouts));
     createTopic("usage", 6);
     usage = new Pipeline("usage", true, UsageEvents.VIEW, "parley.id=/id");
     copies[0] = usage.start();

@@ -36,7 +36,7 @@ record Stall(long time, String reason) {
   }
 
   static String reasonFor(List<String> partitions) {
-    return "nothing is being read from %s. Check that all instances have the same parley.topics, and see their logs"
+    return "nothing is being read from %s. Check that all instances have the same parley.topics, and see their logs. After a crash of a broker, look for a hanging transaction with kafka-transactions.sh find-hanging"
         .formatted(listOf(partitions));
   }
 
