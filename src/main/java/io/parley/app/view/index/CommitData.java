@@ -31,6 +31,7 @@ final class CommitData {
   private static final String SKIPPED = "skipped";
   private static final String PERIODS = "periods";
   private static final String RECHECKS = "rechecks";
+  private static final String KEEPS_VOIDS = "keepsVoids";
 
   private CommitData() {}
 
@@ -74,6 +75,11 @@ final class CommitData {
   /** See {@link TraceMigration}. */
   static boolean needsMigration(Map<String, String> data) {
     return !data.isEmpty() && !data.containsKey(TRACING);
+  }
+
+  /** Whether it is of a release in which a view without periods forgot expired corrections. */
+  static boolean mayLackVoids(Map<String, String> data) {
+    return !data.isEmpty() && !data.containsKey(KEEPS_VOIDS);
   }
 
   static boolean isPurgedOf(Map<String, String> data, Erasures erasures) {
@@ -160,6 +166,9 @@ final class CommitData {
     data.put(OBSERVATIONS, text(build.observations.encode()));
     data.put(PURGED, Long.toString(purged.hash));
     data.put(PROGRESS, text(progress(build)));
+    if (build.view.period() == null) {
+      data.put(KEEPS_VOIDS, "");
+    }
     if (build.rechecks.due().corrections()) {
       data.put(RECHECKS, "");
     }

@@ -164,6 +164,9 @@ public final class Indexer {
       if (now == null) {
         return retired ? Step.WAITING : Step.MORE;
       }
+      if (view.period() == null && CommitData.mayLackVoids(now.index.committed())) {
+        TraceMigration.reportLostVoids(now, removals.expiries(), defined);
+      }
       build = now;
       outdated = false;
       traces = source.traces().apply(now.tracing.space).all();

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Publishes the traces that 1.0.0 has kept as documents of an index, and deletes those. */
+/** Turns what the index of an earlier release knows of entries that are gone into traces. */
 final class TraceMigration {
   /** The letter that begins the term of each kind. The period's start follows it. */
   private static final Map<Character, Trace.Kind> TERMS =
@@ -24,7 +24,10 @@ final class TraceMigration {
 
   private TraceMigration() {}
 
-  /** A crash before the next commit repeats it, which changes nothing. */
+  /**
+   * Publishes the traces that 1.0.0 has kept as documents of an index, and deletes those. A crash
+   * before the next commit repeats it, which changes nothing.
+   */
   static void run(Build build) {
     Set<Long> periods = new TreeSet<>(build.settled.keySet());
     periods.addAll(build.corrected.keySet());
@@ -46,6 +49,28 @@ final class TraceMigration {
     unread(build, false, build.state.unreadExpired());
     build.share();
     build.upkeep.mayExpire();
+  }
+
+  /**
+   * Reports the expired entries of a view without periods as unread if a correction may be among
+   * them, because releases up to 1.1.0 kept no trace of one. That is so if the view has ever read a
+   * correction, or was defined after the expiry. The gap belongs to no log, so a node that has seen
+   * no correction cannot close it.
+   *
+   * @param defined the time of the view's definition
+   */
+  static void reportLostVoids(Build build, RemovalSet.Expiries expiries, long defined) {
+    long latest =
+        expiries.latest(
+            cell ->
+                RemovalSet.Expiries.isOf(build.view, cell)
+                    && (build.hasCorrections || cell.timestamp() < defined));
+    if (latest > 0) {
+      unread(build, false, latest);
+      build.share();
+    }
+    // The next commit records this check, so that later expiries are not taken for earlier ones.
+    build.upkeep.traced();
   }
 
   private static void move(Build build, Key term, Trace.Kind kind, Period period) {

@@ -52,6 +52,7 @@ final class GeneratedLog {
   ViewReader.ClosedPeriods closed = ViewReader.ClosedPeriods.NONE;
   LongFunction<String> streams = sequence -> "s";
   Runnable meanwhile = () -> {};
+  long defined;
   long entriesRead;
   long nanosReading;
 
@@ -71,7 +72,7 @@ final class GeneratedLog {
     indexer =
         new Indexer(
             "v",
-            0,
+            defined,
             view,
             new Indexer.Source(
                 new Directory(segments),
