@@ -215,18 +215,36 @@ public final class Progress {
         && !passesEntries(cursor, before.cursor())) {
       return before;
     }
-    Optional<LoadRecord> overtaken = load.filter(record -> needsMark(record, partition));
+    Optional<LoadRecord> overtaken =
+        load.filter(record -> needsMark(record, partition, failed.keySet()));
     partition.write(batch, next, group.definition().keep(), millis, this::timestamp);
     overtaken.ifPresent(record -> record.mark(batch, partition.number(), before.cursor()));
     return next;
   }
 
-  /** Once the cursor has moved, nothing else shows that an expiry had overtaken it. */
-  private boolean needsMark(LoadRecord record, Partition partition) {
+  /**
+   * Once the cursor has moved, or a parked entry has left the list, nothing else shows that an
+   * expiry had overtaken it.
+   */
+  private boolean needsMark(LoadRecord record, Partition partition, Set<EntryRef> staying) {
     VersionVector cursor = partition.latest().cursor();
-    return record.isCatchingUp(cursor)
-        && expiries().anyMatch(expiry -> record.isOvertaken(cursor, expiry))
+    List<EntryRef> leaving =
+        partition.parked().stream()
+            .map(FailedEntry::ref)
+            .filter(ref -> !staying.contains(ref))
+            .toList();
+    if (!record.isCatchingUp(cursor) && leaving.isEmpty()) {
+      return false;
+    }
+    List<ExpiryCell> expiries = expiries().toList();
+    return (expiries.stream().anyMatch(expiry -> record.isOvertaken(cursor, expiry))
+            || leaving.stream().anyMatch(ref -> record.hasLost(ref, expiries, this::streamOf)))
         && !record.isMarked(partition.number());
+  }
+
+  private Optional<String> streamOf(EntryRef ref) {
+    return first(EntryFilter.ALL, ref.origin(), ref.version() - 1, ref.version())
+        .map(Entry::stream);
   }
 
   private Stream<ExpiryCell> expiries() {

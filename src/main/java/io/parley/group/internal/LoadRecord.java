@@ -25,6 +25,9 @@ import org.jspecify.annotations.NullMarked;
  * not only of its own. So a new expiry beyond its cursor has overtaken it, and that can be told
  * even after the entries are cut. When the cursor moves on, a mark keeps that fact for the epoch.
  *
+ * <p>A parked entry holds up its own expiry, so a new expiry that takes one has overtaken its
+ * partition too. A mark keeps that fact when a replay takes the entry off the list.
+ *
  * <p>The record and the marks are {@link PartitionCell}s of other names, so that older nodes
  * replicate them.
  */
@@ -103,9 +106,31 @@ public final class LoadRecord {
   /** Whether an expiry that the load has not checked has overtaken a cursor. */
   public boolean isOvertaken(VersionVector cursor, ExpiryCell expiry) {
     return holds(cursor, expiry.upTo())
-        && versions.stream().anyMatch(loaded -> loaded.get(expiry.origin()) < expiry.version())
-        && filter.matchesStream(expiry.name())
+        && isUnchecked(expiry)
         && (expiry.latest() == 0 || expiry.latest() >= filter.from());
+  }
+
+  /**
+   * Whether an expiry that the load has not checked may have taken a parked entry.
+   *
+   * @param streamOf gives nothing for a cut entry, which may then be of any of the group's streams
+   */
+  public boolean hasLost(
+      EntryRef parked, List<ExpiryCell> expiries, Function<EntryRef, Optional<String>> streamOf) {
+    List<String> streams =
+        expiries.stream()
+            .filter(one -> one.upTo().origin().equals(parked.origin()))
+            .filter(one -> one.upTo().version() >= parked.version() && isUnchecked(one))
+            .map(ExpiryCell::name)
+            .toList();
+    return !streams.isEmpty()
+        && versions.stream().anyMatch(parked::isCoveredBy)
+        && streamOf.apply(parked).map(streams::contains).orElse(true);
+  }
+
+  private boolean isUnchecked(ExpiryCell expiry) {
+    return versions.stream().anyMatch(loaded -> loaded.get(expiry.origin()) < expiry.version())
+        && filter.matchesStream(expiry.name());
   }
 
   /** Whether the partition has moved on after it was overtaken. */

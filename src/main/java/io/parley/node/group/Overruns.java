@@ -7,6 +7,7 @@ import io.parley.group.internal.LoadRecord;
 import io.parley.replica.CellKinds;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;
+import io.parley.replica.EntrySummary;
 import io.parley.replica.ExpiryCell;
 import io.parley.replica.LogStart;
 import io.parley.replica.RetentionCell;
@@ -16,6 +17,7 @@ import io.parley.replica.internal.Policies;
 import io.parley.replica.internal.PolicyRule;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the partitions whose stored cursors an expiry has overtaken, either by a hard limit or
- * during a load (see {@link LoadRecord}). Thread-safe.
+ * during a load, when it may also take a parked entry (see {@link LoadRecord}). Thread-safe.
  */
 public final class Overruns {
   private final Store store;
@@ -55,7 +57,19 @@ public final class Overruns {
         .flatMap(present -> present.partitions().stream())
         .filter(
             one ->
-                isOvertaken(load, one.latest().cursor(), expiries) || load.isMarked(one.number()));
+                isOvertaken(load, one.latest().cursor(), expiries)
+                    || load.isMarked(one.number())
+                    || one.parked().stream()
+                        .anyMatch(parked -> load.hasLost(parked.ref(), expiries, this::streamOf)));
+  }
+
+  private Optional<String> streamOf(EntryRef ref) {
+    return summary(ref).map(entry -> entry.header().stream());
+  }
+
+  private Optional<EntrySummary> summary(EntryRef ref) {
+    return store.summaries(ref.origin(), null, ref.version() - 1, ref.version(), 1).stream()
+        .findFirst();
   }
 
   /** Whether an expiry that the group's load has not checked is ahead of one of these cursors. */
@@ -106,8 +120,7 @@ public final class Overruns {
 
   /** An entry's timestamp, or that of the cut which removed it. */
   private long timestamp(EntryRef ref) {
-    return store.summaries(ref.origin(), null, ref.version() - 1, ref.version(), 1).stream()
-        .findFirst()
+    return summary(ref)
         .map(entry -> entry.stamp().timestamp())
         .or(() -> store.start(ref.origin()).map(LogStart::timestamp))
         .orElse(0L);

@@ -74,6 +74,44 @@ class LoadOverrunTest extends SavepointFixture {
     assertEquals(List.of(false, false), overrunAtBothNodes("g"));
   }
 
+  /** The savepoint has a parked entry and no later ones. The group has replayed it since. */
+  private byte[] saveWithAParkedEntry(int others) {
+    append(1, 5, "bob");
+    append(others, 1, "ann");
+    run(SavepointFixture::sumExceptBob);
+    byte[] file = save();
+    group.replayAll();
+    run(SavepointFixture::sum);
+    return file;
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 600})
+  void aParkedEntryThatExpiresDuringTheLoadShowsEvenAfterItsReplay(int others) {
+    loadDuringAnExpiry("g", saveWithAParkedEntry(others));
+    assertEquals(List.of(true, true), overrunAtBothNodes("g"));
+
+    group.replayAll();
+    run(SavepointFixture::sum);
+    assertEquals(Map.of("ann", (long) others), group.read(TOTALS));
+    assertEquals(List.of(true, true), overrunAtBothNodes("g"));
+  }
+
+  @Test
+  void aParkedEntryThatExpiresAfterItsReplayOverrunsNothing() {
+    json(200, load(saveWithAParkedEntry(1)));
+    parley.retention("usage").keep(RetentionLimits.ofAge(DAY));
+    nodes.advance(DAY.multipliedBy(2));
+    assertEquals(List.of(false, false), overrunAtBothNodes("g"));
+
+    group.replayAll();
+    run(SavepointFixture::sum);
+    nodes.advance(DAY.multipliedBy(2));
+    assertEquals(Map.of("ann", 1L, "bob", 5L), group.read(TOTALS));
+    assertEquals(0, parley.listStreams("usage").get(0).entries());
+    assertEquals(List.of(false, false), overrunAtBothNodes("g"));
+  }
+
   @Test
   void aCopyIsOverrunTooUntilItIsRewound() {
     loadDuringAnExpiry("copy", saveAndHandle(3));
