@@ -960,6 +960,7 @@ paths:
       - {name: sequence, in: path, required: true, schema: {type: integer, format: int64, minimum: 0}}
       - {name: reason, in: query, required: true, schema: {$ref: '#/components/schemas/ErasureReason'}}
       - {name: dryRun, in: query, description: 'Erase nothing, and only report the effect on views and statements', schema: {type: boolean, default: false}}
+      - {name: keepCredits, in: query, description: 'Erase nothing and respond with 409 if a period would lose a credit, or if a view cannot tell', schema: {type: boolean, default: false}}
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
       - $ref: '#/components/parameters/prefer'
@@ -1002,6 +1003,7 @@ paths:
       description: Needs `parley-admin`, and is audited without the key. It also erases earlier entries that arrive later, such as those of a disconnected site. While a registered peer is too old for this, the response is 503.
       parameters:
       - {name: dryRun, in: query, description: 'Erase nothing, and only report the effect on views and statements', schema: {type: boolean, default: false}}
+      - {name: keepCredits, in: query, description: 'Erase nothing and respond with 409 if a period would lose a credit, or if a view cannot tell', schema: {type: boolean, default: false}}
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
       - $ref: '#/components/parameters/prefer'
@@ -6959,6 +6961,37 @@ paths:
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '500': {$ref: '#/components/responses/Internal'}
         '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/views/{view}/deletion:
+    get:
+      operationId: previewViewDeletion
+      tags: [views]
+      summary: What deleting a view would lose
+      description: Needs `parley-admin`.
+      parameters:
+      - $ref: '#/components/parameters/view'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: The warnings
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [name, warnings, warningCodes]
+                properties:
+                  name: {type: string}
+                  warnings: {type: array, items: {type: string}}
+                  warningCodes: {type: array, items: {type: string}, description: 'The stable code of each warning, in the same order'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
   /api/v1/views/{view}/totals:
     get:
       operationId: viewTotals
@@ -12643,7 +12676,7 @@ components:
       description: '`backup-running`: wait for the backup `name`. `backup-unavailable`: the folder is not set, missing or read-only, or the database is not H2.'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     RetentionConflict:
-      description: '`confirmation-required`: the policy would drop `entries` and `bytes` at once; repeat with `confirm=true`. `erasure-forbidden`: the stream forbids erasure permanently. `no-archive`: `parley.archive.url` is not set.
+      description: '`confirmation-required`: the policy would drop `entries` and `bytes` at once; repeat with `confirm=true`. For an erasure with `keepCredits`, it means that a credit may be lost, and `warnings` and `warningCodes` say why. `erasure-forbidden`: the stream forbids erasure permanently. `no-archive`: `parley.archive.url` is not set.
         `merge-conflict`: the Idempotency-Key was used for another request.'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     Gone:

@@ -269,7 +269,17 @@ public final class View extends ViewQuery {
   }
 
   /**
-   * Deletes the view at all nodes. Its entries stay in the log.
+   * What {@link #delete} would lose, such as thresholds, or entries that no statement has billed.
+   * They are sentences for people. It deletes nothing.
+   *
+   * @throws RefusedException if there is no such view, or the node's release cannot tell
+   */
+  public List<String> deletionWarnings() {
+    return Outcome.of(RepeatableCall.readView(nodes, path + "/deletion")).texts("warnings");
+  }
+
+  /**
+   * Deletes the view at all nodes. Its entries stay in the log. See {@link #deletionWarnings}.
    *
    * @throws RefusedException if there is no such view
    */

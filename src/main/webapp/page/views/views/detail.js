@@ -153,9 +153,9 @@ function sectionLinks(query, {definition, rejected, conflicts}) {
 }
 
 /** @type {(tab: View, status: Status) => HTMLElement[]} */
-function adminTools(tab, {name, definition}) {
+function adminTools(tab, {name}) {
   async function remove() {
-    const content = [el('p', {}, 'All nodes delete the view’s definition, totals and thresholds. The entries stay in their streams.'), definition.period && (await unbilledWarning(name, tab.signal))];
+    const content = [el('p', {}, 'All nodes delete the view’s definition, totals and thresholds. The entries stay in their streams.'), await deletionWarnings(name, tab.signal)];
     tab.dialog({title: `Delete ${name}`, verb: 'Delete', danger: true, content}, async () => {
       await send('DELETE', path('views', name));
       location.hash = '#views';
@@ -164,11 +164,9 @@ function adminTools(tab, {name, definition}) {
   return [button('Edit', () => (location.hash = addressOf({view: name, show: 'editor'}))), button('Delete', tab.action(remove), {class: 'danger'})];
 }
 
-/** @type {(name: string, signal: AbortSignal) => Promise<HTMLElement | false>} */
-async function unbilledWarning(name, signal) {
-  /** @type {{items: {state: string, unbilled: number}[], more: boolean}} A view that fails must still be deletable. */
-  const {items, more} = await get(`${path('views', name, 'periods')}?limit=1000`, {signal}).catch(() => ({items: [], more: true}));
-  const entries = items.filter(one => one.state !== 'excluded').reduce((sum, one) => sum + one.unbilled, 0);
-  const text = more ? 'may have unbilled entries' : `has ${count(entries, 'unbilled entry', 'unbilled entries')}`;
-  return (more || entries > 0) && notice('warning', `The view ${text}. Retention will no longer wait for a statement.`);
+/** @type {(name: string, signal: AbortSignal) => Promise<HTMLElement[]>} */
+async function deletionWarnings(name, signal) {
+  /** @type {{warnings: string[]}} An older node lacks this path, and the view must still be deletable. */
+  const preview = await get(path('views', name, 'deletion'), {signal}).catch(() => ({warnings: ['the node could not say whether the view has unbilled entries']}));
+  return preview.warnings.map(text => notice('warning', `${text[0].toUpperCase()}${text.slice(1)}.`));
 }

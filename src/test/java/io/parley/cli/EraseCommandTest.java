@@ -1,6 +1,7 @@
 package io.parley.cli;
 
 import static io.parley.client.testing.LoopbackCluster.json;
+import static io.parley.client.testing.LoopbackCluster.problem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -54,6 +55,7 @@ class EraseCommandTest extends CommandFixture {
       cluster.next("/status", FINISHED, FINISHED);
       cluster.next(
           "/log/entries/o/1/payload",
+          problem(400, "invalid-request", "query parameter dryRun: unknown"),
           json(200, "{'time':'2020-01-01T00:00:00Z','entries':1,'%s':true}".formatted(member)));
       parley("erase --entry o/1 --reason r --wait")
           .expect(
@@ -130,7 +132,8 @@ class EraseCommandTest extends CommandFixture {
     HttpHandler lost =
         exchange -> keys.add(exchange.getRequestHeaders().getFirst("Idempotency-Key"));
     cluster.next("/status", FINISHED, FINISHED);
-    cluster.next("/log/erasures", lost, lost);
+    // The dry run fails too, which must not stop a script.
+    cluster.next("/log/erasures", problem(503, "behind", "The view is behind"), lost, lost);
     parley("erase --key ann --reason r --wait").expect(0);
     assertEquals(List.of(keys.get(0), keys.get(0)), keys);
   }

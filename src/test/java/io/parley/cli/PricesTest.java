@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.cli.remote.Fields;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -100,6 +101,7 @@ class PricesTest extends CommandFixture {
     raiseThePrice();
     define(TWO.replace('2', '4'), "--from", "2020-04");
     define(THREE, "--from", "2020-02").expect(0, "from 2020-04 on", "n * 4");
+    parley("views delete bill --dry-run --json").expect(0, "[\"deletion-leaves-unbilled\"]");
     parley("views delete bill").expect(0, "2 entries", "2020-01");
     define(TWO).expect(0, "from 2020-02 on", "n * 3");
     parley("close bill 2020-02").expect(0, "n * 3", "n * 4");
@@ -156,13 +158,38 @@ class PricesTest extends CommandFixture {
     parley("close bill 2020-03").expect(0, "without n or a readable time");
   }
 
-  @Test
-  void anErasureSaysBeforehandThatTheOldKeyOfAMovedEventNeedsASupplement() {
+  private void billAndMove() {
     define(TWO);
     piped("{\"id\":\"1\",\"t\":\"2020-01-05\",\"n\":5}\n", "append s --id-field id --key a")
         .expect(0);
     parley("close bill 2020-01").expect(0, "due 10 EUR");
     parley("correct s --id 1 --key b --keep-payload --reason moved").expect(0);
+  }
+
+  @Test
+  void anUnattendedErasureWarnsOnceAndBeforeItErases() {
+    billAndMove();
+    Run run = parley("erase --key b --reason asked --yes").expect(0, "Erased", "needs a credit");
+    assertEquals(1, run.err().lines().filter(line -> line.contains("needs a credit")).count());
+  }
+
+  @Test
+  void keepCreditsStopsAnErasureUntilTheSupplementIsMade() {
+    billAndMove();
+    Fields moved = Fields.parse(parley("tail s -n 1 --json").expect(0).out()).orElseThrow();
+    String entry = "--entry " + moved.text("origin") + "/" + moved.text("sequence");
+    for (String target : List.of("--key b", entry)) {
+      parley("erase --reason asked --yes --keep-credits " + target)
+          .expect(6, "warning: period 2020-01 of view bill needs a credit", "has erased nothing");
+    }
+    parley("close bill 2020-01").expect(0);
+    parley("erase --key b --reason asked --keep-credits").expect(0, "Erased");
+    parley("statement bill 2020-01 2 --key a").expect(0, "-10");
+  }
+
+  @Test
+  void anErasureSaysBeforehandThatTheOldKeyOfAMovedEventNeedsASupplement() {
+    billAndMove();
     String erase = "erase --key b --reason asked";
     parley(erase + " --dry-run").expect(0, "2020-01 of view bill needs a credit");
     typed("n\n", erase).expect(6, "needs a credit");

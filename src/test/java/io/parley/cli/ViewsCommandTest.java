@@ -154,6 +154,28 @@ class ViewsCommandTest extends ViewFixture {
   }
 
   @Test
+  void ifAbsentNeedsOnlyTheRightToReadAnExistingView() {
+    HttpHandler forbidden = problem(403, "forbidden", "This needs parley-admin");
+    HttpHandler present = json(200, "{\"name\":\"usage\",\"defined\":\"2020-01-01T00:00:00Z\"}");
+    cluster.next(VIEW, present, forbidden);
+    piped(TEXT, "views define usage --if-absent").expect(0, "is unchanged");
+    cluster.next(VIEW, present, forbidden);
+    piped(TEXT, "views define usage").expect(3, "parley-admin");
+    cluster.next(VIEW, problem(404, "unknown-name", "unknown"), forbidden);
+    piped(TEXT, "views define usage --if-absent").expect(3, "parley-admin");
+  }
+
+  @Test
+  void aNodeWithoutWarningsStillDeletesAView() {
+    HttpHandler older = problem(404, "no-such-path", "There is nothing at this path");
+    cluster.next(VIEW + "/deletion", older, older);
+    parley("views delete usage --dry-run").expect(6);
+    cluster.next(VIEW, receiving(exchange -> exchange.sendResponseHeaders(204, -1)));
+    parley("views delete usage").expect(0, "Deleted the view usage", "its unbilled entries");
+    assertEquals(List.of("DELETE "), sent);
+  }
+
+  @Test
   void anOlderNodeIsNamedAsTheCause() {
     HttpHandler older = problem(404, "no-such-path", "There is nothing at this path");
     for (String command :

@@ -65,6 +65,7 @@ public final class Routes {
           appends("streams/**").indexed(),
           path("retention", MONITOR).indexed(),
           path("sources/**", READER),
+          path("views/*/deletion", ADMIN).cells().uncached(),
           // The 202 of a closing could not tell whether a replication level was reached.
           path("views/*/periods/**", READER).cells().uncached(),
           path("views/**", READER).accepts(NODES).cells().uncached().indexed(),

@@ -11,6 +11,7 @@ import io.parley.cli.support.Units;
 import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -72,6 +73,9 @@ public final class EraseCommand extends NodeCommand {
       description = "Do not ask at a terminal if a credit is lost or a total will rise again.")
   boolean yes;
 
+  @Option(names = "--keep-credits", description = "Refuse if a period would lose a credit.")
+  boolean keepCredits;
+
   @Option(
       names = "--wait",
       arity = "0..1",
@@ -114,9 +118,7 @@ public final class EraseCommand extends NodeCommand {
           });
       return Exit.OK;
     }
-    if (terminal().interactive() && !yes) {
-      confirmFigures();
-    }
+    List<String> announced = announceFigures();
     if (limit != null) {
       // An older node must refuse before the erasure, not after it.
       progress();
@@ -125,7 +127,9 @@ public final class EraseCommand extends NodeCommand {
     if (!wantsJson()) {
       showErased(result);
     }
-    ErasureImpact.warnings(result, key).forEach(terminal()::warn);
+    ErasureImpact.warnings(result, key).stream()
+        .filter(one -> !announced.remove(one))
+        .forEach(terminal()::warn);
     if (limit == null) {
       print(result, "To wait until it is finished everywhere, run: parley erase --check --wait");
       return Exit.OK;
@@ -146,7 +150,8 @@ public final class EraseCommand extends NodeCommand {
             show(
                 progress,
                 finished,
-                result.flag("incomplete") || isIncompleteAtOlderNode(result),
+                result.flag("incomplete")
+                    || ErasureImpact.isIncompleteAtOlderNode(result, mentions),
                 left));
     return finished ? Exit.OK : Exit.NOT_READY;
   }
@@ -156,22 +161,27 @@ public final class EraseCommand extends NodeCommand {
     return api().retrying(() -> api().send(request)).body();
   }
 
-  private void confirmFigures() {
-    List<String> warnings;
+  /** Warns of figures before anything is erased, and asks at a terminal. Returns the warnings. */
+  private List<String> announceFigures() {
+    boolean asks = terminal().interactive() && !yes;
+    List<String> warnings = new ArrayList<>();
     try {
-      warnings = ErasureImpact.ofFigures(preview());
+      Fields preview =
+          asks ? preview() : api().send(request(Objects.requireNonNull(reason), true)).body();
+      warnings.addAll(ErasureImpact.ofFigures(preview));
     } catch (ApiException e) {
-      // An older node has no dry run. The erasure itself reports any other invalid request.
-      if (e.status == 400) {
-        return;
+      // An older node has no dry run, and a failed one must not stop a script. The erasure itself
+      // reports any invalid request.
+      if (asks && e.status != 400) {
+        throw e;
       }
-      throw e;
     }
     warnings.forEach(terminal()::warn);
-    if (!warnings.isEmpty() && !terminal().confirm("Erase anyway?")) {
+    if (asks && !warnings.isEmpty() && !terminal().confirm("Erase anyway?")) {
       throw new CommandException(
           Exit.REFUSED, "nothing was erased. To go on, repeat this with --yes");
     }
+    return warnings;
   }
 
   private void requireOptions() {
@@ -187,8 +197,9 @@ public final class EraseCommand extends NodeCommand {
     if (mentions && key == null) {
       throw CommandException.usage("--mentions needs --key");
     }
-    if (check ? reason != null : reason == null ? !dryRun : reason.isBlank()) {
-      throw CommandException.usage(check ? "--check takes no --reason" : "give a --reason");
+    if (check ? reason != null || keepCredits : reason == null ? !dryRun : reason.isBlank()) {
+      throw CommandException.usage(
+          check ? "--check takes no --reason or --keep-credits" : "give a --reason");
     }
     if (entry != null && !entry.matches("[^/]+/[0-9]+")) {
       throw CommandException.usage("--entry: got \"%s\", want ORIGIN/SEQUENCE".formatted(entry));
@@ -217,6 +228,7 @@ public final class EraseCommand extends NodeCommand {
   }
 
   private HttpRequest.Builder request(String why, boolean preview) {
+    String option = preview ? "dryRun=true" : keepCredits ? "keepCredits=true" : "";
     if (entry != null) {
       String[] parts = entry.split("/", 2);
       return api()
@@ -226,7 +238,7 @@ public final class EraseCommand extends NodeCommand {
                       Api.encode(parts[0]),
                       parts[1],
                       Api.encode(why),
-                      preview ? "&dryRun=true" : ""))
+                      option.isEmpty() ? "" : "&" + option))
           .DELETE();
     }
     Fields body = Fields.of("key", Objects.requireNonNull(key), "reason", why);
@@ -239,7 +251,7 @@ public final class EraseCommand extends NodeCommand {
     return api()
         .request(
             "POST",
-            "/log/erasures" + (preview ? "?dryRun=true" : ""),
+            "/log/erasures" + (option.isEmpty() ? "" : "?" + option),
             "application/json",
             body.toString());
   }
@@ -251,14 +263,6 @@ public final class EraseCommand extends NodeCommand {
                 .formatted(
                     Units.entries(result.number("entries")),
                     result.flag("more") ? "; more may follow in the background" : ""));
-  }
-
-  /** A node before 1.2.0 makes up for none of these in the background. */
-  private boolean isIncompleteAtOlderNode(Fields result) {
-    return !result.has("warnings")
-        && (result.flag("copiesUnknown")
-            || result.flag("correctionsUnknown")
-            || (mentions && !result.texts("incompleteViews").isEmpty()));
   }
 
   /** A line for each search that the erasures of some times could not complete. */

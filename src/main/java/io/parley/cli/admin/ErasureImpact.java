@@ -152,4 +152,12 @@ final class ErasureImpact {
         .map(member -> "the node reports %s: %s".formatted(member, result.json().get(member)))
         .toList();
   }
+
+  /** A node before 1.2.0 makes up for none of these in the background. */
+  static boolean isIncompleteAtOlderNode(Fields result, boolean mentions) {
+    return !result.has("warnings")
+        && (result.flag("copiesUnknown")
+            || result.flag("correctionsUnknown")
+            || (mentions && !result.texts("incompleteViews").isEmpty()));
+  }
 }

@@ -49,7 +49,8 @@ final class DefineCommand extends OneView {
 
   @Option(
       names = "--if-absent",
-      description = "Leave an existing view as it is. Use this in set-up scripts.")
+      description =
+          "Leave an existing view as it is, which needs no admin rights. Use this in set-up scripts.")
   boolean ifAbsent;
 
   @Option(
@@ -97,11 +98,20 @@ final class DefineCommand extends OneView {
               && terminal().canAsk()
               && before.filter(one -> one.has("earlier")).isPresent();
       List<String> accepted = asks ? confirmDrops(text) : List.of();
-      Fields view = put(from == null && !ifAbsent ? path : path + "?" + query, text);
+      Fields view = define(from == null && !ifAbsent ? path : path + "?" + query, text, before);
       print(view, outcome(before, view));
       view.texts("warnings").stream()
           .filter(one -> !accepted.contains(one))
           .forEach(terminal()::warn);
+    }
+  }
+
+  /** With --if-absent, the right to read an existing view is enough. */
+  private Fields define(String path, String text, Optional<Fields> before) {
+    try {
+      return put(path, text);
+    } catch (ApiException e) {
+      return before.filter(present -> ifAbsent && e.status == 403).orElseThrow(() -> e);
     }
   }
 

@@ -3,9 +3,7 @@ package io.parley.cli.view;
 import io.parley.cli.remote.ApiException;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.support.Json;
-import io.parley.cli.support.Units;
 import java.util.List;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -81,54 +79,36 @@ public final class ViewsCommand extends ViewList {
       aliases = "remove",
       description = "Deletes a view on all nodes. Its entries stay in the log.")
   static final class Delete extends OneView {
+    @Option(names = "--dry-run", description = "Delete nothing, and only show the warnings.")
+    boolean dryRun;
+
     @Override
     void execute() {
-      Optional<String> warning = unbilled();
-      boolean hadThresholds = hasThresholds();
-      api().delete(path());
-      print(Fields.of("name", name), "Deleted the view " + name);
-      if (hadThresholds) {
-        terminal().warn("its thresholds are deleted too, so set them again if you define it again");
+      Fields preview = preview();
+      if (dryRun) {
+        print(preview, "Dry run: nothing was deleted");
+      } else {
+        api().delete(path());
+        print(preview, "Deleted the view " + name);
       }
-      warning.ifPresent(
-          one ->
-              terminal()
-                  .warn(
-                      one
-                          + ". Retention no longer waits for them, unless you define the view again"));
-    }
-
-    private boolean hasThresholds() {
-      try {
-        return !api().get(path() + "/thresholds?limit=1").objects("items").isEmpty();
-      } catch (ApiException e) {
-        // An earlier release has no thresholds, and a failing view must still be deletable.
-        return false;
+      preview.texts("warnings").forEach(terminal()::warn);
+      if (!preview.has("warnings")) {
+        terminal()
+            .warn(
+                "this node's release gives no warnings. Any thresholds of the view are deleted too, and retention no longer waits for its unbilled entries");
       }
     }
 
-    private Optional<String> unbilled() {
-      List<Fields> periods;
+    private Fields preview() {
       try {
-        periods =
-            api().list(path() + "/periods", "").objects("items").stream()
-                .filter(one -> one.number("unbilled") > 0 && !StatementTables.isExcluded(one))
-                .toList();
+        return api().get(path() + "/deletion");
       } catch (ApiException e) {
-        // A view without periods refuses the request, and one that is behind must still be
-        // deletable.
-        return e.is("behind")
-            ? Optional.of("the view may have had unbilled entries")
-            : Optional.empty();
+        // An older node lacks this path. The deletion itself reports an unknown view.
+        if (e.status == 404 && !dryRun) {
+          return Fields.of("name", name);
+        }
+        throw e;
       }
-      return periods.isEmpty()
-          ? Optional.empty()
-          : Optional.of(
-              "the view leaves %s unbilled, from %s on"
-                  .formatted(
-                      Units.entries(
-                          periods.stream().mapToLong(one -> one.number("unbilled")).sum()),
-                      periods.get(periods.size() - 1).text("period")));
     }
   }
 }

@@ -64,7 +64,7 @@ final class RetentionRoutes {
   private static Reply commit(MemoryNode node, Call call, ErasureWrites.Prepared erasure) {
     return QueryFlag.of("dryRun", call.parameter("dryRun"))
         ? Reply.json(erasure.preview())
-        : commit(node, call, erasure.write());
+        : commit(node, call, erasure.write(call.parameter("keepCredits")));
   }
 
   private static Reply commit(MemoryNode node, Call call, DataWrite<?> write) {

@@ -5,6 +5,7 @@ import io.parley.api.http.QueryFlag;
 import io.parley.api.response.DataWrite;
 import io.parley.app.threshold.http.ThresholdCalls;
 import io.parley.app.view.http.DryRun;
+import io.parley.app.view.http.ViewDeletion;
 import io.parley.app.view.http.ViewQuery;
 import io.parley.app.view.http.ViewType;
 import io.parley.replica.EntryFilter;
@@ -22,6 +23,7 @@ final class ViewRoutes {
     routes.put("GET views/*", ViewRoutes::one);
     routes.put("PUT views/*", ViewRoutes::put);
     routes.put("DELETE views/*", ViewRoutes::delete);
+    routes.put("GET views/*/deletion", (node, call) -> Reply.json(deletion(node, call).preview()));
     routes.put("GET views/*/totals", (node, call) -> Reply.json(query(node, call).totals()));
     routes.put("GET views/*/entries", (node, call) -> Reply.json(query(node, call).entries()));
     routes.put("GET views/*/rejected", (node, call) -> Reply.json(query(node, call).rejected()));
@@ -51,12 +53,15 @@ final class ViewRoutes {
     return Reply.json(definitions.one(name)).withStatus(Definitions.putStatus(result));
   }
 
+  private static ViewDeletion deletion(MemoryNode node, Call call) {
+    return new ViewDeletion(node.views(), node.statements(), call.segment(1));
+  }
+
   private static Reply delete(MemoryNode node, Call call) {
-    ViewType type = new ViewType(node.views(), node.statements(), EntryFilter.ALL);
-    Optional<String> unbilled = type.unbilled(call.segment(1));
-    commit(node, call, new Definitions(type).delete(call.segment(1)));
+    Optional<String> unbilled = deletion(node, call).unbilled();
+    commit(node, call, definitions(node).delete(call.segment(1)));
     Reply reply = Reply.json(new byte[0]).withStatus(204);
-    return unbilled.map(count -> reply.with(ViewType.UNBILLED, count)).orElse(reply);
+    return unbilled.map(count -> reply.with(ViewDeletion.UNBILLED, count)).orElse(reply);
   }
 
   private static Reply listThresholds(MemoryNode node, Call call) {

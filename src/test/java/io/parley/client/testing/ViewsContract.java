@@ -95,7 +95,9 @@ public interface ViewsContract extends ClientContract {
     define("'zone':'UTC'");
     assertEquals(Map.of("count", "1"), view("n3").totals().findFirst().orElseThrow().values());
 
+    assertEquals(List.of(), view("n2").deletionWarnings());
     view("n2").withLevel(ReplicationLevel.ALL).delete();
+    refused("unknown-name", view("n1")::deletionWarnings);
     assertEquals(Optional.empty(), view("n3").status());
     assertFalse(client("n1").listViews().stream().anyMatch(one -> one.name().equals(name("view"))));
     refused("unknown-name", view("n1")::delete);

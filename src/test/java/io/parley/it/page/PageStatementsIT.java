@@ -119,7 +119,7 @@ class PageStatementsIT extends ApiTest {
     page.see("dialog", "n * 2");
     page.press("dialog", "Cancel");
     page.press("Delete");
-    page.see("dialog", "1 unbilled entry");
+    page.see("dialog", "1 entry unbilled");
     page.press("dialog", "Cancel");
 
     api.call(

@@ -6,6 +6,7 @@ import io.parley.api.http.RequestBody;
 import io.parley.api.log.Appends;
 import io.parley.api.log.RetentionJson;
 import io.parley.api.response.AsyncResponses;
+import io.parley.api.response.DataWrite;
 import io.parley.api.response.DataWrites;
 import io.parley.api.response.Responses;
 import io.parley.api.route.RequestContext;
@@ -55,10 +56,11 @@ public class ErasureResource {
       @PathParam("sequence") String sequence,
       @QueryParam("reason") @Nullable String reason,
       @QueryParam("dryRun") @Nullable String dryRun,
+      @QueryParam("keepCredits") @Nullable String keepCredits,
       @Context UriInfo uri,
       @Context HttpServletRequest request) {
     String by = Appends.writer(RequestContext.of(request).caller());
-    respond(erasures().eraseEntry(origin, sequence, reason, by), dryRun, uri);
+    respond(erasures().eraseEntry(origin, sequence, reason, by), dryRun, keepCredits, uri);
   }
 
   /** Erases all entries with a key. The key is in the body, because paths are logged. */
@@ -68,18 +70,24 @@ public class ErasureResource {
       InputStream body,
       @Context HttpHeaders headers,
       @QueryParam("dryRun") @Nullable String dryRun,
+      @QueryParam("keepCredits") @Nullable String keepCredits,
       @Context UriInfo uri,
       @Context HttpServletRequest request) {
     JsonFields fields = RequestBody.fields(body, headers, ErasureWrites.KEY_FIELDS);
     String by = Appends.writer(RequestContext.of(request).caller());
-    respond(erasures().eraseKey(fields, by), dryRun, uri);
+    respond(erasures().eraseKey(fields, by), dryRun, keepCredits, uri);
   }
 
-  private void respond(ErasureWrites.Prepared erasure, @Nullable String dryRun, UriInfo uri) {
+  private void respond(
+      ErasureWrites.Prepared erasure,
+      @Nullable String dryRun,
+      @Nullable String keepCredits,
+      UriInfo uri) {
+    DataWrite<?> write = erasure.write(keepCredits);
     if (QueryFlag.of("dryRun", dryRun)) {
       responses.when(CompletableFuture.completedFuture(erasure.preview()), uri, Responses::json);
     } else {
-      writes.respond(erasure.write(), uri);
+      writes.respond(write, uri);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.parley.app.erasure.http;
 
 import io.parley.api.http.JsonFields;
+import io.parley.api.http.QueryFlag;
 import io.parley.api.log.EntryAccess;
 import io.parley.api.log.RetentionJson;
 import io.parley.api.problem.RequestException;
@@ -17,6 +18,7 @@ import io.parley.node.DataServices;
 import io.parley.node.retention.ErasureTargets;
 import io.parley.replica.StreamPattern;
 import io.parley.retention.Erasures;
+import io.parley.text.internal.Warning;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.util.ArrayList;
@@ -43,8 +45,14 @@ public final class ErasureWrites {
     this.erasures = new AssessedErasures(data.retention(), data.wholeLog(), views, statements);
   }
 
-  /** An erasure that is not committed yet, and the response to a dry run of it. */
-  public record Prepared(DataWrite<Erasures.Result> write, JsonObjectBuilder preview) {}
+  /** An erasure that is not committed yet, with the response and the warnings of a dry run. */
+  public record Prepared(
+      DataWrite<Erasures.Result> write, JsonObjectBuilder preview, List<Warning> warnings) {
+    /** The write for a request with this value of the query parameter {@code keepCredits}. */
+    public DataWrite<Erasures.Result> write(@Nullable String keepCredits) {
+      return QueryFlag.of("keepCredits", keepCredits) ? CreditGuard.around(write, warnings) : write;
+    }
+  }
 
   public Prepared eraseEntry(
       String originText, String sequenceText, @Nullable String reasonText, @Nullable String by) {
@@ -122,7 +130,8 @@ public final class ErasureWrites {
             erasure.write(), result -> json.apply(result, (long) result.entries()), request),
         json.apply(data.retention().nothingErased(reason), erasure.found())
             .add("dryRun", true)
-            .add("found", erasure.found()));
+            .add("found", erasure.found()),
+        warnings.of(data.retention().nothingErased(reason), erasure.found()));
   }
 
   private static String reason(Optional<String> text) {

@@ -38,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -210,11 +211,12 @@ public final class Statements implements BilledPeriods, StatementHolds {
   }
 
   @Override
-  public long unbilled(View view) {
-    return books(view).periods().stream()
-        .filter(one -> one.state() != PeriodStatus.State.EXCLUDED)
-        .mapToLong(PeriodStatus::unbilled)
-        .sum();
+  public SortedMap<String, Long> unbilled(View view) {
+    SortedMap<String, Long> counts = new TreeMap<>();
+    books(view).periods().stream()
+        .filter(one -> one.state() != PeriodStatus.State.EXCLUDED && one.unbilled() > 0)
+        .forEach(one -> counts.put(one.period().name(), one.unbilled()));
+    return counts;
   }
 
   @Override

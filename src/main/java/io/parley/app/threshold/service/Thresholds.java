@@ -22,6 +22,7 @@ import io.parley.replica.Store;
 import io.parley.replica.UnknownKindException;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Definition;
+import io.parley.text.internal.Warning;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,6 +43,11 @@ public final class Thresholds {
 
   /** Older nodes would show notices to restricted users, and send them to sites. */
   static final int SINCE = 17;
+
+  private static final Warning DELETED =
+      new Warning(
+          "deletion-takes-thresholds",
+          "its thresholds are deleted too, so set them again if you define the view again");
 
   /**
    * What it needs of the node.
@@ -76,7 +82,11 @@ public final class Thresholds {
 
   public Thresholds(Parts parts) {
     this.parts = parts;
-    parts.views().onDeleting((batch, view) -> of(view).forEach(one -> delete(batch, one)));
+    parts
+        .views()
+        .onDeleting(
+            (batch, view) -> of(view).forEach(one -> delete(batch, one)),
+            view -> of(view).isEmpty() ? List.of() : List.of(DELETED));
   }
 
   /** A view's thresholds, by name. */

@@ -111,6 +111,12 @@ public class ViewResource {
     return data.get().wholeLog().resolve(page, PageBudget.PAGE_BYTES).entries();
   }
 
+  @GET
+  @Path("{view}/deletion")
+  public Response previewDeletion(@PathParam("view") String view) {
+    return Responses.json(new ViewDeletion(views.get(), statements.get(), view).preview());
+  }
+
   @DELETE
   @Path("{view}")
   public void delete(
@@ -120,11 +126,11 @@ public class ViewResource {
       @Context UriInfo uri,
       @Context HttpServletRequest request) {
     RequestBody.none(body, headers);
-    String unbilled = type(request, null).unbilled(view).orElse(null);
+    String unbilled = new ViewDeletion(views.get(), statements.get(), view).unbilled().orElse(null);
     writes.respond(
         definitions(request).delete(view),
         uri,
-        none -> Response.noContent().header(ViewType.UNBILLED, unbilled).build());
+        none -> Response.noContent().header(ViewDeletion.UNBILLED, unbilled).build());
   }
 
   @GET

@@ -38,7 +38,6 @@ import jakarta.json.JsonReader;
 import java.io.StringReader;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -48,9 +47,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Views as one caller sees them. A view is hidden unless it can hold a stream of the caller's. */
 public final class ViewType implements DefinitionType {
-  /** The header in the response to a deletion. */
-  public static final String UNBILLED = "Parley-Unbilled";
-
   private final Views views;
   private final BilledPeriods statements;
   private final EntryFilter rights;
@@ -268,23 +264,6 @@ public final class ViewType implements DefinitionType {
     // The peers may have a definition and statements that this one would contradict.
     requireFetched(name, false);
     return new Redefinition(views, statements, name, json, period);
-  }
-
-  /** The value of the header {@link #UNBILLED}, if deleting the view leaves entries unbilled. */
-  public Optional<String> unbilled(String name) {
-    return views.all().stream()
-        .filter(view -> view.name().equals(name) && view.hasPeriods())
-        .findFirst()
-        .map(
-            view -> {
-              try {
-                return Long.toString(statements.unbilled(view));
-              } catch (RuntimeException e) {
-                // A view that fails must still be deletable.
-                return "unknown";
-              }
-            })
-        .filter(count -> !count.equals("0"));
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.parley.app.view.query.Total;
 import io.parley.app.view.query.TotalsQuery;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -42,8 +43,11 @@ public interface BilledPeriods {
   /** The definition that a view's statements were made with, if it has any. */
   Optional<ViewDefinition> billedDefinition(String name);
 
-  /** How many entries and credits of a view with a period wait for a statement. */
-  long unbilled(View view);
+  /**
+   * How many entries and credits of a view with a period wait for a statement, by the name of each
+   * period that has any.
+   */
+  SortedMap<String, Long> unbilled(View view);
 
   /** Refuses a change from a period on if that or a later one is closed. */
   void requireOpenFrom(String name, String from);

@@ -26,6 +26,7 @@ import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Definition;
 import io.parley.replica.internal.StatementStreams;
 import io.parley.segment.Segments;
+import io.parley.text.internal.Warning;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -71,6 +73,7 @@ public final class Views {
   private volatile Supplier<Optional<ReplicaLag>> nodeLag = Optional::empty;
   private volatile Runnable onBacklog = () -> {};
   private volatile BiConsumer<WriteBatch, String> onDeleting = (batch, name) -> {};
+  private volatile Function<String, List<Warning>> deletionWarnings = name -> List.of();
 
   /** The list from which {@link #views} were made. */
   private volatile @Nullable List<Definition> known;
@@ -205,9 +208,19 @@ public final class Views {
         write.bytes());
   }
 
-  /** The listener runs on the writer, and deletes what belongs to the named view. */
-  public void onDeleting(BiConsumer<WriteBatch, String> listener) {
+  /**
+   * The listener runs on the writer, and deletes what belongs to the named view. The function says
+   * beforehand what that is.
+   */
+  public void onDeleting(
+      BiConsumer<WriteBatch, String> listener, Function<String, List<Warning>> warnings) {
     onDeleting = listener;
+    deletionWarnings = warnings;
+  }
+
+  /** Says what else the deletion of a view deletes. It may read the store. */
+  public List<Warning> deletedWith(String name) {
+    return deletionWarnings.apply(name);
   }
 
   /**

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.parley.access.Scope;
 import io.parley.api.csv.CsvRequest;
 import io.parley.api.csv.CsvWriter;
 import io.parley.api.csv.Separator;
@@ -22,6 +23,7 @@ import io.parley.app.Applications;
 import io.parley.app.MemoryApplications;
 import io.parley.app.statement.service.Statements;
 import io.parley.app.view.SampleCopy;
+import io.parley.app.view.service.BilledPeriods;
 import io.parley.app.view.service.Views;
 import io.parley.local.LocalNetwork;
 import io.parley.local.LocalNode;
@@ -36,12 +38,15 @@ import io.parley.replica.EntryFilter;
 import io.parley.replica.Identity;
 import io.parley.replica.NewEntry;
 import io.parley.replica.StreamPattern;
+import io.parley.text.internal.Warning;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonReader;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -414,6 +419,41 @@ class ViewRoutesTest {
     JsonObject totals = parse(query().totals());
     assertFalse(totals.containsKey("partial"));
     assertTrue(totals.getJsonArray("warnings").getString(0).contains("far behind"));
+  }
+
+  @Test
+  void aDeletionIsUncheckedIfThePeriodsCannotBeRead() {
+    commit(definitions().put("bill", bytes("{'streams':'usage.a','period':'month'}")));
+    BilledPeriods failing =
+        (BilledPeriods)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {BilledPeriods.class},
+                (proxy, method, arguments) -> {
+                  throw new IllegalStateException("The archive is unavailable");
+                });
+    ViewDeletion deletion = new ViewDeletion(views, failing, "bill");
+    assertEquals("[\"deletion-unchecked\"]", "" + deletion.preview().build().get("warningCodes"));
+    assertEquals(Optional.of("unknown"), deletion.unbilled());
+  }
+
+  @Test
+  void aLinkIsUncheckedIfItsViewIsBehindOrCannotBeRead() {
+    LinkWarnings warnings = new LinkWarnings(views, statements, data.wholeLog(), rights);
+    Function<String, List<String>> codes =
+        view ->
+            warnings
+                .of(
+                    new Scope(List.of(view), List.of("a", "b"), List.of(), Instant.MAX),
+                    Supplier::get)
+                .stream()
+                .map(Warning::code)
+                .filter(code -> !code.startsWith("link-shows"))
+                .toList();
+    assertEquals(List.of("link-unknown-key", "link-unknown-key"), codes.apply("usage"));
+    assertEquals(List.of("link-unchecked"), codes.apply("deleted"));
+    views.reportLagOf(() -> Optional.of(new ReplicaLag(95_000, 5, true)));
+    assertEquals(List.of("link-unchecked"), codes.apply("usage"));
   }
 
   @Test

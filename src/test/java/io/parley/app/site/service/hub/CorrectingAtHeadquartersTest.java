@@ -2,6 +2,7 @@ package io.parley.app.site.service.hub;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.access.Caller;
@@ -79,6 +80,24 @@ class CorrectingAtHeadquartersTest {
     company.run(8);
     assertEquals("unchanged voided", correct(hq, "'id':'a'"));
     assertEquals(List.of("berlin 20"), counted());
+  }
+
+  @Test
+  void aShopThatHasLostACorrectionInARestoreWarnsOfEachReplacement() {
+    berlin.node.append(STREAM, "ann", "a", "{'n':1}");
+    company.run(8);
+    var backup = berlin.dump();
+    assertFalse(send(berlin, false, "'id':'a','json':{'n':2}").containsKey("warningCode"));
+    company.run(8);
+    berlin.restore(backup);
+    company.run(8);
+    hq.node.write(hq.sites().resyncing("berlin"));
+    company.run(8);
+    for (boolean dryRun : List.of(true, false)) {
+      JsonObject result = send(berlin, dryRun, "'id':'a','json':{'n':3}");
+      assertEquals("replacement-after-loss", result.getString("warningCode", ""), result::toString);
+    }
+    assertFalse(send(berlin, false, "'id':'a','op':'void'").containsKey("warningCode"));
   }
 
   @Test

@@ -1,0 +1,44 @@
+package io.parley.app.erasure.http;
+
+import io.parley.api.problem.ProblemKind;
+import io.parley.api.problem.RequestException;
+import io.parley.api.response.DataWrite;
+import io.parley.api.text.Json;
+import io.parley.api.text.WarningJson;
+import io.parley.node.writer.Write;
+import io.parley.text.internal.Warning;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/** Refuses an erasure that loses a credit, or of which the node cannot tell that. */
+@NullMarked
+final class CreditGuard {
+  private static final Set<String> CODES =
+      Set.of("erasure-loses-credit", "erasure-views-incomplete");
+
+  private CreditGuard() {}
+
+  static <T> DataWrite<T> around(DataWrite<T> erasure, List<Warning> warnings) {
+    List<Warning> causes = warnings.stream().filter(one -> CODES.contains(one.code())).toList();
+    if (causes.isEmpty()) {
+      return erasure;
+    }
+    RequestException refusal =
+        new RequestException(
+            ProblemKind.CONFIRMATION_REQUIRED,
+            "This request has erased nothing, because it may lose a credit: %s. To erase anyway, repeat it without keepCredits (--keep-credits)"
+                .formatted(causes.stream().map(Warning::message).collect(Collectors.joining("; "))),
+            WarningJson.add(Json.object(), causes).build());
+    // The first try of this request may have succeeded, and only the writer knows its key.
+    return new DataWrite<>(
+        new Write<>(
+            batch -> {
+              throw refusal;
+            },
+            0),
+        erasure.json(),
+        erasure.request());
+  }
+}
