@@ -173,6 +173,11 @@ public final class ErasureTargets {
     return Unsearched.of(target.found, store, finder);
   }
 
+  /** Whether a complete erasure has already taken a requested entry and all its versions here. */
+  public boolean isRepeat(Target target) {
+    return Unsearched.isRepeat(target.found, store);
+  }
+
   /** The same as {@link #target}, for an entry that this node has had. */
   public Target target(EntryRef entry) {
     return target(entry, header -> withVersions(header, ErasureReach.EVENT));

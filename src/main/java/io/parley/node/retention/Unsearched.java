@@ -1,8 +1,10 @@
 package io.parley.node.retention;
 
 import io.parley.entry.ErasureReach;
+import io.parley.node.erasure.IncompleteSearches;
 import io.parley.node.erasure.IncompleteSearches.Cause;
 import io.parley.node.retention.ErasureTargets.Found;
+import io.parley.replica.Absence;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
 import io.parley.replica.Store;
@@ -13,10 +15,21 @@ import java.util.List;
 final class Unsearched {
   private Unsearched() {}
 
+  /** Whether an erasure that is not listed as incomplete has left no version of the event here. */
+  static boolean isRepeat(List<Found> found, Store store) {
+    if (found.size() != 1 || !found.get(0).event().complete()) {
+      return false;
+    }
+    Absence absence = found.get(0).header().absence();
+    return absence != null
+        && absence.cause() == Absence.Cause.ERASED
+        && IncompleteSearches.stored(store).stream().noneMatch(one -> one.time() == absence.time());
+  }
+
   /** {@code found} has the requested entry first, and then its copies and versions. */
   static List<Cause> of(List<Found> found, Store store, EventVersions.Finder finder) {
     List<Cause> causes = new ArrayList<>();
-    if (found.isEmpty()) {
+    if (found.isEmpty() || isRepeat(found, store)) {
       return causes;
     }
     Entry entry = found.get(0).header();

@@ -166,13 +166,34 @@ class GoneVersionsTest {
     assertEquals(List.of(), listed(shop()));
   }
 
+  @ParameterizedTest
+  @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+  void repeatingACompleteErasureRaisesNoAlarm(boolean ofShop, boolean replaced) throws Exception {
+    open(1, 1);
+    sell(ofShop ? shop() : hq());
+    company.rest();
+    Entry sale = withKey(hq(), "ann");
+    if (replaced) {
+      move(hq(), sale, "ann");
+    }
+    assertFalse(eraseKey(hq(), "ann").containsKey("incomplete"));
+    company.rest();
+
+    JsonObject result = erase(hq(), sale);
+    company.rest();
+    assertEquals(List.of("erasure-repeated"), codes(result));
+    assertFalse(result.containsKey("incomplete") || result.containsKey("copiesUnknown"));
+    assertEquals(List.of(), listed(hq()));
+    assertEquals(List.of(), hq().erasures.warnings());
+  }
+
   @Test
   void anExpiredEntrysErasureStaysListedAfterItsWarningHasEnded() throws Exception {
     open(1, 0);
     Entry sale = sell(hq());
     expire(false);
     assertTrue(erase(hq(), sale).getBoolean("incomplete", false));
-    erase(hq(), sale);
+    assertEquals(List.of("erasure-copies-unknown"), codes(erase(hq(), sale)));
     company.rest();
     assertEquals(1, hq().erasures.warnings().size());
     company.clock.pass(Duration.ofDays(31));

@@ -61,6 +61,12 @@ record ErasureWarnings(Assessed erasure, @Nullable KeyRequest request, Spellings
   private void addSearches(List<Warning> all) {
     Impact impact = erasure.impact();
     all.addAll(erasure.unsearched());
+    if (erasure.repeated()) {
+      all.add(
+          new Warning(
+              "erasure-repeated",
+              "the entry was erased already, and no version of its event is left here. If a site later sends a correction that has moved the event to another key, erase that correction"));
+    }
     if (impact.copiesUnknown() && !has(Cause.NO_BODY) && !has(Cause.SITE)) {
       all.add(
           new Warning(

@@ -57,9 +57,14 @@ public record AssessedErasures(
    *
    * @param found how many of its entries this node has found; the archive may have more
    * @param unsearched what it cannot search, not even in the background
+   * @param repeated whether a complete erasure has already taken the named entry
    */
   public record Assessed(
-      Write<Erasures.Result> write, Impact impact, long found, List<Warning> unsearched) {}
+      Write<Erasures.Result> write,
+      Impact impact,
+      long found,
+      List<Warning> unsearched,
+      boolean repeated) {}
 
   /** The erasure of an entry, its equal copies and all versions of its event. */
   public Assessed ofEntry(Target target, String reason, @Nullable String by) {
@@ -79,12 +84,18 @@ public record AssessedErasures(
                   impact.forEachLine(line -> impact.countReturning(line, views.removals()));
                 }));
     SearchReport report = SearchReport.ofEntry(target, retention.targets().unsearched(target));
+    boolean repeated = retention.targets().isRepeat(target);
     return new Assessed(
         report.addTo(retention.erasing(target, reason, by)),
         impact(
-            billing, Map.of(), search, target.hasUnknownCopies(), target.hasUnknownCorrections()),
+            billing,
+            Map.of(),
+            search,
+            target.hasUnknownCopies() && !repeated,
+            target.hasUnknownCorrections()),
         entries.size(),
-        report.warnings());
+        report.warnings(),
+        repeated);
   }
 
   /** The erasure of a key and, if the request says so, of its mentions. */
@@ -165,7 +176,8 @@ public record AssessedErasures(
         Stream.concat(erased.keySet().stream(), further.stream().map(EntryRef::of))
             .distinct()
             .count(),
-        report.warnings());
+        report.warnings(),
+        false);
   }
 
   /**
