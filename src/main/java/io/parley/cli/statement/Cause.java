@@ -21,10 +21,13 @@ public enum Cause {
   /** An entry is absent, and nothing shows which period it belongs to. */
   UNDATED,
 
-  /** An entry was erased after a statement had billed it. */
+  /**
+   * An entry was erased after a statement had billed it, or in a stream that the view does not
+   * read.
+   */
   ERASED,
 
-  /** An entry has expired after a statement had billed it. */
+  /** An entry has expired after a statement had billed it, or in such a stream. */
   EXPIRED,
 
   /** A site has erased an entry that no statement bills. */

@@ -23,6 +23,7 @@ import io.parley.replica.internal.Provenance;
 import io.parley.replica.internal.StatementStreams;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +49,7 @@ final class CompletenessCheck {
   private static final int STORED = 1;
   private static final int MENTIONED = 2;
   private static final int IN_OTHER_STREAM = 3;
+  private static final int GONE_IN_OTHER_STREAM = 4;
 
   /** A request names each stream, so beyond this many it asks for all. */
   private static final int MAX_STREAMS = 32;
@@ -169,20 +171,30 @@ final class CompletenessCheck {
             found -> {
               Entry entry = found.entry();
               Provenance from = entry.attributes().from();
-              if (mayBeOtherCopy(entry) && (from != null || found.gap() != null)) {
-                addInOtherStream(
-                    IdentitySet.hash(ViewRow.eventOf(entry)),
-                    from == null ? OutsideEntries.UNKNOWN_SITE : from.site(),
-                    entry.stream());
+              Gap gap = found.gap();
+              if (!mayBeOtherCopy(entry)) {
+                return;
+              }
+              long event = IdentitySet.hash(ViewRow.eventOf(entry));
+              if (from != null) {
+                addInOtherStream(event, from.site(), entry.stream());
+              } else if (gap != null) {
+                events.add(
+                    LoggedRows.groupOf(event),
+                    0,
+                    new Bytes.Writer()
+                        .natural(GONE_IN_OTHER_STREAM)
+                        .text(entry.stream())
+                        .text(gap.name())
+                        .fixed(entry.timestamp()));
               }
             });
   }
 
   private void addInOtherStream(long event, String site, String stream) {
-    // The record that knows the site comes last.
     events.add(
         LoggedRows.groupOf(event),
-        site.equals(OutsideEntries.UNKNOWN_SITE) ? 0 : 1,
+        0,
         new Bytes.Writer().natural(IN_OTHER_STREAM).text(site).text(stream));
   }
 
@@ -268,10 +280,19 @@ final class CompletenessCheck {
   private void judge(Iterable<Bytes.Reader> records) {
     SiteEvent event = new SiteEvent(context);
     List<String> siteAndStream = List.of();
+    Map<Gap, String> unattributed = new EnumMap<>(Gap.class);
     for (Bytes.Reader in : records) {
       int kind = in.count();
       if (kind == IN_OTHER_STREAM) {
         siteAndStream = List.of(in.name(), in.name());
+      } else if (kind == GONE_IN_OTHER_STREAM) {
+        String stream = in.name();
+        Gap gap = Gap.valueOf(in.name());
+        long stored = in.fixed();
+        // Only a body names its site. Without it, only the manifests can rule the sites out.
+        if (!sites.values().stream().allMatch(site -> site.listsAllSent(stream, stored))) {
+          unattributed.put(gap, stream);
+        }
       } else if (kind == MENTIONED) {
         event.gone.mentions.add(
             new GoneVersions.Mention(
@@ -301,7 +322,9 @@ final class CompletenessCheck {
                 Optional.ofNullable(in.text()).map(Discrepancy::valueOf).orElse(null)));
       }
     }
-    if (!siteAndStream.isEmpty()) {
+    if (siteAndStream.isEmpty()) {
+      unattributed.forEach(outside::addGoneInStream);
+    } else {
       outside.addInStream(siteAndStream.get(0), siteAndStream.get(1));
     }
     event.judge();

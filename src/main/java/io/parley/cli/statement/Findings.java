@@ -7,7 +7,7 @@ import io.parley.cli.support.Terminal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** What recomputing has shown about one statement, in sentences. */
 final class Findings {
@@ -97,14 +97,14 @@ final class Findings {
     return differences.stream().anyMatch(some -> some.size() > 0);
   }
 
-  private Optional<Cause> excuse(Finding finding) {
-    return finding.causes().stream().filter(strictness.accepted()::contains).findFirst();
+  private boolean isExcused(Finding finding) {
+    return finding.causes().stream().anyMatch(strictness.accepted()::contains);
   }
 
   /** The level of the worst finding that is not excused. */
   private Level worst() {
     return findings.stream()
-        .filter(one -> excuse(one).isEmpty())
+        .filter(one -> !isExcused(one))
         .map(Finding::level)
         .min(Comparator.naturalOrder())
         .orElse(Level.NOTE);
@@ -115,7 +115,7 @@ final class Findings {
   }
 
   private boolean hasExcuses() {
-    return findings.stream().anyMatch(one -> excuse(one).isPresent());
+    return findings.stream().anyMatch(this::isExcused);
   }
 
   /**
@@ -185,16 +185,11 @@ final class Findings {
     if (!isStrict() || finding.causes().isEmpty()) {
       return "";
     }
-    Optional<Cause> excuse = excuse(finding);
-    if (excuse.isPresent()) {
-      return " [accepted: %s]".formatted(excuse.get().label());
-    }
-    // If several causes would do, the one that another finding needs anyway is the one to name.
-    Cause named =
-        finding.causes().stream()
-            .filter(cause -> findings.stream().anyMatch(one -> one.causes().equals(List.of(cause))))
-            .findFirst()
-            .orElse(finding.causes().get(0));
-    return " [cause: %s]".formatted(named.label());
+    // The list is the same whatever is accepted, so that the reports of two runs can be compared.
+    return " [%s: %s%s]"
+        .formatted(
+            isExcused(finding) ? "accepted" : "cause",
+            finding.causes().size() > 1 ? "one of " : "",
+            finding.causes().stream().map(Cause::label).collect(Collectors.joining(", ")));
   }
 }

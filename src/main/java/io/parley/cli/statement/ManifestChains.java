@@ -8,6 +8,7 @@ import io.parley.replica.internal.Provenance;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
@@ -16,10 +17,16 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /** The proved manifests of one site, and the times that they cover. A restore forks their chain. */
 final class ManifestChains {
-  private record Link(long previous, long since, long until, long skew, boolean listsView) {}
+  private record Link(
+      long previous, long since, long until, long skew, List<String> streams, boolean listsView) {}
+
+  private static final String IF_UNINVOLVED =
+      "If the site never writes to the view's streams, use a policy without it; --strict then needs --accept "
+          + Cause.OTHER_SITE.label();
 
   /** No site signs its skew. A clock that is further behind needs a later manifest. */
   private static final long MAX_SKEW = TimeUnit.MINUTES.toMicros(10);
@@ -44,7 +51,13 @@ final class ManifestChains {
         view.streams().stream().allMatch(one -> Patterns.anyCovers(manifest.streams(), one.text()));
     byTime.put(
         from.time(),
-        new Link(manifest.previous(), manifest.since(), manifest.until(), from.skew(), listsView));
+        new Link(
+            manifest.previous(),
+            manifest.since(),
+            manifest.until(),
+            from.skew(),
+            manifest.streams(),
+            listsView));
     streams.addAll(manifest.streams());
     starts.add(manifest.started());
     erased = Math.max(erased, manifest.erased());
@@ -79,12 +92,16 @@ final class ManifestChains {
    * @param end and the time at which the closing has asked are what it must reach
    */
   long completeUntil(long start, long end, long asked) {
+    return completeUntil(start, end, asked, Link::listsView);
+  }
+
+  private long completeUntil(long start, long end, long asked, Predicate<Link> lists) {
     Set<Long> whole = new HashSet<>();
     long until = 0;
     for (Map.Entry<Long, Link> one : byTime.entrySet()) {
       Link link = one.getValue();
       // A manifest lists only entries that were recorded before it.
-      if (link.listsView()
+      if (lists.test(link)
           && link.since() < start
           && (link.previous() < start || whole.contains(link.previous()))) {
         whole.add(one.getKey());
@@ -96,18 +113,37 @@ final class ManifestChains {
     return until;
   }
 
+  /**
+   * Whether the manifests list every entry that the site can have sent to a stream.
+   *
+   * @param stored by this time on the clock of headquarters
+   */
+  boolean listsAllSent(String stream, long stored) {
+    return !replaced
+        && starts.size() == 1
+        && began() <= stored
+        && completeUntil(
+                1, stored + MAX_SKEW, 0, link -> Patterns.anyCovers(link.streams(), stream))
+            > 0;
+  }
+
   /** Why {@link #completeUntil} has found no chain. */
   String shortfall(long start) {
     if (byTime.isEmpty()) {
-      return "this source has no manifest that the policy's keys prove. Both ends need version 1.1.0, and the site's rules must name a stream of the view";
+      return "this source has no manifest that the policy's keys prove. Both ends need version 1.1.0, and the site's rules must name a stream of the view. "
+          + IF_UNINVOLVED;
+    }
+    if (byTime.values().stream().noneMatch(Link::listsView)) {
+      return "its manifests list only %s, so nothing shows what it has recorded in the view's streams. %s. Otherwise add them to its rules, and close the period again"
+          .formatted(String.join(", ", streams), IF_UNINVOLVED);
     }
     long until = completeUntil(start, 0, 0);
     boolean broken = byTime.values().stream().anyMatch(link -> link.until() > until);
     return broken
         ? "no manifest covers the time after %s. One is absent or lists other streams, or entries expired before they were listed"
             .formatted(time(Math.max(start, until)))
-        : "its manifests end at %s. Close the period again while the site is connected. If it has ended for good, remove it from the policy"
-            .formatted(time(until));
+        : "its manifests end at %s. Close the period again while the site is connected. If it has ended for good, remove it from the policy. %s"
+            .formatted(time(until), IF_UNINVOLVED);
   }
 
   /** For each restore or new database, the time since the manifest before it, by its end. */

@@ -21,9 +21,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class OutsideEntries {
-  /** Stands for the site of an entry whose body is gone. No site has this name. */
-  static final String UNKNOWN_SITE = "";
-
   private static final int NAMED = 20;
 
   private enum Kind {
@@ -42,6 +39,7 @@ final class OutsideEntries {
 
   private final ViewDefinition view;
   private final Map<String, Map<Kind, Map<String, Long>>> bySite = new TreeMap<>();
+  private final Map<Gap, Map<String, Long>> gone = new EnumMap<>(Gap.class);
   private final Map<String, Long> waiting = new TreeMap<>();
   private final Map<String, Long> erased = new TreeMap<>();
   private final Set<String> keyless = new TreeSet<>();
@@ -64,6 +62,11 @@ final class OutsideEntries {
 
   void addInStream(String site, String stream) {
     count(site, Kind.STREAM, stream);
+  }
+
+  /** Takes an entry of another stream that has no body, so that nothing shows who wrote it. */
+  void addGoneInStream(Gap why, String stream) {
+    gone.computeIfAbsent(why, first -> new TreeMap<>()).merge(stream, 1L, Long::sum);
   }
 
   /** Takes an entry that no statement of its period has read. */
@@ -98,7 +101,17 @@ final class OutsideEntries {
 
   void print(Findings findings) {
     bySite.forEach(
-        (site, kinds) -> kinds.forEach((kind, places) -> findings.add(of(site, kind, places))));
+        (site, kinds) ->
+            kinds.forEach(
+                (kind, places) -> findings.add(of("site " + site, kind.text, kind.cause, places))));
+    gone.forEach(
+        (why, places) ->
+            findings.add(
+                of(
+                    why.text + ", and so perhaps of a site",
+                    Kind.STREAM.text,
+                    causeOf(why),
+                    places)));
     for (String site : keyless) {
       findings.add(
           Level.DOUBT,
@@ -117,7 +130,15 @@ final class OutsideEntries {
                     .formatted(site, Units.entries(count))));
   }
 
-  private static Finding of(String site, Kind kind, Map<String, Long> places) {
+  private static Cause causeOf(Gap gap) {
+    return switch (gap) {
+      case ERASED -> Cause.ERASED;
+      case EXPIRED, CUT, NOT_STORED -> Cause.EXPIRED;
+      default -> Cause.LOST;
+    };
+  }
+
+  private static Finding of(String subject, String text, Cause cause, Map<String, Long> places) {
     List<String> details = new ArrayList<>();
     places.entrySet().stream()
         .limit(NAMED)
@@ -127,12 +148,12 @@ final class OutsideEntries {
     }
     return new Finding(
         Level.DOUBT,
-        List.of(kind.cause),
+        List.of(cause),
         "%s: %s %s"
             .formatted(
-                site.equals(UNKNOWN_SITE) ? "gone, and so perhaps of a site" : "site " + site,
+                subject,
                 Units.entries(places.values().stream().mapToLong(count -> count).sum()),
-                kind.text),
+                text),
         details);
   }
 }

@@ -103,7 +103,19 @@ class AuditSimulationTest {
                         .then(AuditSimulationTest::refundInOtherStream)
                         .eraseAt(s.hq, REFUND)
                         .closed())
-            .exits(5, 0, OTHER_STREAM));
+            .exits(5, 0, ERASED)
+            .says("erased, and so perhaps of a site: 1 entry in streams", "1 in refunds.berlin"),
+        when(
+                "the same in a stream that the shop lists",
+                s ->
+                    s.sales()
+                        .then(day -> day.sendUp("sales.berlin", "sales.refunds"))
+                        .then(day -> day.sell("sales.refunds", REFUND, day.begun))
+                        .readingOnly("sales.berlin")
+                        .eraseAt(s.hq, REFUND)
+                        .closed())
+            .exits(5, 0, OTHER_STREAM)
+            .says("site berlin: 1 entry in streams", "1 in sales.refunds"));
   }
 
   static List<AuditCase> tricksWithCommands() {
@@ -253,6 +265,39 @@ class AuditSimulationTest {
             .says("\nok statement 1", "before " + SECOND + " was closed"),
         when("the same while that day is open", s -> s.trade().closed().sell(7, 1).eraseAt(s.hq, 7))
             .exits(5, 0, UNDATED),
+        when(
+                "headquarters erases a key in a stream of its own",
+                s -> s.trade().closed().ownEntry("hr", 7, "x").eraseAt(s.hq, 7))
+            .exits(5, 0, ERASED),
+        when(
+                "the same after a replacement",
+                s ->
+                    s.trade()
+                        .closed()
+                        .ownEntry("hr", 7, "r7")
+                        .then(day -> day.correct(s.hq, "hr", 7, day.payload(8, day.begun)))
+                        .eraseAt(s.hq, 7))
+            .exits(5, 0, ERASED)
+            .says("1 in hr"),
+        when(
+                "its own entry expires in another stream",
+                s -> s.trade().closed().ownEntry("hr", 7, "x").expire("hr", false))
+            .exits(5, 0, EXPIRED),
+        when(
+                "the shop's manifests show that an erased entry is not its own",
+                s ->
+                    s.trade().readingOnly("sales.berlin").ownSale(7, "x").eraseAt(s.hq, 7).closed())
+            .says("\nok statement 1"),
+        when(
+                "the same after the last manifest",
+                s ->
+                    s.trade()
+                        .readingOnly("sales.berlin")
+                        .closed()
+                        .nextDay()
+                        .ownSale(7, "x")
+                        .eraseAt(s.hq, 7))
+            .exits(5, 0, ERASED),
         when("a booking for a later day", s -> s.trade().sell(7, 9).closed())
             .exits(5, 0, OTHER_PERIOD),
         when(
@@ -261,7 +306,7 @@ class AuditSimulationTest {
             .exits(5, 0, RESTORED));
   }
 
-  private static void refundInOtherStream(Day day) {
+  static void refundInOtherStream(Day day) {
     day.sendUp("sales.berlin", "refunds.berlin");
     day.sell("refunds.berlin", REFUND, day.begun);
   }
@@ -299,18 +344,8 @@ class AuditSimulationTest {
     }
   }
 
-  private static void assertExit(int code, String output) {
+  static void assertExit(int code, String output) {
     assertTrue(output.strip().endsWith("exit " + code), "exit " + code + " in " + output);
-  }
-
-  @Test
-  void aPriceThatDropsRefundsIsShown() {
-    try (AuditedShop shop = new AuditedShop()) {
-      shop.pricedBy("greatest(amount, 0)", null).trade().closed();
-
-      String output = shop.strictly(Set.of());
-      assertTrue(output.contains("formula  net = greatest(amount, 0)"), output);
-    }
   }
 
   @Test

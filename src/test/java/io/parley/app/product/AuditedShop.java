@@ -58,6 +58,10 @@ final class AuditedShop implements AutoCloseable {
     return define("`fields`", members + ",`fields`");
   }
 
+  AuditedShop readingOnly(String stream) {
+    return define("`sales.*`", "`%s`".formatted(stream));
+  }
+
   AuditedShop timedBy(String formula) {
     return define("`time`:`/time`", "`computed`:{`t`:`%s`},`time`:`t`".formatted(formula));
   }
@@ -89,12 +93,15 @@ final class AuditedShop implements AutoCloseable {
 
   /** Appends a sale at headquarters. Its id may be null. */
   AuditedShop ownSale(int amount, String id) {
+    return ownEntry("sales.web", amount, id);
+  }
+
+  AuditedShop ownEntry(String stream, int amount, String id) {
     var attributes = new EntryAttributes("k" + amount, id == null ? null : Identity.of(id), null);
     byte[] payload = day.payload(amount, day.begun);
     hq.first()
         .change(
-            batch ->
-                batch.append(new NewEntry("sales.web", "application/json", payload, attributes)));
+            batch -> batch.append(new NewEntry(stream, "application/json", payload, attributes)));
     return this;
   }
 
@@ -112,11 +119,15 @@ final class AuditedShop implements AutoCloseable {
 
   /** Lets the sales at headquarters expire, also the unbilled ones if the limit is hard. */
   AuditedShop expire(boolean hard) {
+    return expire("sales.*", hard);
+  }
+
+  AuditedShop expire(String streams, boolean hard) {
     RetentionLimits none = RetentionLimits.NONE;
     hq.first()
-        .change(new StreamPolicy("sales.*", hard ? none : SOON, hard ? SOON : none, true)::write);
+        .change(new StreamPolicy(streams, hard ? none : SOON, hard ? SOON : none, true)::write);
     day.company.rest();
-    hq.first().change(new StreamPolicy("sales.*", none, none, true)::write);
+    hq.first().change(new StreamPolicy(streams, none, none, true)::write);
     return this;
   }
 

@@ -73,6 +73,10 @@ final class Day implements AutoCloseable {
   }
 
   void correct(Cluster at, int amount, byte[] replacement) {
+    correct(at, "sales.berlin", amount, replacement);
+  }
+
+  void correct(Cluster at, String stream, int amount, byte[] replacement) {
     Change change =
         new Change(
             new EventName.ByIdentity(Identity.of("r" + amount), null, true),
@@ -81,8 +85,7 @@ final class Day implements AutoCloseable {
             null,
             replacement == null ? null : type -> new Value(type, replacement));
     at.first()
-        .commit(
-            at.first().apps.corrections().correcting("sales.berlin", List.of(change), "clerk", 0));
+        .commit(at.first().apps.corrections().correcting(stream, List.of(change), "clerk", 0));
   }
 
   void erase(Cluster at, int amount) {
