@@ -4,12 +4,16 @@ import io.parley.app.view.Period;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.index.PeriodRows;
 import io.parley.app.view.index.RemovalSet;
+import io.parley.app.view.index.Verdicts;
 import io.parley.app.view.index.ViewRow;
+import io.parley.replica.EntryRef;
+import io.parley.replica.ExpiryCell;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /**
  * The times of events whose rows follow another definition than their view does. Either the view
@@ -73,6 +77,22 @@ final class ChangedTimes {
         .filter(period -> include(period.start()) || include(period.end() - 1))
         .forEach(period -> all.forEach(period, null, add));
     return counted;
+  }
+
+  /**
+   * Whether a record may have expired entries of redefined periods. That is so if its last entry
+   * was appended in one. An entry that is dated ahead waits until its period is closed.
+   */
+  boolean concern(ExpiryCell expiry, Verdicts verdicts) {
+    if (isRedefined(expiry.latest() == 0 ? expiry.timestamp() : expiry.latest())) {
+      return true;
+    }
+    EntryRef first = new EntryRef(expiry.upTo().origin(), 1);
+    List<Long> changes = changeTimesOf(view);
+    long end = changes.stream().reduce(expiry.timestamp(), Math::max);
+    long start = changes.stream().reduce(end, Math::min);
+    return LongStream.iterate(start, time -> time <= end, time -> view.periodAt(time).end())
+        .anyMatch(time -> isRedefined(time) && verdicts.isSettled(first, time));
   }
 
   private boolean include(long time) {

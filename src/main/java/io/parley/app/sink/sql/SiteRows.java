@@ -23,10 +23,11 @@ record SiteRows(Table table, ErasureCell erasure, Provenance.Scope scope) {
   boolean delete() throws SQLException {
     List<Found> rows = scope.ofEntry() ? ofEntry() : ofKey();
     if (rows.isEmpty() && scope.ofEntry()) {
-      // The view reads its own time. Of several events with this id, nothing says which is meant.
-      rows = withId();
-      if (rows.size() > 1) {
-        return false;
+      // The view reads its own time. Even a single row with this id may be another event's, because
+      // the entry may never have had a row, or this erasure may have been applied before.
+      rows = withId("%s = %s".formatted(table.firstWritten(), scope.time()));
+      if (rows.isEmpty()) {
+        return withId("TRUE").isEmpty();
       }
     }
     table.delete(rows.stream().map(Found::id).toList());
@@ -66,12 +67,14 @@ record SiteRows(Table table, ErasureCell erasure, Provenance.Scope scope) {
     return find(Rows.STREAM, ofId(stream) + " AND " + atTime, scope.site(), written);
   }
 
-  private List<Found> withId() throws SQLException {
+  private List<Found> withId(String condition) throws SQLException {
     String stream = Objects.requireNonNull(erasure.stream());
     if (!allows(stream)) {
       return List.of();
     }
-    String where = "%1$s AND %2$s >= ? AND %2$s < ?".formatted(ofId(stream), quoted(Rows.APPENDED));
+    String where =
+        "%1$s AND %2$s >= ? AND %2$s < ? AND %3$s"
+            .formatted(ofId(stream), quoted(Rows.APPENDED), condition);
     return find(Rows.STREAM, where, scope.site(), scope.from(), scope.to());
   }
 

@@ -12,6 +12,7 @@ import io.parley.app.view.index.ViewReader;
 import io.parley.app.view.index.ViewRow;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.EntryRef;
+import io.parley.replica.ExpiryCell;
 import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -310,22 +312,44 @@ final class StaleEntries {
     if (outdated.isEmpty() && !changed.haveMoved()) {
       return;
     }
-    EntrySet stale = readView(reader -> changed.countedIn(new PeriodRows(reader)));
+    EntrySet lacking = readView(reader -> changed.countedIn(new PeriodRows(reader)));
+    Comparison last = positions.comparison().orElse(null);
+    boolean mayHaveExpired =
+        last != null && readView(reader -> hasExpiredSince(last, changed, new Verdicts(reader)));
     if (!access.locked(session).isCoveredBy(read) || !access.outdated(session).equals(outdated)) {
       throw access.overtaken();
     }
     // Only the table knows the entries that a new filter skips, and those that have expired.
     Table table = access.table(session);
+    EntrySet stale = new EntrySet();
     for (List<Stored> page = table.after("", PAGE);
         !page.isEmpty();
         page = table.after(page.get(page.size() - 1).id(), PAGE)) {
-      page.stream()
-          .filter(row -> changed.concern(row, log.removals()))
-          .forEach(row -> stale.add(row.ref().orElseThrow()));
+      for (Stored row : page) {
+        if (row.ref().filter(lacking::remove).isPresent() || changed.concern(row, log.removals())) {
+          stale.add(row.ref().orElseThrow());
+        }
+      }
+    }
+    // An entry that begins to count is recorded as left out, so that its expiry raises a doubt.
+    StoredEntrySet.leftOut(positions).addAll(lacking);
+    StoredEntrySet.stale(positions).addAll(lacking);
+    if (mayHaveExpired) {
+      new StoredDoubts(positions).raise(Cause.VERDICT, log.now(), VersionVector.EMPTY);
     }
     StoredEntrySet.stale(positions).addAll(stale);
     positions.putView(view.stored());
     positions.putChangeTimes(changed.changeTimesOf(view));
     session.connection.commit();
+  }
+
+  /** An entry that only the new definition counts is then in neither the view nor the table. */
+  private boolean hasExpiredSince(Comparison last, ChangedTimes changed, Verdicts verdicts) {
+    Predicate<ExpiryCell> concerned =
+        one ->
+            RemovalSet.Expiries.isOf(view(), one)
+                && one.timestamp() > last.expiries().get(one.origin())
+                && changed.concern(one, verdicts);
+    return expiries().latest(concerned) > 0;
   }
 }

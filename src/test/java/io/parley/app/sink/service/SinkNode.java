@@ -14,10 +14,14 @@ import io.parley.app.view.service.ViewNode;
 import io.parley.group.Groups;
 import io.parley.identity.PrivateFile;
 import io.parley.local.LocalNetwork;
+import io.parley.merkle.Hash;
 import io.parley.node.config.Settings;
+import io.parley.replica.ErasureCell;
 import io.parley.replica.FailedEntry;
+import io.parley.replica.Identity;
 import io.parley.replica.RetentionLimits;
 import io.parley.replica.WriteBatch;
+import io.parley.replica.internal.Provenance;
 import io.parley.retention.StreamPolicy;
 import jakarta.json.JsonObject;
 import java.io.IOException;
@@ -132,6 +136,27 @@ final class SinkNode {
 
   List<FailedEntry> parked(String name) {
     return sinks.status(name).group().partition(0).parked();
+  }
+
+  /** Site berlin erases an entry whose copy, if there was one, has been cut from the log. */
+  void receiveErasure(String stream, String id, long written, long now) {
+    Provenance.Scope scope = new Provenance.Scope("berlin", true, written, 1, now);
+    Hash target = Identity.of(id).hash(stream);
+    node.local.write(
+        batch ->
+            batch.write(
+                stamp ->
+                    new ErasureCell(
+                        stamp,
+                        "asked",
+                        "site:berlin",
+                        target,
+                        stream,
+                        List.of(),
+                        null,
+                        0,
+                        false,
+                        scope)));
   }
 
   boolean hasErased() {

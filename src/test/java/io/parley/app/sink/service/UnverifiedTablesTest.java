@@ -9,15 +9,15 @@ import io.parley.app.sink.sql.TableReport;
 import io.parley.app.view.Correction;
 import io.parley.app.view.SampleCopy;
 import io.parley.app.view.service.ViewNode;
+import io.parley.crdt.VersionVector;
 import io.parley.local.LocalNetwork;
-import io.parley.merkle.Hash;
 import io.parley.node.erasure.IncompleteSearches;
 import io.parley.node.error.MergeConflictException;
 import io.parley.replica.Changes;
+import io.parley.replica.CursorText;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryRef;
-import io.parley.replica.ErasureCell;
 import io.parley.replica.ExpiryCell;
 import io.parley.replica.Identity;
 import io.parley.replica.NewEntry;
@@ -46,6 +46,7 @@ class UnverifiedTablesTest {
   @TempDir private Path secrets;
   private SinkNode a;
   private String period = "";
+  private String time = "'time':'/t',";
 
   @AfterEach
   void close() {
@@ -59,7 +60,7 @@ class UnverifiedTablesTest {
     a = nodes.get(0);
     network.settle();
     a.node.define(
-        "v", "{'streams':'sales','time':'/t',%s'values':{'n':{'sum':'/n'}}}".formatted(period));
+        "v", "{'streams':'sales',%s%s'values':{'n':{'sum':'/n'}}}".formatted(time, period));
     a.put(SINK, "{%s,'sql':{'dataSource':'jdbc/dwh','table':'t'}}".formatted(source));
     run(6);
   }
@@ -313,23 +314,7 @@ class UnverifiedTablesTest {
     }
     assertEquals(2, rows());
     pause(paused);
-    Provenance.Scope scope = new Provenance.Scope("berlin", true, 1, 0, network.time());
-    Hash id = Identity.of("1").hash("sales");
-    a.node.local.write(
-        batch ->
-            batch.write(
-                stamp ->
-                    new ErasureCell(
-                        stamp,
-                        "asked",
-                        "site:berlin",
-                        id,
-                        "sales",
-                        List.of(),
-                        null,
-                        0,
-                        false,
-                        scope)));
+    a.receiveErasure("sales", "1", 1, network.time());
     for (int seconds = 0; seconds < 20 && !a.hasErased(); seconds++) {
       run(1);
     }
@@ -344,6 +329,44 @@ class UnverifiedTablesTest {
     assertOnlyAcceptingSettles("table-ambiguity");
     run(6);
     assertEquals(List.of(), incomplete());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "'time':'/t',"})
+  void aSitesErasureThatIsAppliedAgainKeepsTheRowOfAnotherEvent(String timeOfView) {
+    time = timeOfView;
+    start(VIEW, "a");
+    Entry first = copyFromSite(1);
+    expireAfterDelivery(first);
+    run(20);
+    expireAfterDelivery(copyFromSite(2));
+    a.receiveErasure("sales", "1", first.attributes().from().time(), network.time());
+    run(6);
+    assertEquals(List.of("2"), database.sql("SELECT `n` FROM `t`"));
+    assertDoubts();
+
+    // A sender that lacks the erasure lowers the table's record in this way.
+    database.sql(
+        "UPDATE `parley_sinks` SET reached = '%s' WHERE target = 't' AND epoch = 0"
+            .formatted(CursorText.encode(VersionVector.EMPTY)));
+    run(20);
+    assertEquals(List.of("2"), database.sql("SELECT `n` FROM `t`"));
+    assertOnlyAcceptingSettles("table-ambiguity");
+  }
+
+  @Test
+  void aSitesErasureOfAnEntryWithoutARowKeepsTheRowOfAnotherEvent() {
+    start(VIEW, "a");
+    expireAfterDelivery(copyFromSite(1));
+    a.receiveErasure("sales", "1", network.time(), network.time());
+    run(6);
+    assertEquals(1, rows());
+    assertOnlyAcceptingSettles("table-ambiguity");
+  }
+
+  private void expireAfterDelivery(Entry entry) {
+    run(6);
+    expireUpTo(a, entry);
   }
 
   private List<String> incomplete() {

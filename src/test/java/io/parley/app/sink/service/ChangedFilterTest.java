@@ -1,0 +1,150 @@
+package io.parley.app.sink.service;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.parley.app.view.Versions;
+import io.parley.app.view.ViewDefinition;
+import io.parley.local.LocalNetwork;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryRef;
+import io.parley.replica.ExpiryCell;
+import io.parley.text.internal.Warning;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An entry that only a changed filter admits gets its row, or its table is unverified. */
+class ChangedFilterTest {
+  private static final String VIEW =
+      "{'streams':'sales','time':'/t','period':'month','filter':'n > %s','values':{'n':{'sum':'/n'}}}";
+
+  private final Warehouse database = Warehouse.inMemory();
+
+  /** It begins on 15 January 2027. */
+  private final LocalNetwork network = new LocalNetwork(1_800_000_000_000_000L, 1);
+
+  private SinkNode a;
+
+  @BeforeEach
+  void start(@TempDir Path secrets) {
+    a = new SinkNode("a", network, secrets, null, database.source);
+    network.settle();
+    a.node.define("v", VIEW.formatted(5));
+    a.put("dwh", "{'view':'v','sql':{'dataSource':'jdbc/dwh','table':'t'}}");
+    run(6);
+  }
+
+  @AfterEach
+  void close() {
+    database.close();
+  }
+
+  @Test
+  void itExpiresWhileTheTableRefusesItsRow() {
+    Entry small = sell("2027-01", 1);
+    database.refused = "INSERT INTO \"t\"";
+    admitFrom("2027-01");
+    assertEquals(SinkStatus.State.FAILING, a.sinks.status("dwh").state());
+    expire(small);
+    database.refused = null;
+    assertTable(List.of(), "table-verdict");
+  }
+
+  @Test
+  void aHardLimitTakesItWhileTheSinkIsPaused() {
+    Entry small = sell("2027-01", 1);
+    pause(true);
+    admitFrom("2027-01");
+    expire(small);
+    pause(false);
+    assertTable(List.of(), "table-verdict");
+  }
+
+  @Test
+  void itIsBilledAndExpiresWhileTheSinkIsPaused() {
+    Entry small = sell("2027-02", 1);
+    pause(true);
+    admitFrom("2027-02");
+    closePeriod("2027-02");
+    expire(small);
+    pause(false);
+    assertTable(List.of(), "table-verdict");
+  }
+
+  @Test
+  void theExpiryOfAnUnchangedPeriodRaisesNoDoubt() {
+    Entry billed = sell("2027-01", 7);
+    Entry small = sell("2027-02", 1);
+    closePeriod("2027-01");
+    pause(true);
+    admitFrom("2027-02");
+    expire(billed);
+    pause(false);
+    assertTable(List.of("1", "7"));
+
+    pause(true);
+    closePeriod("2027-02");
+    expire(small);
+    a.restart();
+    pause(false);
+    assertTable(List.of("1", "7"));
+  }
+
+  @Test
+  void anEntryThatHasExpiredBeforeTheChangeRaisesNoDoubt() {
+    expire(sell("2027-01", 1));
+    sell("2027-01", 2);
+    admitFrom("2027-01");
+    assertTable(List.of("2"));
+  }
+
+  private Entry sell(String month, int amount) {
+    String sale = "{'t':'%s-05T10:00:00Z','n':%s}".formatted(month, amount);
+    Entry entry = a.node.append("sales", "k", "sale-" + amount, sale);
+    run(6);
+    return entry;
+  }
+
+  private void admitFrom(String month) {
+    ViewDefinition next = ViewDefinition.parse(VIEW.formatted(0).replace('\'', '"'));
+    a.node.define("v", Versions.changed(a.node.views.get("v").definition(), next, month).stored());
+    run(6);
+  }
+
+  private void closePeriod(String month) {
+    var closing = a.node.apps.statements().close(a.node.views.get("v"), month, true, "ann");
+    for (int i = 0; i < 20 && !closing.isDone(); i++) {
+      a.node.apps.statements().advance();
+      run(4);
+    }
+    assertTrue(closing.getNow(null).statement().isSealed());
+  }
+
+  private void expire(Entry last) {
+    a.node.local.write(
+        batch ->
+            batch.write(
+                stamp ->
+                    new ExpiryCell(stamp, "sales", EntryRef.of(last), null, last.timestamp())));
+  }
+
+  private void pause(boolean paused) {
+    a.node.write(a.sinks.pausing("dwh", paused));
+    run(6);
+  }
+
+  private void assertTable(List<String> amounts, String... doubts) {
+    run(30);
+    assertEquals(amounts, database.sql("SELECT `n` FROM `t` ORDER BY 1"));
+    assertEquals(
+        List.of(doubts), a.sinks.status("dwh").doubts().stream().map(Warning::code).toList());
+  }
+
+  private void run(int seconds) {
+    SinkNode.run(network, seconds, List.of(a));
+  }
+}
