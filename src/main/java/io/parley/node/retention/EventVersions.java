@@ -46,8 +46,11 @@ public record EventVersions(List<Version> all, boolean complete, boolean cutOffF
     ERASED
   }
 
-  /** {@code key} is null if it has none, or has lost its body. */
-  public record Version(Entry header, @Nullable String key, Content content) {
+  /**
+   * @param key null if it has none, or has lost its body
+   * @param fromSite whether a site has sent it
+   */
+  public record Version(Entry header, @Nullable String key, Content content, boolean fromSite) {
     /** Whether a key's erasure takes it anyway. An expired entry has only its key's partition. */
     boolean isCoveredBy(ErasureCell erasure) {
       return erasure.coversHeader(header)
@@ -91,8 +94,28 @@ public record EventVersions(List<Version> all, boolean complete, boolean cutOffF
     }
   }
 
+  static boolean isFromSite(ErasureCell erasure) {
+    return String.valueOf(erasure.by()).startsWith("site:");
+  }
+
   static boolean isCorrection(Entry entry) {
     return Corrections.isCorrection(entry.mediaType(), entry.attributes().writer());
+  }
+
+  /**
+   * The event as an erasure has met it. A search in the background can come after a further
+   * replacement, which must not change whose event it was. But a site's erasure overtakes the
+   * corrections that the site wrote before it, so those count whenever they have arrived.
+   */
+  EventVersions at(ErasureCell erasure) {
+    long time = erasure.absence().time();
+    return new EventVersions(
+        all.stream()
+            .filter(
+                one -> one.header().timestamp() < time || (one.fromSite() && isFromSite(erasure)))
+            .toList(),
+        complete,
+        cutOffFromSite);
   }
 
   /**

@@ -103,7 +103,7 @@ record LateVersions(
     // A forgotten later replacement would make this one pass for the last.
     boolean thorough = reach == ErasureReach.VERSION && EventVersions.isCorrection(header);
     // Nobody has searched for the versions of an event that the other end of a link has erased.
-    thorough |= reach == ErasureReach.EVENT && String.valueOf(erasure.by()).startsWith("site:");
+    thorough |= reach == ErasureReach.EVENT && EventVersions.isFromSite(erasure);
     thorough |= isDeferred(store, entry);
     Map<EntryRef, String> described =
         copies
@@ -116,6 +116,9 @@ record LateVersions(
             .finder()
             .versionsOf(List.of(header), described, thorough ? scan : Finder.NO_HEADERS)
             .get(0);
+    if (reach == ErasureReach.VERSION && header.timestamp() < erasure.absence().time()) {
+      event = event.at(erasure);
+    }
     return new Attempt(before(erasure, event.takenWith(header, reach), reach), event.complete());
   }
 

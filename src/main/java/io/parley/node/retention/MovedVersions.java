@@ -32,7 +32,7 @@ record MovedVersions(
         List<Entry> some = stream.subList(from, Math.min(stream.size(), from + AT_ONCE));
         Iterator<EventVersions> events = finder.versionsOf(some, Map.of(), scan).iterator();
         for (Entry correction : some) {
-          EventVersions event = events.next();
+          EventVersions event = events.next().at(key);
           complete &= event.complete();
           cutOff |= event.cutOffFromSite() && event.belongsTo(correction);
           event.takenWith(correction, ErasureReach.VERSION).stream()

@@ -152,6 +152,7 @@ record Version(
           case VOIDED -> EventVersions.Content.VOID;
           case EXPIRED -> EventVersions.Content.EXPIRED;
           case ERASED -> EventVersions.Content.ERASED;
-        });
+        },
+        site != null);
   }
 }
