@@ -77,6 +77,7 @@ class ReleasedBillingApiIT extends ApiTest {
     eventually("the view is filled", () -> shapes.peek(PERIOD).is(200));
     shapes.get("/views/@/totals?by=key&sort=-total&q=tea").is(200);
     shapes.get("/views/@/policy").is(200);
+    shapes.get("/views/@/deletion").is(200);
     shapes.json("POST", "/tokens#link", "{'views':['@'],'keys':['k']}").is(201);
     shapes.call("POST", PERIOD + "/statements", null, null).is(201);
     awaitFinal(shapes, 1);
