@@ -69,6 +69,7 @@
     <selenium.version>4.54.0</selenium.version>
     <keycloak.version>26.7.3</keycloak.version>
     <uplot.version>1.6.30</uplot.version>
+    <marked.version>18.1.3</marked.version>
     <arquillian.version>1.10.2.Final</arquillian.version>
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.12.10</nullaway.version>
@@ -90,7 +91,8 @@
     <it.jdk/>
     <!-- Build information for the web page. -->
     <release.file>io/parley/node/monitor/release.properties</release.file>
-    <charts>${project.build.directory}/uplot/META-INF/resources/webjars/uplot/${uplot.version}</charts>
+    <charts>${project.build.directory}/webjars/META-INF/resources/webjars/uplot/${uplot.version}</charts>
+    <markdown>${project.build.directory}/webjars/META-INF/resources/webjars/marked/${marked.version}</markdown>
     <indexed.directory>${project.build.directory}/indexed</indexed.directory>
     <indexed.libraries>bc.*-jdk18on|commons-codec|commons-io|flyway-core|hazelcast|httpc.*|lucene-.*|micrometer-core|nimbus-jose-jwt|oauth2-oidc-sdk|protobuf-java</indexed.libraries>
     <empty.index>${project.build.directory}/index/empty</empty.index>
@@ -555,6 +557,13 @@
       <version>${uplot.version}</version>
       <scope>runtime</scope>
     </dependency>
+    <!-- Shows the manual in the browser. It lies beside the page too. -->
+    <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>marked</artifactId>
+      <version>${marked.version}</version>
+      <scope>runtime</scope>
+    </dependency>
     <!-- Checks the page's accessibility. -->
     <dependency>
       <groupId>org.webjars.npm</groupId>
@@ -838,7 +847,7 @@
           <attachClasses>true</attachClasses>
           <classesClassifier>classes</classesClassifier>
           <!-- Leaves out code that starts servers or runs without one. Trimmed, indexed jars replace the full ones. -->
-          <packagingExcludes>%regex[WEB-INF.classes.io.parley.(${outside.war})\b.*],%regex[WEB-INF.lib.(${indexed.libraries})-[0-9.]+jar],WEB-INF/lib/*-${awssdk.version}.jar,WEB-INF/lib/uplot-*.jar</packagingExcludes>
+          <packagingExcludes>%regex[WEB-INF.classes.io.parley.(${outside.war})\b.*],%regex[WEB-INF.lib.(${indexed.libraries})-[0-9.]+jar],WEB-INF/lib/*-${awssdk.version}.jar,WEB-INF/lib/uplot-*.jar,WEB-INF/lib/marked-*.jar</packagingExcludes>
           <webResources>
             <resource>
               <directory>${classes.index}</directory>
@@ -862,6 +871,18 @@
             <resource>
               <directory>${charts}/dist</directory>
               <targetPath>page/uplot</targetPath>
+            </resource>
+            <resource>
+              <directory>${markdown}</directory>
+              <targetPath>page/marked</targetPath>
+            </resource>
+            <resource>
+              <directory>src/docs</directory>
+              <targetPath>page/docs</targetPath>
+              <includes>
+                <include>**/*.md</include>
+                <include>pictures/*</include>
+              </includes>
             </resource>
           </webResources>
         </configuration>
@@ -897,15 +918,15 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <id>unpack-charts</id>
+            <id>unpack-webjars</id>
             <phase>prepare-package</phase>
             <goals>
               <goal>unpack-dependencies</goal>
             </goals>
             <configuration>
-              <includeArtifactIds>uplot</includeArtifactIds>
-              <includes>**/uPlot.esm.js,**/uPlot.min.css,**/LICENSE</includes>
-              <outputDirectory>${project.build.directory}/uplot</outputDirectory>
+              <includeArtifactIds>uplot,marked</includeArtifactIds>
+              <includes>**/uPlot.esm.js,**/uPlot.min.css,**/marked.esm.js,**/LICENSE*</includes>
+              <outputDirectory>${project.build.directory}/webjars</outputDirectory>
               <silent>true</silent>
             </configuration>
           </execution>

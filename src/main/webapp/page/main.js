@@ -3,9 +3,10 @@ import {el, show} from './dom.js';
 import {acceptDrops} from './load/drop.js';
 import {brand, showLoginForm, showLoginNotice} from './login/form.js';
 import {finishSignOn, forgetSignOn, isReturning, revokeSignOn, signedOnName} from './login/sign-on.js';
+import {manualLink} from './manual/address.js';
 import {currentTab, navigation} from './navigation.js';
 import {matches} from './patterns.js';
-import {button, hint} from './ui.js';
+import {button, hint, icon} from './ui.js';
 import {View, messageOf} from './view.js';
 import {ROLES} from './views/users.js';
 
@@ -13,6 +14,8 @@ import {ROLES} from './views/users.js';
 
 /** @param {unknown} failure */
 const isForbidden = failure => failure instanceof Refusal && failure.status === 403;
+
+const BOOK = 'M10 5C8 3.5 5 3.5 2.5 4v11.5C5 15 8 15 10 16.5c2-1.5 5-1.5 7.5-1V4C15 3.5 12 3.5 10 5v11.5';
 
 const header = el('header', {hidden: true});
 const banner = el('p', {class: 'banner', role: 'alert', hidden: true});
@@ -79,6 +82,7 @@ function navigate() {
     header,
     el('div', {class: 'identity'}, brand(), el('span', {class: 'node', title: `Connected to node ${current.node}`}, current.node)),
     navigation(current, chosen),
+    el('div', {class: 'manual'}, manualLink('README.md', icon(BOOK), 'Manual')),
     el('div', {class: 'user'}, el('span', {}, current.name), button('Log out', leave)),
   );
   header.querySelector('[aria-current]')?.scrollIntoView({block: 'nearest', inline: 'nearest'});

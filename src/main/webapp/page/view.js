@@ -124,7 +124,7 @@ export class View {
           return;
         }
         if (form?.isConnected) {
-          form.append(el('output', {class: 'notice bad', role: 'alert'}, messageOf(failure)));
+          form.appendChild(el('output', {class: 'notice bad', role: 'alert'}, messageOf(failure))).scrollIntoView({block: 'nearest'});
         } else {
           this.toast('bad', messageOf(failure));
         }

@@ -17,6 +17,15 @@ const addressOf = stream => `#streams?${new URLSearchParams({show: 'load', ...(s
 export const loadButton = (view, stream) => view.user.may('parley-writer') && button('Load a file', () => (location.hash = addressOf(stream)));
 
 /**
+ * Opens the load screen with this file.
+ * @type {(file: File, stream?: string | null) => void}
+ */
+export function openFile(file, stream) {
+  dropped = file;
+  location.hash = addressOf(stream);
+}
+
+/**
  * Passes on the file that has opened the screen, and those that are dropped while it is open.
  * @type {(view: View, listener: (file: File) => void) => void}
  */
@@ -53,9 +62,8 @@ export function acceptDrops(currentUser) {
     } else if (receiver) {
       receiver(files[0]);
     } else {
-      dropped = files[0];
       const [tab, query] = location.hash.split('?');
-      location.hash = addressOf(tab === '#streams' ? new URLSearchParams(query).get('stream') : undefined);
+      openFile(files[0], tab === '#streams' ? new URLSearchParams(query).get('stream') : undefined);
     }
   });
 }

@@ -2,10 +2,10 @@ import {get} from '../client.js';
 import {el, own} from '../dom.js';
 import {table} from '../table.js';
 import {count, number, since, size} from '../text.js';
-import {badge, empty, footer, heading, hint, loading, notice, originName, panel, stat} from '../ui.js';
+import {badge, button, empty, footer, heading, hint, keyed, loading, notice, originName, panel, stat} from '../ui.js';
 import {eventTable} from './events.js';
 import {firstSteps} from './first-steps.js';
-import {alerts, isLagging, isReporting, isUnreachable, lag, status} from './health.js';
+import {advice, alerts, isLagging, isReporting, isUnreachable, lag, status} from './health.js';
 import {metrics} from './metrics.js';
 import {linkPanel, readLink} from './sites/link.js';
 
@@ -26,12 +26,16 @@ import {linkPanel, readLink} from './sites/link.js';
  * @property {{entries: number, storedBytes: number, maxStoredBytes: number, heapBytes: number, maxHeapBytes: number}} usage
  */
 
+/** The browser remembers this choice, because the log of a cluster that has only counters or sets stays empty. */
+const SKIPPED = 'parley.first-steps-skipped';
+
 /**
- * The health of all nodes, and the metrics of this one.
+ * The health of all nodes, and the metrics of this one. While the log is empty, first steps take the place of the metrics.
  * @param {View} view
  */
 export function cluster(view) {
-  const charts = metrics(view);
+  /** @type {HTMLElement | undefined} It is made when it is first shown, because a chart draws only while it is in the page. */
+  let charts;
   /** @type {Cluster | undefined} */
   let now;
   /** @type {ClusterEvent[] | undefined} */
@@ -39,23 +43,41 @@ export function cluster(view) {
   /** @type {Link | undefined} */
   let link;
 
+  const steps = firstSteps(view, draw);
+
+  const isEmpty = () => now?.usage.entries === 0;
+  const isBeginning = () => isEmpty() && !localStorage.getItem(SKIPPED);
+
+  function toggleSteps() {
+    localStorage.setItem(SKIPPED, isBeginning() ? 'true' : '');
+    draw();
+  }
+
   function draw() {
-    const problems = now ? alerts(now) : [];
+    const title = (/** @type {unknown[]} */ ...tools) => heading('Overview', `The cluster as seen from ${view.user.node}`, tools);
+    if (!now) {
+      view.show(title(), loading());
+      return;
+    }
+    const problems = alerts(now);
+    const precautions = advice(now);
     view.show(
-      heading('Overview', `The cluster as seen from ${view.user.node}`, now && health(now, problems)),
-      problems.length > 0 &&
-        notice('bad', el('strong', {}, 'Alerts'), el('ul', {}, problems.map(text => el('li', {}, text)))),
-      now?.usage.entries === 0 && firstSteps(view),
-      now && stats(now),
+      title(health(now, problems), isEmpty() && button(isBeginning() ? 'Show metrics' : 'Show first steps', toggleSteps)),
+      problems.length > 0 && notice('bad', el('strong', {}, 'Alerts'), el('ul', {}, problems.map(text => el('li', {}, text)))),
+      isBeginning() && steps.render(now.nodes),
+      precautions.length > 0 && keyed('/advice', notice('info', el('strong', {}, 'Advice'), precautions.map(({text}) => el('p', {}, text)))),
+      !isBeginning() && stats(now),
       link && linkPanel(link),
-      panel({title: 'Nodes'}, now ? nodeTable(now.nodes) : loading()),
-      own(charts),
-      el(
-        'div',
-        {class: 'columns', 'data-key': 'more'},
-        panel({title: 'Replication', description: 'Writes that each node has confirmed, by origin'}, now ? matrix(now) : loading()),
-        panel({title: 'Recent events', description: `Recorded by ${view.user.node}`, tools: el('a', {href: '#events'}, 'View all')}, events ? eventTable(events) : loading()),
-      ),
+      panel({title: 'Nodes'}, nodeTable(now.nodes)),
+      !isBeginning() && [
+        own((charts ??= metrics(view))),
+        el(
+          'div',
+          {class: 'columns', 'data-key': 'more'},
+          panel({title: 'Replication', description: 'Writes that each node has confirmed, by origin'}, matrix(now)),
+          panel({title: 'Recent events', description: `Recorded by ${view.user.node}`, tools: el('a', {href: '#events'}, 'View all')}, events ? eventTable(events) : loading()),
+        ),
+      ],
     );
   }
 
@@ -64,6 +86,7 @@ export function cluster(view) {
     now = await get('cluster', {signal: view.signal, timeout: 3000});
     draw();
   });
+  view.every(500, async () => isBeginning() && steps.poll());
   view.every(2000, async () => {
     // The link needs the database. If that is down, the alerts say so and must not be greyed out.
     link = await readLink(view).catch(() => undefined);
@@ -73,19 +96,14 @@ export function cluster(view) {
   });
 }
 
-/** @type {(cluster: Cluster, problems: string[]) => HTMLElement} */
-function health({nodes, warningCodes = []}, problems) {
-  // A new node often has one of these warnings, although nothing has failed.
-  const advice = new Map([['backup-missing', 'No backup'], ['backup-unencrypted', 'Backup not encrypted']]);
-  const labels = warningCodes.flatMap(code => advice.get(code) ?? []);
-  if (labels.length > 0 && labels.length === problems.length) {
-    return badge('warning', labels.join(', '));
-  }
+/** @type {(cluster: Cluster, problems: string[]) => unknown} */
+function health(cluster, problems) {
   if (problems.length > 0) {
     return badge('bad', 'Degraded');
   }
+  const {nodes} = cluster;
   const waiting = nodes.length === 0 || nodes.some(node => node.state === 'live' && !isReporting(node));
-  return waiting ? badge('neutral', 'Waiting for status') : badge('good', 'Healthy');
+  return [waiting ? badge('neutral', 'Waiting for status') : badge('good', 'Healthy'), advice(cluster).map(({label}) => badge('neutral', label))];
 }
 
 /** @type {(label: string, used: number, max: number) => HTMLElement} */

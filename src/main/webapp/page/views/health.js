@@ -19,6 +19,14 @@ const FORK_ADVICE =
   'on that node, an administrator lists the writes that only it has with GET /api/v1/replica/forks, and copies them to all nodes with ' +
   'POST /api/v1/replica/forks/{origin}/resolution. See forks.md.';
 
+/** The labels of the warnings that give advice, although nothing has failed. Any other warning is an alert. */
+const ADVICE = new Map([
+  ['backup-missing', 'No backup'],
+  ['backup-unencrypted', 'Backup not encrypted'],
+  ['hard-limit-on-needed-entries', 'Risky hard limit'],
+  ['site-entries-corrected', 'Corrected at headquarters'],
+]);
+
 /** @param {{state: string}} node */
 export const isUnreachable = node => ['silent', 'gone', 'stale'].includes(node.state);
 
@@ -67,14 +75,25 @@ export function lag(node) {
 }
 
 /**
- * @param {{node: string, nodes: Member[], warnings: string[]}} cluster
+ * @param {{warnings: string[], warningCodes?: string[]}} cluster
+ * @returns {{label: string, text: string}[]}
+ */
+export const advice = ({warnings, warningCodes = []}) =>
+  warnings.flatMap((text, i) => {
+    const label = ADVICE.get(warningCodes[i]);
+    return label ? [{label, text: sentence(capitalised(text))}] : [];
+  });
+
+/**
+ * What is failing.
+ * @param {{node: string, nodes: Member[], warnings: string[], warningCodes?: string[]}} cluster
  * @returns {string[]}
  */
-export function alerts({node: here, nodes, warnings}) {
+export function alerts({node: here, nodes, warnings, warningCodes = []}) {
   const causes = [
     ...nodes.filter(isUnreachable).map(({node, heard}) => `${node} is unreachable${heard ? `, last seen ${since(heard)} ago` : ''}.`),
     ...nodes.filter(node => isReporting(node) && !node.ready).map(({node, problem}) => `${node} is not ready: ${problem}`),
-    ...warnings.map(text => `${capitalised(text)} (reported by ${here})`),
+    ...warnings.filter((_, i) => !ADVICE.has(warningCodes[i])).map(text => `${capitalised(text)} (reported by ${here})`),
   ];
   const lagging = nodes
     .filter(node => node.ready !== false && seconds(node.behind) > ALERT_SECONDS)

@@ -6,6 +6,7 @@ import {badge, button, empty, heading, loading, panel} from '../../ui.js';
 import {verifyFileButton} from '../../verify-file.js';
 import {detail} from './detail.js';
 import {editor} from './editor.js';
+import {mainFigures} from './main-figures.js';
 import {proposal} from './proposal/screen.js';
 import {addressOf, sectionOf} from './query.js';
 import {statementPage} from './statement.js';
@@ -38,33 +39,40 @@ export function views(tab) {
 function overview(tab) {
   const isAdmin = tab.user.may('parley-admin');
   const define = () => (location.hash = addressOf({show: 'editor'}));
+  const figures = mainFigures(tab, draw);
+  /** @type {Status[] | undefined} */
+  let all;
 
-  /** @param {Status[]} [all] */
-  function draw(all) {
+  function draw() {
     const advice = isAdmin
-      ? 'Append some JSON entries to a stream, then press Define view and pick what to count from one of them.'
+      ? 'Drop a file on this page to get a proposal, or press Define view and pick what to count from an entry.'
       : 'Ask an administrator to define one.';
     tab.show(
       heading('Views', 'Totals and searches over the contents of entries', verifyFileButton(tab), isAdmin && button('Define view', define, {class: 'primary'})),
-      panel({title: 'Views', description: `As seen from ${tab.user.node}`}, all ? (all.length > 0 ? viewTable(all) : empty('No views yet', advice)) : loading()),
+      panel({title: 'Views', description: `As seen from ${tab.user.node}`}, all ? (all.length > 0 ? viewTable(all, figures.cell) : empty('No views yet', advice)) : loading()),
     );
   }
 
   draw();
-  tab.every(2000, async () => draw((await get('views', {signal: tab.signal})).items));
+  tab.every(2000, async () => {
+    all = /** @type {Status[]} */ ((await get('views', {signal: tab.signal})).items);
+    figures.follow(all);
+    draw();
+  });
 }
 
 /** @param {number} entries */
 const leftOut = entries => (entries > 0 ? badge('warning', number(entries)) : '0');
 
-/** @param {Status[]} all */
-const viewTable = all =>
+/** @type {(all: Status[], mainFigure: (one: Status) => unknown) => HTMLElement} */
+const viewTable = (all, mainFigure) =>
   table(all, {
     label: 'Views',
     key: one => one.name,
     stacked: true,
     columns: [
       ['Name', one => el('a', {href: addressOf({view: one.name})}, one.name)],
+      ['All time', mainFigure, 'number main-figure'],
       ['Streams', one => one.definition.streams?.join(' '), 'fill wide'],
       ['State', stateOf, 'state'],
       ['Entries', one => number(one.entries), 'number'],

@@ -61,8 +61,8 @@ export function readingColumns({fields = {}, values = {}}, orderBy) {
   return [
     ['Event time', ({eventTime}) => eventTime && el('time', {datetime: eventTime, title: eventTime}, readable(eventTime)), undefined, orderBy?.()],
     ['Key', row => abbreviated(row.viewKey)],
-    ...Object.keys(fields ?? {}).map(name => column('fields', name)),
     ...measures.map(([name, how]) => ((how.unique ?? how.latest) === undefined ? amount(name, how) : column('values', name))),
+    ...Object.keys(fields ?? {}).map(name => column('fields', name)),
   ];
 }
 
@@ -119,7 +119,7 @@ export function rows({tab, query: address, asked: query, ask, definition, isRead
     const title = isSearch ? 'Entries' : 'Rejected entries and conflicts';
     const first = order?.replace(/^-?/, sign => (sign ? 'Largest ' : 'Smallest ')) ?? 'Newest';
     const description = isSearch ? `${first} first, with times in ${definition.zone}` : 'A conflict has the identity of a counted entry, and other content';
-    const list = table(found, {label: title, key: row => row.path, details: {open, toggle, content: row => details(tab, row, onErased)}, columns});
+    const list = table(found, {label: title, key: row => row.path, details: {open, toggle, content: row => details(tab, row, onErased)}, columns, stacked: isSearch});
     const entries = panel(
       {title, description, tools: [results.mark(), csvTools(tab, query, isReady())]},
       isSearch

@@ -271,7 +271,8 @@ class WarIT {
               .collect(Collectors.toCollection(TreeSet::new));
       Set<String> carried = libraries();
       assertNotNull(war.getEntry("page/uplot/uPlot.esm.js"), "charts lie beside the page");
-      carried.add("uplot");
+      assertNotNull(war.getEntry("page/marked/lib/marked.esm.js"), "so does the manual's renderer");
+      carried.addAll(List.of("uplot", "marked"));
       for (String line : Files.readAllLines(Path.of("src/main/sbom/shaded.txt"))) {
         if (line.contains(":")) {
           carried.add(line.split(":", -1)[1]);

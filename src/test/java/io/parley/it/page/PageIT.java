@@ -140,7 +140,7 @@ class PageIT extends ClusterTest {
     page.seeMatch(keyed("Storage on n1"), ".*B of [0-9.]+ [MGT]B.*");
     page.seeMatch(keyed("Heap on n1"), ".*[MG]B of [0-9.]+ [MG]B.*");
     page.seeMatch("figure:nth-child(2) .legend", "p50 [0-9.]+ m?s\\s+p99 [0-9.]+ m?s.*");
-    assertFalse(page.text("main").contains("First steps"));
+    assertFalse(page.text("main").contains("Follow a tutorial"));
   }
 
   @Test
@@ -148,14 +148,21 @@ class PageIT extends ClusterTest {
     page.browser()
         .executeCdpCommand("Page.addScriptToEvaluateOnNewDocument", Map.of("source", EMPTY_LOG));
     page.logIn(cluster.server(0));
-    page.seeMatch(keyed("First steps"), ".*parley append.*Define one.*audit-trail.md.*");
+    page.seeMatch(keyed("First steps"), ".*Add 1 at n1.*Load the sample.*Keep an audit trail.*");
     page.seeMatch("nav", "Data\\s+Streams.*Cluster\\s+Overview.*Administration\\s+Settings.*");
 
     page.press("Log out");
     page.logIn(cluster.server(0), Admin.READER, Admin.password());
-    page.open("cluster", "First steps");
-    page.seeMatch(keyed("First steps"), ".*only read.*An administrator defines one.*");
-    assertFalse(page.text("main").contains("Append entry"));
+    page.open("cluster", "Follow a tutorial");
+    page.seeMatch(keyed("First steps"), ".*may not change this counter.*only read.*");
+    assertFalse(page.text("main").contains("Load the sample"));
+
+    page.browser().get(page.find("a[href$='audit-trail.md']").getDomProperty("href"));
+    page.see("h1", "Tutorial");
+    eventually(
+        "the tutorial's picture",
+        () -> page.find("main img").getDomProperty("naturalWidth"),
+        width -> !"0".equals(width));
   }
 
   @Test

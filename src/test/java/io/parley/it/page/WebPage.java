@@ -34,6 +34,16 @@ final class WebPage implements BeforeEachCallback, AfterEachCallback {
         .map(one => `${one.id}: ${one.nodes[0].html}`)));\
       """;
 
+  private static final String IN_SIGHT =
+      """
+      const all = [...document.querySelectorAll(arguments[0])];
+      return all.length > 0 && all.every(one => {
+        const {left, right, top, bottom} = one.getBoundingClientRect();
+        return [left + 4, right - 4]
+          .every(x => one.contains(document.elementFromPoint(x, (top + bottom) / 2)));
+      });\
+      """;
+
   /** All tests share one browser, because it takes longer to start than most of them. */
   private record SharedBrowser(NameProxy names, ChromeDriver driver, String blankTab)
       implements AutoCloseable {
@@ -116,9 +126,13 @@ final class WebPage implements BeforeEachCallback, AfterEachCallback {
   }
 
   void emulatePhone() {
+    emulateWindow(400, 800);
+  }
+
+  void emulateWindow(int width, int height) {
     browser.executeCdpCommand(
         "Emulation.setDeviceMetricsOverride",
-        Map.of("width", 400, "height", 800, "deviceScaleFactor", 1, "mobile", false));
+        Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
   }
 
   void emulateZone(String zone) {
@@ -127,6 +141,11 @@ final class WebPage implements BeforeEachCallback, AfterEachCallback {
 
   boolean fitsPhone() {
     return isTrue("document.documentElement.scrollWidth <= 400");
+  }
+
+  /** Whether there are such elements, and each can be clicked without scrolling. */
+  boolean isInSight(String selector) {
+    return Boolean.TRUE.equals(browser.executeScript(IN_SIGHT, selector));
   }
 
   private boolean isTrue(String expression) {
