@@ -3,26 +3,14 @@
 import {el} from '../dom.js';
 import {highlighted} from '../payload.js';
 import {table} from '../table.js';
-import {capitalised, count, number} from '../text.js';
+import {capitalised, number} from '../text.js';
 import {badge, panel} from '../ui.js';
-import {patched} from './questions.js';
+import {patched} from './options.js';
 
 /** @import {Column} from '../table.js' */
 /** @import {Options, Report, Sample} from './upload.js' */
 
 const MAX_CHARACTERS = 600;
-
-/**
- * Such as "4 rows: 3 new, 1 known".
- * @param {Report} report
- */
-export function countsOf(report) {
-  const labels = /** @type {const} */ ({new: 'new', known: 'known', changed: 'changed', repeated: 'repeated', erased: 'erased before', voided: 'voided before'});
-  const parts = Object.entries(labels)
-    .map(([name, label]) => ({label, rows: report[/** @type {keyof labels} */ (name)]}))
-    .filter(({rows}, i) => rows > 0 || i < 3);
-  return `${count(report.rows, 'row')}${report.compared ? `: ${parts.map(({rows, label}) => `${number(rows)} ${label}`).join(', ')}` : ''}`;
-}
 
 /** @type {(report: Report, options: Options, change: (options: Options) => void) => unknown} */
 export function preview({columns: stored, entries, format}, options, change) {
@@ -53,7 +41,8 @@ export function preview({columns: stored, entries, format}, options, change) {
     stacked: true,
     columns: [
       ['Place', one => `Line ${number(one.line)}`],
-      ...ifAny('ID', 'id'),
+      // An ID that is computed from the whole row tells the reader nothing.
+      ...(options.rowIds && !options.idField ? [] : ifAny('ID', 'id')),
       ...ifAny('Key', 'key'),
       ['Payload', ({json, text}) => el('code', {}, json === undefined ? text?.slice(0, MAX_CHARACTERS) : highlighted(json.slice(0, MAX_CHARACTERS))), 'fill'],
     ],

@@ -4,25 +4,25 @@ import {Refusal, get, path} from '../client.js';
 import {el} from '../dom.js';
 import {requireStreamName} from '../entry.js';
 import {matches} from '../patterns.js';
-import {capitalised, count, number, size} from '../text.js';
+import {count, number, size} from '../text.js';
 import {button, field, heading, hint, input, keyed, notice, toolbar} from '../ui.js';
 import {messageOf} from '../view.js';
 import {addressOf} from '../views/views/query.js';
 import {onFile} from './drop.js';
 import {historyPanel} from './history.js';
-import {countsOf, preview} from './preview.js';
-import {optionsPanel, questions} from './questions.js';
+import {optionsPanel, patched} from './options.js';
+import {countsOf, planPanel} from './plan.js';
+import {preview} from './preview.js';
+import {questions, warnings} from './questions.js';
+import {streamFor} from './stream-name.js';
+import {totalsOf} from './totals.js';
 import {sendFile, uploadOf} from './upload.js';
+import {wording} from './wording.js';
 
 /** @import {View} from '../view.js' */
 /** @import {Load} from './history.js' */
 /** @import {Options, Report, Upload} from './upload.js' */
-
-/**
- * Without dates and numbers, tomorrow's file has the name of today's.
- * @param {string} fileName
- */
-const streamFor = fileName => fileName.replace(/(\.\w+)+$/, '').normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase().match(/[a-z]+/g)?.join('-').slice(0, 60) ?? 'files';
+/** @import {Wording} from './wording.js' */
 
 /**
  * @param {View} view
@@ -95,8 +95,8 @@ export function loadScreen(view, stream) {
   async function openStream(signal) {
     const remembered = await readLoads(signal);
     isRemembered = Object.keys(remembered).length > 0;
-    // The answers about this file still hold for a stream that remembers none.
-    options = isRemembered ? remembered : options;
+    // How to read this file still holds for a stream that remembers nothing. What it does to another stream's rows does not.
+    options = isRemembered ? remembered : patched(options, {overlap: false, missing: false, replace: false, supersede: false, reload: false});
     await dryRun(signal);
   }
 
@@ -169,26 +169,24 @@ export function loadScreen(view, stream) {
     );
   }
 
-  /** What the file would do to the stream, and the button that does it. */
-  function verdict() {
-    if (busy) {
-      const total = busy.verb === 'Loading' && tried?.rows;
-      const rows = busy.rows === undefined ? '' : ` ${number(busy.rows)}${total ? ` of ${number(total)}` : ''} rows`;
-      return el('div', {class: 'gauge'}, `${busy.verb}…${rows}`, el('progress', {'aria-label': busy.verb, ...(total && {max: total, value: busy.rows ?? 0})}));
-    }
-    if (!tried || !upload) {
-      return button('Check again', () => run('Checking', dryRun));
-    }
+  /**
+   * What the file would do to the stream, and the button that does it.
+   * @param {Wording} words
+   */
+  function plan(words) {
     const file = upload;
-    const open = tried.problems.length;
-    const isIdle = tried.compared && tried.new + tried.changed === 0 && !tried.superseded;
-    const voids = tried.superseded ? ` This voids ${count(tried.superseded, 'entry', 'entries')} of the earlier load.` : '';
-    const advice = open > 0 ? `${count(open, 'problem needs', 'problems need')} an answer first.` : isIdle ? `There is nothing to add to ${stream}.` : `Ready to load into ${stream}.${voids}`;
-    return [el('div', {}, el('strong', {}, open > 0 && tried.rows === 0 ? 'No row can be read yet' : countsOf(tried)), hint(advice)), button('Load', () => load(file), {class: 'primary', disabled: open > 0 || isIdle})];
+    if (tried && file && !busy) {
+      const asked = questions(tried, {options, change, words, mayCorrect: view.user.may('parley-corrector')});
+      return planPanel(tried, {stream, options, load: () => load(file)}, asked);
+    }
+    const total = busy?.verb === 'Loading' && tried?.rows;
+    const rows = busy?.rows === undefined ? '' : ` ${number(busy.rows)}${total ? ` of ${number(total)}` : ''} rows`;
+    const gauge = busy && el('div', {class: 'gauge'}, `${busy.verb}…${rows}`, el('progress', {'aria-label': busy.verb, ...(total && {max: total, value: busy.rows ?? 0})}));
+    return el('div', {class: 'panel', 'data-key': '/plan'}, el('div', {class: 'load-verdict', role: 'status', 'data-key': '/verdict'}, gauge ?? button('Check again', () => run('Checking', dryRun))));
   }
 
-  /** @param {NonNullable<typeof loaded>} result */
-  function outcome({report, views}) {
+  /** @type {(result: NonNullable<typeof loaded>, words: Wording) => HTMLElement} */
+  function outcome({report, views}, words) {
     const columns = tried?.columns ?? [];
     const propose = () => (location.hash = addressOf({show: 'proposal', stream}));
     const next = toolbar(
@@ -196,8 +194,11 @@ export function loadScreen(view, stream) {
       views.map(name => el('a', {href: addressOf({view: name})}, `Open the view ${name}`)),
       el('a', {href: `#streams?${new URLSearchParams({stream})}`}, 'See the entries'),
     );
-    const left = report.problems.map(problem => el('p', {}, capitalised(problem.message)));
-    return keyed('/loaded', notice(left.length > 0 ? 'warning' : 'good', el('div', {class: 'load-note'}, el('strong', {}, `Loaded into ${stream}`), el('p', {}, countsOf(report), report.superseded ? `. Voided ${count(report.superseded, 'entry', 'entries')} of the earlier load.` : ''), left, next)));
+    const unseen = report.warnings.filter(one => !tried?.warnings.some(seen => seen.message === one.message));
+    const left = [...report.problems, ...unseen].map(one => el('p', {}, words.of({...one, choices: []})));
+    const voided = report.superseded ? `. Voided ${count(report.superseded, 'entry', 'entries')} of earlier loads.` : '';
+    const content = [el('strong', {}, `Loaded into ${stream}`), el('p', {}, countsOf(report), voided), totalsOf(report.totals), left, next];
+    return keyed('/loaded', notice(left.length > 0 ? 'warning' : 'good', el('div', {class: 'load-note'}, content)));
   }
 
   /** @param {string} name */
@@ -210,24 +211,25 @@ export function loadScreen(view, stream) {
   function idProposal(ids) {
     const again = loads.length > 0 ? ' Load the earlier files again with the same ID first.' : '';
     const text = `If your exports may overlap, identify each row by ${ids.idField}. It then counts once, even if a later export changes it.${again}`;
-    return keyed('/ids', notice(options.rowIds ? 'warning' : 'info', el('div', {class: 'load-note'}, el('p', {}, text), toolbar(button(`Use ${ids.idField} as the ID`, () => change({...options, idField: ids.idField, rowIds: ids.rowIds}))))));
+    return keyed('/ids', notice('info', el('div', {class: 'load-note'}, el('p', {}, text), toolbar(button(`Use ${ids.idField} as the ID`, () => change({...options, idField: ids.idField, rowIds: ids.rowIds}))))));
   }
 
   function draw() {
     const isAsking = upload && !loaded && busy?.verb !== 'Loading';
     const columns = tried?.columns.map(column => column.name) ?? [];
+    const words = wording(stream, loads);
     view.show(
       heading('Load a file', 'Each row becomes an entry of a stream', el('a', {href: '#streams'}, 'All streams')),
       source(),
-      failure && keyed('/failure', notice('bad', capitalised(failure))),
-      loaded ? outcome(loaded) : (upload || busy) && el('div', {class: 'panel load-verdict', role: 'status', 'data-key': '/verdict'}, verdict()),
+      failure && keyed('/failure', notice('bad', words.of({message: failure}))),
+      loaded ? outcome(loaded, words) : (upload || busy) && plan(words),
       isAsking &&
         el(
           'div',
           {class: 'stack', 'data-key': '/dry-run'},
-          tried && questions(tried, options, change, view.user.may('parley-corrector')),
+          tried && warnings(tried, {options, change, words, mayCorrect: view.user.may('parley-corrector')}),
           tried?.proposedIds && idProposal(tried.proposedIds),
-          optionsPanel({options, columns, adding, isRemembered}, change, add),
+          optionsPanel({options, columns, adding, isRemembered, fileOf: words.fileOf}, change, add),
           tried && preview(tried, options, change),
         ),
       historyPanel(view, stream, loads, () => run('Checking', signal => readLoads(signal).then(() => dryRun(signal))), isAsking ? supersede => change({...options, supersede}) : undefined),

@@ -4,11 +4,14 @@ import {Refusal, Silence, call, path} from '../client.js';
 import {size} from '../text.js';
 
 /** @typedef {Record<string, string | number | boolean | string[]>} Options the flags of `parley append`, in camel case */
-/** @typedef {{message: string, count: number, column?: string, option?: string, choices: {label: string, options: Options}[]}} Problem */
+/** @typedef {{column: string, before: string, after: string, unit?: string}} Total a column's sum in the whole stream */
+/** @typedef {{label: string, options: Options, totals?: Total[]}} Choice */
+/** @typedef {{message: string, text?: string, count: number, column?: string, option?: string, choices: Choice[]}} Problem `text` is the message without flags */
 /** @typedef {{name: string, kind: string, empty: number, example: string}} ColumnKind */
 /** @typedef {{line: number, id?: string, key?: string, json?: string, text?: string}} Sample */
 /** @typedef {Record<'rows' | 'new' | 'known' | 'changed' | 'repeated' | 'erased' | 'voided', number>} Counts */
-/** @typedef {Counts & {format: string, compared: boolean, entries: Sample[], columns: ColumnKind[], problems: Problem[], warnings: Problem[], load?: string, superseded?: number, proposedIds?: Options}} Report */
+/** @typedef {{missing?: number, missingRows?: {file: string, json: string}[], totals?: Total[]}} Plan nodes of earlier releases send none of it */
+/** @typedef {Counts & Plan & {format: string, compared: boolean, entries: Sample[], columns: ColumnKind[], problems: Problem[], warnings: Problem[], load?: string, superseded?: number, proposedIds?: Options}} Report */
 /** @typedef {{name: string, size: number, body: Blob}} Upload */
 
 /** These are the node's limits. A server may refuse a larger body without saying why. */

@@ -4,6 +4,7 @@ import static io.parley.it.page.WebPage.keyed;
 import static io.parley.it.support.Eventually.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.parley.it.Tier;
 import io.parley.it.api.ApiTest;
@@ -145,6 +146,22 @@ class PageCorrectionsIT extends ApiTest {
     page.press("Load");
     page.see("Voided 4 entries");
     page.see(keyed("Loads"), "Superseded");
+  }
+
+  @Test
+  void theRowsThatTwoExportsShareCountOnce() throws IOException {
+    Path exports = Path.of("src/test/resources/exports/small");
+    page.logIn(server);
+    page.browser()
+        .executeScript(DROP, "hours-1.csv", Files.readString(exports.resolve("hours-1.csv")));
+    page.press("Load");
+    page.see("Loaded into hours");
+    page.browser()
+        .executeScript(DROP, "hours-2.csv", Files.readString(exports.resolve("hours-2.csv")));
+    page.see(keyed("/verdict"), "3 rows: 1 new, 2 known");
+    page.see(keyed("Missing rows"), "Birch");
+    page.see(keyed("/plan"), "8.25 hours");
+    assertFalse(page.text("main").matches("(?s).*(--[a-z]|[0-9a-f]{16}).*"), page.text("main"));
   }
 
   private void closeTheMonth(String button, String statement) {
