@@ -29,14 +29,15 @@ export function historyPanel(view, stream, loads, onUndone, supersede) {
       field('Reason', input('reason', {maxlength: 200}), 'Readers see it with your name.'),
     ];
     view.dialog({title: `Undo ${file}`, verb: 'Undo load', danger: true, content}, async form => {
-      const {voided, overlapping, reused, superseded = []} = await send('POST', path('streams', stream, 'loads', 'undo'), {load, reason: String(form.get('reason')).trim()}).catch(cause => {
+      const {voided, overlapping, reused, superseded = [], kept = 0, keptBy = []} = await send('POST', path('streams', stream, 'loads', 'undo'), {load, reason: String(form.get('reason')).trim()}).catch(cause => {
         throw new Error(words.of({message: messageOf(cause)}), {cause});
       });
       onUndone();
       const advice = overlapping.length > 0 ? ` Later files may have some of these rows too. To keep those rows, load ${overlapping.map(words.fileOf).join(', ')} again.` : '';
       const rivals = reused > 0 ? ` ${reused} of them used the ID of an old entry. Where both have the same time, a view voids both. Replace the old entry to bring it back.` : '';
       const back = superseded.length > 0 ? ` ${superseded.map(words.fileOf).join(', ')} stays superseded. To bring its rows back, choose that file, and then Replace with this file beside the undone load.` : '';
-      return `Voided ${count(voided, 'entry', 'entries')}.${advice}${rivals}${back}`;
+      const shared = kept > 0 ? ` Kept ${count(kept, 'entry', 'entries')} that other files have too: ${keptBy.map(words.fileOf).join(', ')}.` : '';
+      return `Voided ${count(voided, 'entry', 'entries')}.${shared}${advice}${rivals}${back}`;
     });
   }
 

@@ -4,11 +4,11 @@ import {el} from '../dom.js';
 import {table} from '../table.js';
 import {count, number} from '../text.js';
 import {button, hint} from '../ui.js';
-import {isQuestion} from './questions.js';
+import {isQuestion, isRemark} from './questions.js';
 import {totalsOf} from './totals.js';
 
 /** @import {Column} from '../table.js' */
-/** @import {Options, Report} from './upload.js' */
+/** @import {Report} from './upload.js' */
 
 const MAX_CHARACTERS = 80;
 
@@ -25,11 +25,9 @@ export function countsOf(report) {
   return `${count(report.rows, 'row')}${report.compared ? `: ${parts.map(({rows, label}) => `${number(rows)} ${label}`).join(', ')}` : ''}${missing}`;
 }
 
-/** @type {(report: Report, options: Options) => number} How many entries the load voids. */
-const voidsOf = ({superseded, missing = 0}, options) => superseded || (options.missing === 'void' ? missing : 0);
-
-/** @type {(report: Report, stream: string, voids: number) => {advice: string, canLoad: boolean}} */
-function verdictOf(report, stream, voids) {
+/** @type {(report: Report, stream: string) => {advice: string, canLoad: boolean}} */
+function verdictOf(report, stream) {
+  const voids = report.superseded ?? 0;
   if (report.problems.length > 0) {
     return {advice: report.problems.some(isQuestion) ? 'Answer the question below first.' : 'This file cannot be loaded as it is.', canLoad: false};
   }
@@ -37,7 +35,8 @@ function verdictOf(report, stream, voids) {
     return {advice: `There is nothing to add to ${stream}.`, canLoad: false};
   }
   // Any warning may mean a wrong total, such as rows that count twice.
-  const start = report.warnings.length > 0 ? `Read the ${report.warnings.length > 1 ? 'warnings' : 'warning'} below before you load into` : 'Ready to load into';
+  const warnings = report.warnings.filter(one => !isRemark(one)).length;
+  const start = warnings > 0 ? `Read the ${warnings > 1 ? 'warnings' : 'warning'} below before you load into` : 'Ready to load into';
   return {advice: `${start} ${stream}.${voids > 0 ? ` This voids ${count(voids, 'entry', 'entries')} of earlier loads.` : ''}`, canLoad: true};
 }
 
@@ -64,12 +63,12 @@ function missingRows({missing = 0, missingRows: found = []}) {
   return rows.length > 0 && el('div', {}, el('h2', {}, title), examples);
 }
 
-/** @type {(report: Report, context: {stream: string, options: Options, load: () => void}, questions: HTMLElement[]) => HTMLElement} */
-export function planPanel(report, {stream, options, load}, questions) {
+/** @type {(report: Report, stream: string, notes: HTMLElement[], load: () => void) => HTMLElement} */
+export function planPanel(report, stream, notes, load) {
   const isDecided = report.problems.length === 0;
-  const {advice, canLoad} = verdictOf(report, stream, voidsOf(report, options));
+  const {advice, canLoad} = verdictOf(report, stream);
   const summary = el('div', {}, el('strong', {}, !isDecided && report.rows === 0 ? 'No row can be read yet' : countsOf(report)), hint(advice));
-  const details = [totalsOf(report.totals, isDecided), ...questions, missingRows(report)].filter(Boolean);
+  const details = [totalsOf(report.totals, isDecided), ...notes, missingRows(report)].filter(Boolean);
   return el(
     'div',
     {class: 'panel', 'data-key': '/plan'},

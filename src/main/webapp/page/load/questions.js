@@ -15,6 +15,12 @@ import {totalAfter} from './totals.js';
 /** @param {Problem} problem */
 export const isQuestion = ({choices, option = ''}) => choices.length > 0 || option in OPTIONS;
 
+/**
+ * It only tells that rows were recognised, which needs no attention.
+ * @param {Problem} warning
+ */
+export const isRemark = ({code}) => code === 'overlap-known';
+
 /** @param {Choice} choice */
 const corrects = ({options}) => Boolean(options.replace || options.supersede || options.reload) || options.missing === 'void';
 
@@ -50,17 +56,18 @@ function note(tone, title, problem, context, ...more) {
 }
 
 /**
- * The first question alone, because its answer often settles the other problems. Without a question, the faults that stop the load.
+ * The first question alone, because its answer often settles the other problems and changes the warnings. Without a question, the
+ * faults that stop the load, and the warnings.
  * @type {(report: Report, context: Context) => HTMLElement[]}
  */
-export function questions({problems}, context) {
-  const first = problems.find(isQuestion);
-  const later = problems.length > 1 && hint(`${count(problems.length - 1, 'more problem')} may remain after this answer.`);
-  return first ? [note('info', 'Question', first, context, later)] : problems.map(one => note('bad', 'Cannot be loaded', one, context));
+export function notes({problems, warnings}, context) {
+  const question = problems.find(isQuestion);
+  if (question) {
+    return [note('info', 'Question', question, context, problems.length > 1 && hint(`${count(problems.length - 1, 'more problem')} may remain after this answer.`))];
+  }
+  return [
+    ...warnings.filter(isRemark).map(({message, text = message}) => hint(context.words.of({message: text}))),
+    ...problems.map(one => note('bad', 'Cannot be loaded', one, context)),
+    ...warnings.filter(one => !isRemark(one)).map(one => note('warning', 'Worth a look', one, context)),
+  ];
 }
-
-/**
- * They wait until no question is open, because an answer may change them.
- * @type {(report: Report, context: Context) => HTMLElement[]}
- */
-export const warnings = (report, context) => (report.problems.some(isQuestion) ? [] : report.warnings.map(one => note('warning', 'Worth a look', one, context)));

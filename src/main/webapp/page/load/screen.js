@@ -13,7 +13,7 @@ import {historyPanel} from './history.js';
 import {optionsPanel, patched} from './options.js';
 import {countsOf, planPanel} from './plan.js';
 import {preview} from './preview.js';
-import {questions, warnings} from './questions.js';
+import {notes} from './questions.js';
 import {streamFor} from './stream-name.js';
 import {totalsOf} from './totals.js';
 import {sendFile, uploadOf} from './upload.js';
@@ -95,8 +95,8 @@ export function loadScreen(view, stream) {
   async function openStream(signal) {
     const remembered = await readLoads(signal);
     isRemembered = Object.keys(remembered).length > 0;
-    // How to read this file still holds for a stream that remembers nothing. What it does to another stream's rows does not.
-    options = isRemembered ? remembered : patched(options, {overlap: false, missing: false, replace: false, supersede: false, reload: false});
+    // How to read this file still holds for a stream that remembers nothing. Answers about earlier rows never carry over.
+    options = patched(isRemembered ? remembered : options, {overlap: false, missing: false, replace: false, unmatchedRows: false, supersede: false, reload: false, force: false});
     await dryRun(signal);
   }
 
@@ -176,8 +176,8 @@ export function loadScreen(view, stream) {
   function plan(words) {
     const file = upload;
     if (tried && file && !busy) {
-      const asked = questions(tried, {options, change, words, mayCorrect: view.user.may('parley-corrector')});
-      return planPanel(tried, {stream, options, load: () => load(file)}, asked);
+      const said = notes(tried, {options, change, words, mayCorrect: view.user.may('parley-corrector')});
+      return planPanel(tried, stream, said, () => load(file));
     }
     const total = busy?.verb === 'Loading' && tried?.rows;
     const rows = busy?.rows === undefined ? '' : ` ${number(busy.rows)}${total ? ` of ${number(total)}` : ''} rows`;
@@ -210,7 +210,7 @@ export function loadScreen(view, stream) {
   /** @param {Options} ids */
   function idProposal(ids) {
     const again = loads.length > 0 ? ' Load the earlier files again with the same ID first.' : '';
-    const text = `If your exports may overlap, identify each row by ${ids.idField}. It then counts once, even if a later export changes it.${again}`;
+    const text = `If a later export may change rows, identify each row by ${ids.idField}. A changed row can then replace its old version.${again}`;
     return keyed('/ids', notice('info', el('div', {class: 'load-note'}, el('p', {}, text), toolbar(button(`Use ${ids.idField} as the ID`, () => change({...options, idField: ids.idField, rowIds: ids.rowIds}))))));
   }
 
@@ -227,12 +227,11 @@ export function loadScreen(view, stream) {
         el(
           'div',
           {class: 'stack', 'data-key': '/dry-run'},
-          tried && warnings(tried, {options, change, words, mayCorrect: view.user.may('parley-corrector')}),
           tried?.proposedIds && idProposal(tried.proposedIds),
           optionsPanel({options, columns, adding, isRemembered, fileOf: words.fileOf}, change, add),
           tried && preview(tried, options, change),
         ),
-      historyPanel(view, stream, loads, () => run('Checking', signal => readLoads(signal).then(() => dryRun(signal))), isAsking ? supersede => change({...options, supersede}) : undefined),
+      historyPanel(view, stream, loads, () => run('Checking', signal => readLoads(signal).then(() => dryRun(signal))), isAsking ? supersede => change(patched(options, {supersede, missing: false})) : undefined),
     );
   }
 

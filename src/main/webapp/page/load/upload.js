@@ -6,7 +6,7 @@ import {size} from '../text.js';
 /** @typedef {Record<string, string | number | boolean | string[]>} Options the flags of `parley append`, in camel case */
 /** @typedef {{column: string, before: string, after: string, unit?: string}} Total a column's sum in the whole stream */
 /** @typedef {{label: string, options: Options, totals?: Total[]}} Choice */
-/** @typedef {{message: string, text?: string, count: number, column?: string, option?: string, choices: Choice[]}} Problem `text` is the message without flags */
+/** @typedef {{message: string, code?: string, text?: string, count: number, column?: string, option?: string, choices: Choice[]}} Problem `text` is the message without flags */
 /** @typedef {{name: string, kind: string, empty: number, example: string}} ColumnKind */
 /** @typedef {{line: number, id?: string, key?: string, json?: string, text?: string}} Sample */
 /** @typedef {Record<'rows' | 'new' | 'known' | 'changed' | 'repeated' | 'erased' | 'voided', number>} Counts */

@@ -1,9 +1,9 @@
 /**
  * The node's messages in the page's terms. They are written for the command, so they advise its flags and name files by their sources.
  *
- * A problem's `text` has no flags, and is preferred. Otherwise, advice about flags is left out where buttons take its place. Where there
- * are none, each flag becomes the label of its control. What stands in double quotes comes from the file, and is neither a flag nor
- * the end of a sentence.
+ * Where buttons give the next step, a problem's `text` is shown, or else its message without the advice about flags. Where there are
+ * none, the advice stays, and each flag becomes the label of its control. What stands in double quotes comes from the file, and is
+ * neither a flag nor the end of a sentence.
  */
 
 import {capitalised} from '../text.js';
@@ -56,6 +56,7 @@ function withoutFlags(text, hasButtons) {
     .filter((part, i) => i === 0 || isUseful(part))
     .join(' ')
     .replace(/; (?=[A-Z][a-z])/g, '. ')
+    .replace(/give --undo (.+)/, 'press “Undo” beside $1')
     .replace(USE, labelled);
 }
 
@@ -72,7 +73,7 @@ export function wording(stream, loads) {
   function withFileNames(text) {
     const prefix = stream.replace(/\W/g, '\\$&');
     const source = new RegExp(`(?:(?:the )?source )?(?:"(${prefix}:[^"]+)"|(?<![\\w.-])(${prefix}:\\S*[^\\s.,;:)]))`, 'g');
-    const named = text.replace(/(?<=is new), as source "[^"]*"/, '').replace(source, (_, quoted, bare) => fileOf(quoted ?? bare));
+    const named = text.replace(/(?<=is new,|is loaded) as source "[^"]*"/, ' as another file').replace(source, (_, quoted, bare) => fileOf(quoted ?? bare));
     return named.replaceAll(`load ${UNKNOWN}`, `load of ${UNKNOWN}`);
   }
 
@@ -80,7 +81,9 @@ export function wording(stream, loads) {
   function of({message, text = message, choices = []}) {
     /** @type {string[]} */
     const quotes = [];
-    const masked = withFileNames(text).replace(QUOTED, quote => `\uE000${quotes.push(quote) - 1}\uE001`);
+    // The plan lists the missing rows itself, and a question comes before anything is stored.
+    const chosen = choices.length > 0 ? text.replace(/, such as .*(?=\. The missing rows)/s, '').replace(/(?<=[.?]) Nothing was appended(\.|$)/, '') : message;
+    const masked = withFileNames(chosen).replace(QUOTED, quote => `\uE000${quotes.push(quote) - 1}\uE001`);
     const plain = withoutFlags(masked.replace(/got (.+), want its format/, '$1 needs a format'), choices.length > 0);
     // A file's name keeps its spelling.
     return (/^\S+\.\w/.test(plain) ? plain : capitalised(plain)).replace(HIDDEN, (/** @type {string} */ all, /** @type {number} */ index) => quotes[index] ?? all).replace(/;$|(?<![.?])$/, '.');

@@ -67,7 +67,7 @@ class LoadPageTest {
         true,
         """
         %s,%s,'problems':[{'count':1,'option':'missing','message':'add --missing keep',
-          'text':'this file lacks 1 row of hours-1.csv','choices':[
+          'text':'this file lacks 1 row of hours-1.csv. Nothing was appended','choices':[
            {'label':'Keep it','options':{'missing':'keep'},%s},
            {'label':'Void it','options':{'missing':'void'},%s}]}]
         """
@@ -76,7 +76,9 @@ class LoadPageTest {
     String voiding =
         counts
             + """
-            ,'totals':[{'column':'Duration','before':'26100','after':'23400','unit':'seconds'},
+            ,'superseded':1,'warnings':[{'count':1,'choices':[],'code':'overlap-known',
+              'message':'they count once. Or add --overlap separate','text':'they count once'}],
+             'totals':[{'column':'Duration','before':'26100','after':'23400','unit':'seconds'},
                        {'column':'Сумма','before':'1870','after':'1833.6'}]
             """;
     reply("{'missing':'void'}", true, voiding);
@@ -84,7 +86,7 @@ class LoadPageTest {
     open("'parley-admin','parley-writer','parley-corrector'");
 
     page.see(PLAN, "3 rows: 0 new, 3 known, 0 changed · 1 earlier row missing");
-    page.see(PLAN + " .notice.info", "This file lacks 1 row of hours-1.csv.");
+    page.seeMatch(PLAN + " .notice.info", ".*This file lacks 1 row of hours-1.csv.\\s+Keep it.*");
     page.seeMatch(
         ".load-answers", "Keep it\\s+Duration: 7.25 hours.*Void it\\s+Duration: 6.50 hours.*");
     page.seeMatch(keyed("Missing rows"), ".*Client\\s+Rate\\s+hours-1.csv\\s+Birch\\s+10.50.*");
@@ -95,6 +97,7 @@ class LoadPageTest {
 
     page.press("Void it");
     page.see(PLAN, "Ready to load into hours. This voids 1 entry");
+    page.see(PLAN, "They count once.");
     page.see(PLAN, "7.25 before → 6.50 hours after");
     page.seeMatch(PLAN, ".*Сумма.*1,870.00 before → 1,833.60 after.*");
     page.see(keyed("Options"), "Rows missing from this file: Void them");
@@ -170,6 +173,8 @@ class LoadPageTest {
     it is erased. Add --removed-rows restore | It is erased. Add the option “Erased or voided rows: Store them again”.
     give --columns and --header-line 1 | Give the option “Names of the columns” and the option “Line of the header: 1”.
     line 4 is cut. To avoid this, add --growing | Line 4 is cut.
+    it differs, so it is loaded as source "hours:a.csv#2" | It differs, so it is loaded as another file.
+    to undo it, give --undo hours:may.csv@1 | To undo it, press “Undo” beside may.csv.
     it continues source "hours:may.csv#2" | It continues may.csv.
     the load hours:#fedcba9876543210@3 continues it | The load of an earlier file continues it.
     """

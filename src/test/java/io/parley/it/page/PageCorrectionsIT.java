@@ -160,8 +160,13 @@ class PageCorrectionsIT extends ApiTest {
         .executeScript(DROP, "hours-2.csv", Files.readString(exports.resolve("hours-2.csv")));
     page.see(keyed("/verdict"), "3 rows: 1 new, 2 known");
     page.see(keyed("Missing rows"), "Birch");
-    page.see(keyed("/plan"), "8.25 hours");
+    page.see(keyed("/plan"), "7.25 before → 8.25 hours after");
+    page.seeMatch(".load-answers", "Keep.*8.25 hours.*Void.*7.50 hours.*");
     assertFalse(page.text("main").matches("(?s).*(--[a-z]|[0-9a-f]{16}).*"), page.text("main"));
+    page.press("Void the missing rows");
+    page.see(keyed("/verdict"), "Ready to load into hours. This voids 1 entry");
+    page.press("Load");
+    page.seeMatch(keyed("/loaded"), ".*1 new, 2 known.*Voided 1 entry.*7.50 hours after.*");
   }
 
   private void closeTheMonth(String button, String statement) {
