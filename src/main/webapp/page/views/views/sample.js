@@ -157,7 +157,7 @@ export function jsonIn({json, text}) {
  * A path goes on within a text that holds an object or an array.
  * @param {unknown} value
  */
-const decoded = value => (typeof value === 'string' && /^\s*[{[]/.test(value) ? (jsonIn({text: value}) ?? value) : value);
+export const decoded = value => (typeof value === 'string' && /^\s*[{[]/.test(value) ? (jsonIn({text: value}) ?? value) : value);
 
 /**
  * An array of plain values is one leaf, because a field matches each of its elements.

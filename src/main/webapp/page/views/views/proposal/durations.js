@@ -25,7 +25,9 @@ export function durationOf({name, term, texts, values}, {suffix, pattern, like, 
   const parts = [`case when ${fits} then ${first} else 'the duration ' || ${term} end`, ...rest];
   const secondsOf = (/** @type {string} */ text) => text.split(':').map(part => asDecimal(part) ?? integer(0)).reduce((all, {units, scale}, i) => sum(all, {units: units * BigInt(factors[i]), scale}), integer(0));
   const numbers = texts.map(text => (pattern.test(text.trim()) ? secondsOf(text) : text ? undefined : null));
-  return {name: name + suffix, term: parts.map((part, i) => `${part} * ${factors[i]}`).join(' + '), texts, values, numbers, isDuration: true};
+  const added = (/** @type {string[]} */ terms) => terms.map((part, i) => `${part} * ${factors[i]}`).join(' + ');
+  const duration = {fits, digits: `replace(${term}, ':', '')`, seconds: added([first, ...rest]), isAmbiguous: suffix !== ''};
+  return {name: name + suffix, term: added(parts), texts, values, numbers, isDuration: true, duration};
 }
 
 /** @param {string} value the name of a sum of seconds */

@@ -10,15 +10,20 @@ import {draftOf, nameFor} from '../draft.js';
 import {saveView} from '../editor.js';
 import {ALL_TIME, addressOf} from '../query.js';
 import {addDays, rangeName} from '../times.js';
-import {COMBINATIONS, adder, amountOf, daysOf, definitionOf, signsOf, tickedRows, windowFor} from './answers.js';
+import {COMBINATIONS, adder, amountOf, canCombine, daysOf, signsOf, tickedRows, windowFor} from './answers.js';
 import {mostly, ranked, readColumns} from './columns.js';
+import {definitionOf} from './definition.js';
 import {hoursFormula} from './durations.js';
+import {extrasAmong, isTicked, totalOf} from './extras.js';
+import {linesOf, ordersOf, usesAny} from './lines.js';
+import {hasFractions, isMoney, isQuantity, likeness, unitIn, whyNoSum} from './meanings.js';
 import {timesAmong} from './times.js';
 
 /** @import {View} from '../../../view.js' */
 /** @import {Draft} from '../draft.js' */
 /** @import {Answers} from './answers.js' */
 /** @import {Amount, Column, Sheet} from './columns.js' */
+/** @import {Extra} from './extras.js' */
 /** @import {Time} from './times.js' */
 
 const SHOWN = 6;
@@ -27,17 +32,17 @@ const SHOWN = 6;
 const PERSON = /customer|client|account|tenant|user|\bactor|mail|kunde/i;
 const TIME_OR_MONEY = /^(\d{4}-\d\d(-\d\d|$)|\d+([-/.])\d\d?\3\d+( |$)|\d+:\d\d|-?\d*[.,]\d+$)/;
 
-/** @type {(one: string, other: string) => number} how well the first name fits the second, as Presentment Currency fits Presentment Amount */
-const likeness = (one, other) => (one.match(/\p{Lu}?\p{Ll}+|\p{Lu}+/gu) ?? []).reduce((all, word) => all + (other.toLowerCase().includes(word.toLowerCase()) ? 3 : -1), 0);
-
 /** @param {string[]} values */
 const examples = values => values.slice(0, 3).map(text => (text.length > 40 ? `${text.slice(0, 40)}…` : text)).join(' · ');
 
-/** @param {ReturnType<ReturnType<typeof adder>>} outcome */
-const figures = ({total, rejected, empty, mayMix}) => [el('strong', {}, total), mayMix && el('small', {}, 'May mix currencies'), empty > 0 && el('small', {}, `${count(empty, 'row')} without an amount`), rejected > 0 && badge('warning', `Rejects ${count(rejected, 'row')}`)];
+/** @param {ReturnType<ReturnType<typeof adder>> & {repeats?: boolean}} outcome */
+const figures = ({total, rejected, empty, mayMix, repeats}) => [el('strong', {}, total), repeats && badge('warning', 'Counts an order once for each line'), mayMix && el('small', {}, 'May mix currencies'), empty > 0 && el('small', {}, `${count(empty, 'row')} without an amount`), rejected > 0 && badge('warning', `Rejects ${count(rejected, 'row')}`)];
 
 /** @type {(control: object, label: string, note: string, result: unknown) => HTMLElement} */
 const option = (control, label, note, result) => el('label', {class: 'candidate', 'data-key': label}, el('input', control), el('span', {}, label, el('small', {}, note)), el('span', {}, result));
+
+/** @type {(key: string, content: unknown) => HTMLElement} */
+const form = (key, content) => keyed(key, el('div', {class: 'form fields editor'}, content));
 
 /** @type {(tab: View, stream: string) => Promise<void>} */
 export async function proposal(tab, stream) {
@@ -54,15 +59,24 @@ export async function proposal(tab, stream) {
 
 /** @type {(tab: View, head: () => HTMLElement, stream: string, sheet: Sheet) => void} */
 function ask(tab, head, stream, sheet) {
-  const {amounts, currencies, columns, keys, states} = sheet;
+  const {currencies, columns, keys, states} = sheet;
   const times = timesAmong(columns);
-  const numeric = amounts.filter(one => !one.isDuration);
+  const orders = ordersOf(sheet, times);
+  const extrasFor = extrasAmong(sheet, orders);
+  const numeric = sheet.amounts.filter(one => !one.isDuration);
+  const amounts = ranked(sheet.amounts, one => !one.isElement && !orders.repeated.includes(one) && !(!one.isDuration && whyNoSum(one, numeric)));
   const isNobody = (/** @type {Column} */ one) => mostly(one, text => TIME_OR_MONEY.test(text)) || [...times, ...currencies].some(other => other.path === one.path);
   const customers = [keys, ...ranked(columns, one => Number(PERSON.test(one.name)) - 2 * Number(isNobody(one)))].filter(one => one.values.length > 0);
   const signs = states.filter(one => one.values.length <= SHOWN).flatMap(signsOf);
   const withTime = (/** @type {Time} */ time) => ({time, isUtc: time.saysUtc || undefined});
   // These answers hold for one amount only, so another amount opens them again.
   const aboutAmount = {operands: [], inCents: false, unit: '', currency: new Set(currencies.flatMap(one => one.values)).size > 1 ? undefined : (currencies[0] ?? null)};
+
+  /** @param {Amount} one cups are no dollars, although their row has a currency */
+  function withAmount(one) {
+    const isOther = one.isDuration || isQuantity(one) || (!isMoney(one) && !hasFractions(one) && numeric.some(isMoney));
+    return {amount: one, ...aboutAmount, unit: unitIn(one), ...((isOther || unitIn(one)) && {currency: null})};
+  }
 
   /** @type {Answers} Even a single column of numbers is no clear amount, because it may be a version or an id. */
   const answers = {
@@ -73,6 +87,10 @@ function ask(tab, head, stream, sheet) {
     customer: keys.texts.includes('') ? undefined : keys,
     rows: states.length > 0 ? undefined : 'all',
     unticked: new Map(),
+    extras: new Map(),
+    // A customer cannot check this count in a supplement, whose file would be only partly verified.
+    countsOrders: false,
+    units: new Map(),
   };
   let name = stream;
 
@@ -86,7 +104,7 @@ function ask(tab, head, stream, sheet) {
   }
 
   /** @param {Answers} given */
-  const total = given => adder(sheet, given)(tickedRows(sheet, given));
+  const total = given => ({...adder(sheet, given)(tickedRows(sheet, given)), repeats: usesAny(orders.repeated, given)});
 
   /** @type {(changes: Partial<Answers>, label: string, note?: string, result?: (given: Answers) => unknown) => HTMLElement} the first change is the answer */
   function choice(changes, label, note = '', result = (/** @type {Answers} */ given) => figures(total(given))) {
@@ -95,11 +113,11 @@ function ask(tab, head, stream, sheet) {
     return option({type: 'radio', name, checked, onchange: () => change(answers, changes)}, label, note, result(checked ? answers : {...answers, ...changes}));
   }
 
-  /** @type {<T extends Column>(title: string, description: string, candidates: T[], render: (column: T) => unknown, ...others: unknown[]) => HTMLElement} */
+  /** @type {<T extends {name: string, values?: string[], isChosen?: boolean}>(title: string, description: string, candidates: T[], render: (column: T) => unknown, ...others: unknown[]) => HTMLElement} */
   function question(title, description, candidates, render, ...others) {
     const list = (lists[title] ??= {});
-    const found = candidates.filter(one => `${one.name} ${one.values.slice(0, 30).join(' ')}`.toLowerCase().includes(list.search ?? ''));
-    const shown = found.filter((one, i) => list.showsAll || i < SHOWN || Object.values(answers).includes(one) || answers.unticked.has(one));
+    const found = candidates.filter(one => `${one.name} ${one.values?.slice(0, 30).join(' ')}`.toLowerCase().includes(list.search ?? ''));
+    const shown = found.filter((one, i) => list.showsAll || i < SHOWN || one.isChosen || [...Object.values(answers), ...answers.unticked.keys()].some(chosen => Object.is(chosen, one)));
     const tools = candidates.length > SHOWN && filter('Column or value', text => change(list, {search: text.trim().toLowerCase()}));
     const more = found.length > SHOWN && footer(button(list.showsAll ? 'Show fewer columns' : `Show all ${found.length} columns`, () => change(list, {showsAll: !list.showsAll})));
     return panel({title, description, tools}, el('div', {class: 'candidates', role: 'group', 'aria-label': title}, shown.map(render), more, others));
@@ -148,8 +166,36 @@ function ask(tab, head, stream, sheet) {
     return el('div', {class: 'ticks', role: 'group', 'aria-label': column.name, 'data-key': column.path}, toolbar(el('h3', {}, column.name), boxes.length > 3 && button('Invert', () => toggle(column.values))), boxes);
   }
 
+  /** @param {Extra[]} extras */
+  const defined = (extras = extrasFor(answers)) => definitionOf(stream, sheet, answers, extras.filter(one => isTicked(one, answers)), orders);
+
+  function otherTotals() {
+    const extras = extrasFor(answers);
+    const [{leftOut}, {counted}] = [defined(extras), total(answers)];
+    const units = extras.filter(one => isTicked(one, answers) && !leftOut.includes(one) && !one.currency && !one.column.isDuration).map(otherUnit);
+    const description = 'Which other columns should the view add up? A cell that is empty or no number adds nothing, and its row still counts.';
+    const candidates = extras.map(extra => ({name: extra.column.name, isChosen: isTicked(extra, answers), extra}));
+    const ids = orders.id && new Set(counted.map(row => orders.id?.texts[row]).filter(Boolean));
+    const onchange = () => change(answers, {countsOrders: !answers.countsOrders});
+    const orderCount = ids && option({type: 'checkbox', checked: answers.countsOrders, onchange}, 'The number of orders', `Counts each ${orders.id?.name} once. Customers cannot verify it in a supplement`, answers.countsOrders && number(ids.size));
+    return (extras.length > 0 || ids) && question('Other totals', description, candidates, ({extra}) => otherTotal(extra, counted, leftOut.includes(extra)), orderCount, units.length > 0 && form('/units', units));
+  }
+
+  /** @type {(extra: Extra, rows: number[], lacksRoom: boolean) => HTMLElement} */
+  function otherTotal(extra, rows, lacksRoom) {
+    const checked = isTicked(extra, answers);
+    const result = lacksRoom ? badge('warning', 'Left out: the view is full') : checked && totalOf(extra, sheet, answers, rows);
+    return option({type: 'checkbox', checked, onchange: () => change(answers, {extras: answers.extras.set(extra.column, !checked)})}, extra.column.name, extra.doubt ?? '', result);
+  }
+
+  /** @param {Extra} extra */
+  function otherUnit({column, unit}) {
+    const oninput = (/** @type {{target: HTMLInputElement}} */ event) => change(answers, {units: answers.units.set(column, event.target.value)});
+    return keyed(`/unit/${column.name}`, field(`Unit of ${column.name} (optional)`, input('otherUnit', {value: unit, required: false, maxlength: 16, oninput})));
+  }
+
   async function save() {
-    const [view, json] = [name.trim(), definitionOf(stream, sheet, answers)];
+    const [view, {json}] = [name.trim(), defined()];
     const draft = /** @type {Draft} */ (draftOf(json));
     const chart = amountOf(answers)?.isDuration && nameFor(draft, 'hours');
     await saveView(tab, view, json);
@@ -168,22 +214,24 @@ function ask(tab, head, stream, sheet) {
     const given = {amount: amountOf(answers), currency: amount ? currency : null, time, 'time zone': zone && zoneOf(zone) ? asksZone && isUtc : undefined, customer, rows: tickedRows(sheet, answers).length > 0 ? rows : undefined};
     const open = Object.entries(given).flatMap(([title, answer]) => (answer === undefined ? [title] : []));
     const scope = sheet.isSample ? `only the latest ${count(keys.texts.length, 'row')}` : `all ${count(keys.texts.length, 'row')}`;
-    const form = (/** @type {string} */ key, /** @type {unknown} */ content) => keyed(key, el('div', {class: 'form fields editor'}, content));
     const zoneInput = input('zone', {value: zone, list: 'zones', onchange: (/** @type {{target: HTMLInputElement}} */ event) => change(answers, {zone: event.target.value.trim()})});
+    const lines = linesOf(sheet);
     const isNumber = amount && !given.amount?.isDuration;
     const unitInput = input('unit', {value: answers.unit, required: false, maxlength: 16, oninput: (/** @type {{target: HTMLInputElement}} */ event) => change(answers, {unit: event.target.value})});
-    const edit = () => (location.hash = addressOf({show: 'editor', name, definition: JSON.stringify(JSON.parse(definitionOf(stream, sheet, answers)))}));
+    const edit = () => (location.hash = addressOf({show: 'editor', name, definition: JSON.stringify(JSON.parse(defined().json))}));
     tab.show(
       head(),
       sheet.isSample && notice('warning', `These totals and values come from a sample: ${scope}. The view will count the whole stream.`),
-      question('Amount', 'Which column do you want to add up?', amounts, one => choice({amount: one, ...aboutAmount, ...(one.isDuration && {currency: null})}, one.name, examples(one.values)), [
+      lines && keyed('/lines', notice('info', `This view counts whole rows, so it cannot group by what is in ${lines}. For totals by product, load the file into a new stream with the option “One entry for each line of” set to ${lines}.`)),
+      question('Amount', 'Which column do you want to add up?', amounts, one => choice(withAmount(one), one.name, examples(one.values)), [
         COMBINATIONS.filter(one => (one.takesSign ? numeric.length > 0 && signs.length > 0 : numeric.length > 1)).map(one => [
           choice({amount: one, ...aboutAmount}, one.name, '', it => one === amount && given.amount && figures(total(it))),
-          one === amount && form(`/${one.name}`, one.labels.map((label, i) => operand(label, i, one.takesSign && i > 0 ? signs : numeric))),
+          one === amount && form(`/${one.name}`, one.labels.map((label, i) => operand(label, i, one.takesSign && i > 0 ? signs : numeric.filter(it => canCombine(one, it, answers.operands[1 - i]))))),
         ]),
         choice({amount: null, ...aboutAmount}, 'Only count the rows'),
         isNumber && (inCents || given.amount?.numbers.every(one => !one?.scale)) && form('/cents', checkbox('The amounts are in cents, so divide them by 100', {checked: inCents, onchange: () => change(answers, {inCents: !inCents})})),
       ]),
+      usesAny([...orders.once, ...orders.repeated], answers) && keyed('/order', notice('info', 'This amount is for a whole order, so the view will not group it by product. For totals by product, choose an amount of the lines, such as Quantity × price.')),
       isNumber && currencies.length > 0 && question('Currency', 'Which column has the currency of this amount? Each currency gets its own total, and a new one is rejected until you add it to the view.', ranked(currencies, one => likeness(one.name, [amount, ...answers.operands].map(part => part?.name).join(' '))), one => choice({currency: one}, one.name, examples(one.values)), [
         choice({currency: null}, 'None: add up all rows', 'Only if the amount is in one currency already, or is no money'),
       ]),
@@ -198,7 +246,8 @@ function ask(tab, head, stream, sheet) {
         unticked.size === 0 && choice({rows: 'all'}, 'All rows'),
         unticked.size > 0 && [choice({rows: 'ticked'}, 'Only the ticked values', 'A new value in a later file is left out'), choice({rows: 'others'}, 'All but the unticked values', 'A new value in a later file counts')],
       ]),
-      panel({title: 'View', tools: button('Edit the definition first', edit, {disabled: open.length > 0})}, form('/name', field('Name', input('name', {value: name, oninput: (/** @type {{target: HTMLInputElement}} */ event) => (name = event.target.value)})))),
+      given.amount !== undefined && otherTotals(),
+      panel({title: 'View', tools: button('Edit the definition first', edit, {disabled: open.length > 0})}, form('/name', field('Name', input('name', {value: name, oninput: (/** @type {{target: HTMLInputElement}} */ event) => (name = event.target.value)}), 'Such as sales. You choose the title that a customer sees when you create their link'))),
       el(
         'div',
         {class: 'panel saving', 'data-key': '/saving'},

@@ -2,7 +2,7 @@
 
 import {parseEventTime, zoneOf} from '../../../statement/time.js';
 import {dateOf} from '../times.js';
-import {columnOf, mostly, ranked} from './columns.js';
+import {columnOf, memoized, mostly, ranked} from './columns.js';
 import {DURATION} from './durations.js';
 
 /** @import {Zone} from '../../../statement/time.js' */
@@ -14,12 +14,6 @@ const DAY = 86_400_000;
 /** A long number is offered as a Unix time only if it is near the present, and its column has no such name. */
 const IDENTIFIER = /phone|telefon|fax|number|identifier|(\b|_)(id|tel|mobile)$/i;
 const isNear = (/** @type {number} */ millis) => millis > Date.UTC(1990) && millis < Date.now() + 5 * 365 * DAY;
-
-/** @type {<K, V>(compute: (key: K) => V) => (key: K) => V} */
-function memoized(compute) {
-  const known = new Map();
-  return key => (known.has(key) ? known : known.set(key, compute(key))).get(key);
-}
 
 /** @type {(text: string, zone: Zone) => number} NaN if a view rejects it */
 function instantOf(text, zone) {
@@ -43,7 +37,11 @@ function timeOf(column) {
     });
   const lacksOffset = mostly(column, text => instantOf(`${text.trim()}Z`, () => 0));
   const saysUtc = lacksOffset && /(UTC|Utc|GMT|(?<![a-z])(utc|gmt))(?![a-z]| ?[+-]\d)/.test(column.name);
-  return {...column, lacksOffset, saysUtc, localDays: daysWith(''), utcDays: daysWith('Z')};
+  const hasOffset = !lacksOffset && !mostly(column, text => /^[\d/-]{8,10}$/.test(text) && !Number(text));
+  // Workbooks and daily reports write a date as its midnight.
+  const hasClock = column.values.some(text => (Number(text) ? instantOf(text, () => 0) % DAY !== 0 : /[T :]\d/.test(text) && !/[T ]0?0:?00(:?00([.,]0+)?)? ?([A-Z+-].*)?$/.test(text)));
+  const isMonth = column.values.every(text => /^\d{4}-\d\d-01/.test(text)) && !hasClock && (column.values.length > 1 || !column.path);
+  return {...column, lacksOffset, hasOffset, hasClock, isMonth, saysUtc, localDays: daysWith(''), utcDays: daysWith('Z')};
 }
 
 /** @param {Column[]} columns */

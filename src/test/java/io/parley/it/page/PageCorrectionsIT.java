@@ -62,7 +62,7 @@ class PageCorrectionsIT extends ApiTest {
     closeTheMonth("Add supplement", "Supplement 2");
 
     page.click(MONTH + " a[href*='number=2']");
-    page.seeMatch(LINE_ROWS, "502.0\\s+1\\s+1\\s+-72.00\\s+0\\s*");
+    page.seeMatch(LINE_ROWS, "502.0\\s+1\\s+1\\s+-72.00\\s+0\\s+0\\s*");
     page.click(LINE_ROWS + " a");
     page.browser()
         .executeCdpCommand(
@@ -95,7 +95,7 @@ class PageCorrectionsIT extends ApiTest {
     page.find(keyed("Customer") + keyed("CustomerID") + " input").sendKeys(" ");
     page.find(keyed("All rows") + " input").sendKeys(" ");
     page.press("Save view");
-    page.seeMatch(keyed("/figures"), "amount\\s+114.00\\s+count\\s+4\\s*");
+    page.seeMatch(keyed("/figures"), "amount\\s+114.00\\s+Quantity\\s+7\\s+count\\s+4\\s*");
     page.find(keyed("/answer") + " canvas");
   }
 

@@ -1,6 +1,7 @@
 package io.parley.it.page;
 
 import static io.parley.it.page.WebPage.keyed;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,21 +9,28 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.parley.it.Tier;
 import io.parley.it.api.ApiTest;
 import java.io.IOException;
+import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The total that the proposal of a view shows is the total of the first chart. */
 @NullMarked
 @Tag(Tier.FULL)
 class PageProposalIT extends ApiTest {
+  private static final String ANSWER = keyed("/answer");
+
   @RegisterExtension final WebPage page = new WebPage();
 
   private final String name = "first-" + UUID.randomUUID();
@@ -34,19 +42,79 @@ class PageProposalIT extends ApiTest {
 
   @ParameterizedTest
   @CsvFileSource(resources = "/exports/proposals.txt", delimiter = '|')
-  void theAnswersGiveTheFirstChart(String file, String answers, String promised, String charted)
+  void theAnswersGiveTheFirstChart(
+      String file, String answers, String promised, String charted, @Nullable String grouped)
       throws IOException {
+    propose(file, answers);
+    page.seeMatch("main", pattern(promised));
+    assertTrue(page.fitsPhone());
+    assertEquals(List.of(), page.accessibilityViolations("main"));
+    save();
+    page.seeMatch(ANSWER, pattern(charted));
+    if (grouped != null) {
+      String[] parts = grouped.split(": ", 2);
+      seeTotalsBy(parts[0], parts[1]);
+    }
+    if (answers.endsWith("Currency:Currency")) {
+      append("{'Created date (UTC)':'2026-04-03 10:00','Amount':5,'Currency':'gbp'}");
+      page.click(".sections a[href*='show=rejected']");
+      page.see("the unlisted currency GBP");
+    }
+  }
+
+  @Test
+  void otherTotalsAndTheHourRejectNoLaterRow() throws IOException {
+    propose("visits.csv", "Amount:amount, Customer:card, Time zone:Asia/Bangkok, Rows:All rows");
+    save();
+    append("{'time':'2026-04-03T02:00:00Z','card':'c1','currency':'USD','amount':1,'cups':'n/a'}");
+    append("{'time':'2026-04-03 09:30','card':'c1','currency':'USD','amount':2,'cups':'1,5'}");
+    append("{'time':'2026-04-03 09:40','card':'c1','currency':'USD','amount':4,'cups':3}");
+    append("{'time':'2026-04-04','card':'c1','currency':'USD','amount':8}");
+    seeTotalsBy("hour", "amount 63.35 USD cups 16 count 9…09 7.00 3 3 10 37.85");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          orders.json {"records":"orders"} | Amount:lines.*.quantity
+          propose-lines.jsonl              | Amount:total
+          """)
+  void theSumOfAnOrderIsNotGroupedByAProduct(String file, String amount) throws IOException {
+    propose(file, amount + ", Customer:No customer, Rows:All rows");
+    save();
+    String view = new String(api.get("/views/" + name).is(200).body(), UTF_8);
+    assertTrue(view.contains("weekday"), view);
+    assertFalse(view.contains("sku"), view);
+  }
+
+  @Test
+  void theSumsOfTwoArraysAreNotMultiplied() throws IOException {
+    propose("propose-gaps.jsonl", "Amount:Quantity × price, Quantity=lines.*.quantity");
+    String prices = page.text(keyed("/Quantity × price") + " label:last-child");
+    assertTrue(prices.contains("lines.*.price"), prices);
+    assertFalse(prices.contains("taxes.*.amount"), prices);
+  }
+
+  /** The file's name may be followed by the options of its load. */
+  private void propose(String file, String answers) throws IOException {
     page.emulateZone("Asia/Bangkok");
     page.logIn(server);
-    page.browser().get(server.url() + "/parley/#streams?show=load&stream=" + name);
-    page.see("Drop a file");
-    page.browser()
-        .executeScript(
-            PageCorrectionsIT.DROP,
-            file,
-            Files.readString(Path.of("src/test/resources/exports/small", file)));
-    page.press("Load");
-    page.press("Propose a view");
+    String[] load = file.split(" ", 2);
+    String content = Files.readString(Path.of("src/test/resources/exports/small", load[0]));
+    if (load.length > 1) {
+      String query = "?file=" + load[0] + "&options=" + URLEncoder.encode(load[1], UTF_8);
+      String loads = "/streams/" + name + "/loads" + query;
+      api.call("POST", loads, bytes(content), "Content-Type", "application/octet-stream").is(200);
+      page.browser().get(server.url() + "/parley/#views?show=proposal&stream=" + name);
+    } else {
+      page.browser().get(server.url() + "/parley/#streams?show=load&stream=" + name);
+      page.see("Drop a file");
+      page.browser().executeScript(PageCorrectionsIT.DROP, file, content);
+      page.press("Load");
+      page.press("Propose a view");
+    }
     page.emulatePhone();
     for (String answer : answers.split(", ", -1)) {
       assertFalse(page.find(".saving button").isEnabled(), answer);
@@ -59,24 +127,24 @@ class PageProposalIT extends ApiTest {
         page.find(keyed(parts[0]) + keyed(parts[1]) + " input").sendKeys(" ");
       }
     }
-    page.seeMatch("main", pattern(promised));
-    assertTrue(page.fitsPhone());
-    assertEquals(List.of(), page.accessibilityViolations("main"));
+  }
+
+  private void save() {
     page.press("Save view");
-    page.seeMatch(keyed("/answer"), pattern(charted));
-    page.find(keyed("/answer") + " figure");
-    if (answers.endsWith("Currency:Currency")) {
-      String row = "{'Created date (UTC)':'2026-04-03 10:00','Amount':5,'Currency':'gbp'}";
-      api.call(
-              "POST",
-              "/streams/" + name + "/entries",
-              bytes(row.replace('\'', '"')),
-              "Content-Type",
-              JSON)
-          .is(201);
-      page.click(".sections a[href*='show=rejected']");
-      page.see("the unlisted currency GBP");
-    }
+    page.find(ANSWER + " figure");
+  }
+
+  private void append(String row) {
+    String entries = "/streams/" + name + "/entries";
+    api.call("POST", entries, bytes(row.replace('\'', '"')), "Content-Type", JSON).is(201);
+  }
+
+  private void seeTotalsBy(String field, String totals) {
+    // On a phone, a table may be stacked.
+    page.browser().executeCdpCommand("Emulation.clearDeviceMetricsOverride", Map.of());
+    String query = "view=%s&window=all&by=%s&sort=%s".formatted(name, field, field);
+    page.browser().get(server.url() + "/parley/#views?" + query);
+    page.seeMatch(ANSWER, pattern(totals));
   }
 
   private static String pattern(String text) {
