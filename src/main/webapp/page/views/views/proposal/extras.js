@@ -1,6 +1,9 @@
-/** The totals that a view gets beside its main amount. None of them can reject a row: a cell that is no number adds nothing. */
+/**
+ * The totals that a view gets beside its main amount. A cell without digits, such as n/a, adds nothing, and its row counts.
+ * An unreadable number, such as 1,5, rejects its row, unless the user has seen such cells and ticked the column anyway.
+ */
 
-import {asDecimal, plain, sum} from '../../../statement/decimal.js';
+import {plain, sum} from '../../../statement/decimal.js';
 import {count} from '../../../text.js';
 import {rounded} from '../figures.js';
 import {amountOf, codesOf, currencyName, inUnits, tickedRows} from './answers.js';
@@ -16,7 +19,7 @@ import {currencyIn, decimalsOf, hasFractions, isMoney, isQuantity, likeness, uni
 /**
  * @typedef {object} Extra
  * @property {Amount} column
- * @property {Amount} amount its term gives null for a cell that is no number
+ * @property {Amount} amount its term gives null for a cell that adds nothing
  * @property {string} [doubt] why it is left out unless the user ticks it
  * @property {Column} [currency] each of its codes gets a value
  * @property {string} unit without a currency column
@@ -24,18 +27,29 @@ import {currencyIn, decimalsOf, hasFractions, isMoney, isQuantity, likeness, uni
 
 const CONVERTED = /convert|settle|payout|home|base|local|original|presentment/i;
 
+/** @param {string} term */
+const withZeros = term => [...'123456789'].reduce((text, digit) => `replace(${text}, '${digit}', '0')`, term);
+
 /**
  * Formulas have no test for a number. But once all digits are zeros, a number equals 0, and any other text does not.
  * @param {string} term
  */
-const isNumber = term => `${[...'123456789'].reduce((text, digit) => `replace(${text}, '${digit}', '0')`, term)} = 0`;
+const isNumber = term => `${withZeros(term)} = 0`;
 
-/** @type {(amount: Amount) => string | undefined} undefined for an array of plain values, whose elements have no name to test */
-function lenientTerm({term, array, duration}) {
+/** @param {string} term */
+const hasDigit = term => `${withZeros(term)} like '%0%'`;
+
+/** @param {Column & Amount} column */
+const unreadableIn = ({texts, numbers}) => texts.find((text, row) => numbers[row] === undefined && /\d/.test(text));
+
+/** @type {(column: Column & Amount) => string | undefined} undefined for an array of plain values, whose elements have no name to test */
+function lenientTerm(column) {
+  const {term, array, duration} = column;
+  const skipsUnreadable = unreadableIn(column) !== undefined;
   if (duration) {
-    return `case when ${duration.fits} and ${isNumber(duration.digits)} then ${duration.seconds} end`;
+    return skipsUnreadable ? `case when ${duration.fits} and ${isNumber(duration.digits)} then ${duration.seconds} end` : `case when ${hasDigit(duration.digits)} then ${term} end`;
   }
-  const guarded = (/** @type {string} */ cell) => `case when ${isNumber(cell)} then ${cell} end`;
+  const guarded = (/** @type {string} */ cell) => `case when ${(skipsUnreadable ? isNumber : hasDigit)(cell)} then ${cell} end`;
   return array ? (array.member ? `sum(${array.term}, ${guarded(array.member)})` : undefined) : guarded(term);
 }
 
@@ -57,7 +71,7 @@ export function extrasAmong(sheet, {repeated, once}) {
     if (column.isDuration) {
       return column.duration?.isAmbiguous ? 'May be hours or minutes' : undefined;
     }
-    const unreadable = column.texts.find(text => /\d/.test(text) && !asDecimal(text));
+    const unreadable = unreadableIn(column);
     return whyNoSum(column, numeric) ?? (repeated.includes(column) ? 'Repeats on each line of an order' : unreadable && `Has cells such as ${unreadable.slice(0, 20)}, which would add nothing`);
   }
 

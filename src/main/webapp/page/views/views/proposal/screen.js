@@ -173,7 +173,7 @@ function ask(tab, head, stream, sheet) {
     const extras = extrasFor(answers);
     const [{leftOut}, {counted}] = [defined(extras), total(answers)];
     const units = extras.filter(one => isTicked(one, answers) && !leftOut.includes(one) && !one.currency && !one.column.isDuration).map(otherUnit);
-    const description = 'Which other columns should the view add up? A cell that is empty or no number adds nothing, and its row still counts.';
+    const description = 'Which other columns should the view add up? A cell without digits adds nothing, and its row still counts.';
     const candidates = extras.map(extra => ({name: extra.column.name, isChosen: isTicked(extra, answers), extra}));
     const ids = orders.id && new Set(counted.map(row => orders.id?.texts[row]).filter(Boolean));
     const onchange = () => change(answers, {countsOrders: !answers.countsOrders});

@@ -63,14 +63,16 @@ class PageProposalIT extends ApiTest {
   }
 
   @Test
-  void otherTotalsAndTheHourRejectNoLaterRow() throws IOException {
+  void anotherTotalRejectsOnlyAnUnreadableNumber() throws IOException {
     propose("visits.csv", "Amount:amount, Customer:card, Time zone:Asia/Bangkok, Rows:All rows");
     save();
     append("{'time':'2026-04-03T02:00:00Z','card':'c1','currency':'USD','amount':1,'cups':'n/a'}");
     append("{'time':'2026-04-03 09:30','card':'c1','currency':'USD','amount':2,'cups':'1,5'}");
     append("{'time':'2026-04-03 09:40','card':'c1','currency':'USD','amount':4,'cups':3}");
     append("{'time':'2026-04-04','card':'c1','currency':'USD','amount':8}");
-    seeTotalsBy("hour", "amount 63.35 USD cups 16 count 9…09 7.00 3 3 10 37.85");
+    seeTotalsBy("hour", "amount 61.35 USD cups 16 count 8…09 5.00 3 2 10 37.85");
+    page.click(".sections a[href*='show=rejected']");
+    page.see("1,5");
   }
 
   @ParameterizedTest
