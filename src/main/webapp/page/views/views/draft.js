@@ -98,12 +98,20 @@ export const repeatedName = draft => [namesOf(draft), draft.computed.map(one => 
 const namesOf = ({fields, values}) => [...fields, ...values].map(one => one.name);
 
 /**
+ * As much of a path's last part as a name can hold. `labelOf` finds the column again from this.
+ * @param {string} path
+ */
+export function baseName(path) {
+  const words = path.split('/').map(part => part.normalize('NFKD').replace(/\p{M}/gu, '').replace(/~[01]|[^\w-]+/g, '_').replace(/^[^A-Za-z]+|_+$/g, ''));
+  return (words.filter(Boolean).at(-1) ?? 'value').slice(0, 60);
+}
+
+/**
  * An unused, valid name after the last part of a path.
  * @type {(draft: Draft, path: string) => string}
  */
 export function nameFor(draft, path) {
-  const words = path.split('/').map(part => part.normalize('NFKD').replace(/\p{M}/gu, '').replace(/~[01]|[^\w-]+/g, '_').replace(/^[^A-Za-z]+|_+$/g, ''));
-  const base = (words.filter(Boolean).at(-1) ?? 'value').slice(0, 60);
+  const base = baseName(path);
   const taken = [...RESERVED, ...namesOf(draft), ...draft.computed.map(one => one.name)];
   let name = base;
   for (let i = 2; taken.includes(name); i++) {

@@ -7,6 +7,15 @@ const KEYWORD = /^(and|or|not|in|between|i?like|is|null|true|false|case|when|the
 /** @param {string} name */
 export const quoted = name => (/^[A-Za-z_]\w*$/.test(name) && !KEYWORD.test(name) ? name : `"${name.replaceAll('"', '""')}"`);
 
+/**
+ * The names that a formula reads, without those of functions. Of a nested member, it gives the last part.
+ * @param {string} formula
+ */
+export function namesIn(formula) {
+  const tokens = [...formula.matchAll(/'(?:[^']|'')*'|(?:"((?:[^"]|"")*)"|([\p{L}_][\p{L}\p{Nd}_]*))(\s*[(.[])?/gu)];
+  return [...new Set(tokens.flatMap(([, inQuotes, word, next]) => (next ? [] : (inQuotes?.replaceAll('""', '"') ?? (word && !KEYWORD.test(word) ? word : [])))))];
+}
+
 /** @param {string} text */
 export const literal = text => `'${text.replaceAll("'", "''")}'`;
 
