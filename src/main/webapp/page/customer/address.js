@@ -1,4 +1,4 @@
-/** The fragment of the page's address: `view`, `key`, `site`, `period`, `statement` and `by`. */
+/** The fragment of the page's address: `view`, `key`, `site`, `period`, `statement`, `by`, `title`, and `label.NAME` for a field or a value. */
 
 import {changed} from '../views/views/query.js';
 

@@ -7,7 +7,7 @@ import {numericValues} from '../views/views/figures.js';
 import {fitted} from '../views/views/lines.js';
 import {ALL_TIME, changed, groupValue} from '../views/views/query.js';
 import {Listing} from './listing.js';
-import {dimensionsOf, groupColumn, labelOf, valueColumns} from './names.js';
+import {byTitle, dimensionsOf, groupColumn, valueColumns} from './names.js';
 
 /** @import {Total} from '../views/views/query.js' */
 /** @import {Portal} from './main.js' */
@@ -45,10 +45,10 @@ export function breakdown({tab, definition, scope, selection, draw}) {
       return undefined;
     }
     const tools = [
-      choices.length > 1 && select(choices.map(name => [name, `By ${labelOf(name).toLowerCase()}`]), by, {'aria-label': 'Break down', onchange}),
+      choices.length > 1 && select(choices.map(name => [name, byTitle(name)]), by, {'aria-label': 'Break down', onchange}),
       button('CSV', tab.action(() => downloadCsv(totals.query)), {'aria-label': 'Breakdown as CSV'}),
     ];
-    const rows = fitted(table(totals.items, {label: 'Totals by group', stacked: true, columns: [groupColumn(by), ...valueColumns(definition)]}));
+    const rows = fitted(table(totals.items, {label: 'Totals by group', stacked: true, columns: [groupColumn(by), ...valueColumns(definition, totals.items)]}));
     return panel({title: 'Breakdown', description: totals.isPartial ? 'Some entries are missing from these figures' : undefined, tools}, totals.content('The breakdown', rows, empty('No entries')));
   }
 

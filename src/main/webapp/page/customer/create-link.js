@@ -5,14 +5,18 @@ import {el} from '../dom.js';
 import {capitalised, time} from '../text.js';
 import {button, copyTools, empty, field, hint, input, notice, select, toolbar} from '../ui.js';
 import {messageOf} from '../view.js';
+import {labelOf, labelsOf} from '../views/views/labels.js';
 
 /** @import {View} from '../view.js' */
+/** @import {Definition} from '../views/views/draft.js' */
+/** @import {Status} from '../views/views/status.js' */
 /** @typedef {{views: string[], keys?: string[], sites?: string[], shows: string, sellerName?: string, customerName?: string}} LinkRequest */
 
 const TITLE = 'Create link';
 const LIFETIMES = Object.entries({'1h': '1 hour', '1d': '1 day', '7d': '7 days', '30d': '30 days'});
 const KINDS = Object.entries({totals: 'Totals only', fields: 'Totals, and entries with the view’s fields', everything: 'Everything, with payloads and formulas'});
 const PREVIEW_LIFETIME = '10m';
+const PAGE_TITLE = 'Usage and statements';
 
 /** The browser remembers the seller's name. A customer's name would be out of an erasure's reach there. */
 const SELLER = 'parley.sellerName';
@@ -26,30 +30,47 @@ function requestOf(view, form) {
 }
 
 /**
- * Every link shows its view's values, so that is only a note.
- * @type {(link: {warnings?: string[], warningCodes?: string[]}) => HTMLElement[]}
+ * The end of the link's address, with the page's title and the columns' own names. The node tells a link neither.
+ * @type {(status: Status, form: FormData) => string}
  */
-const warningsOf = ({warnings = [], warningCodes = []}) =>
-  warnings.map((text, i) => notice(warningCodes[i] === 'link-shows-values' ? 'info' : 'warning', `${capitalised(text)}.`));
+function wordingOf({definition, earlier = []}, form) {
+  // A name that stood for another column in earlier periods would mislabel their statements.
+  const isLasting = (/** @type {string[]} */ [name, label]) => earlier.every(({definition: one}) => !(name in {...one.fields, ...one.values}) || labelOf(one, name) === label);
+  const labels = [...labelsOf(definition)].filter(isLasting).map(([name, label]) => [`label.${name}`, label]);
+  return `&${new URLSearchParams([['title', String(form.get('title')).trim() || PAGE_TITLE], ...labels])}`;
+}
+
+/** @type {(text: string, definition: Definition) => string} the node lists names in parentheses */
+const withLabels = (text, definition) => text.replace(/(?<=\().*(?=\))/, names => names.split(', ').map(name => labelOf(definition, name)).join(', '));
+
+/**
+ * Every link shows its view's values, so that is only a note.
+ * @type {(link: {warnings?: string[], warningCodes?: string[]}, definition: Definition) => HTMLElement[]}
+ */
+const warningsOf = ({warnings = [], warningCodes = []}, definition) =>
+  warnings.map((text, i) => (warningCodes[i] === 'link-shows-values' ? notice('info', `${capitalised(withLabels(text, definition))}.`) : notice('warning', `${capitalised(text)}.`)));
 
 /**
  * The real page, opened by a short-lived link of its own. The link's URL may be one that only customers reach.
  * @param {LinkRequest} request
+ * @param {string} wording
+ * @param {Definition} definition
  */
-async function previewOf(request) {
+async function previewOf(request, wording, definition) {
   try {
     const {token, ...link} = await send('POST', 'tokens', {...request, expiresIn: PREVIEW_LIFETIME});
-    return [...warningsOf(link), el('iframe', {name: 'link-preview', title: 'Preview of the customer’s page', src: new URL(`../customer.html#token=${token}`, import.meta.url).href})];
+    return [...warningsOf(link, definition), el('iframe', {name: 'link-preview', title: 'Preview of the customer’s page', src: new URL(`../customer.html#token=${token}${wording}`, import.meta.url).href})];
   } catch (failure) {
     return [notice('bad', messageOf(failure))];
   }
 }
 
-/** @type {(tab: View, view: string, query: URLSearchParams) => HTMLElement} the query's key and site fill the form */
-export const createLinkButton = (tab, view, query) => button(TITLE, () => openDialog(tab, view, query));
+/** @type {(tab: View, status: Status, query: URLSearchParams) => HTMLElement} the query's key and site fill the form */
+export const createLinkButton = (tab, status, query) => button(TITLE, () => openDialog(tab, status, query));
 
-/** @type {(tab: View, view: string, query: URLSearchParams) => void} */
-function openDialog(tab, view, query) {
+/** @type {(tab: View, status: Status, query: URLSearchParams) => void} */
+function openDialog(tab, status, query) {
+  const view = status.name;
   /** @type {(name: string, text: string | null) => HTMLElement} */
   const lines = (name, text) => el('textarea', {name, rows: 2, autocapitalize: 'off', autocomplete: 'off', spellcheck: 'false'}, text);
   const preview = el('div', {class: 'link-preview', 'aria-live': 'polite'});
@@ -57,8 +78,9 @@ function openDialog(tab, view, query) {
 
   async function showPreview() {
     const turn = ++previews;
-    const request = requestOf(view, new FormData(preview.closest('form') ?? undefined));
-    const content = request ? await previewOf(request) : [empty('Preview', 'The customer’s page appears here once you have entered a key or a site.')];
+    const form = new FormData(preview.closest('form') ?? undefined);
+    const request = requestOf(view, form);
+    const content = request ? await previewOf(request, wordingOf(status, form), status.definition) : [empty('Preview', 'The customer’s page appears here once you have entered a key or a site.')];
     if (turn === previews) {
       preview.replaceChildren(...content);
     }
@@ -71,7 +93,8 @@ function openDialog(tab, view, query) {
       throw new Error('Enter a key or a site.');
     }
     localStorage.setItem(SELLER, request.sellerName ?? '');
-    showLink(tab, await send('POST', 'tokens', {...request, expiresIn: form.get('expiresIn')}));
+    const link = await send('POST', 'tokens', {...request, expiresIn: form.get('expiresIn')});
+    showLink(tab, {...link, url: link.url + wordingOf(status, form)}, status.definition);
   }
 
   const choices = el(
@@ -80,6 +103,7 @@ function openDialog(tab, view, query) {
     field('Keys', lines('keys', query.get('key')), 'For a customer. One per line.'),
     field('Sites', lines('sites', query.get('site')), 'For a shop’s manager. With keys, it shows only their entries at these sites.'),
     field('Shows', select(KINDS, 'totals', {name: 'shows'}), 'Every link shows all values of the view, and splits them by its fields.'),
+    field('Page title', input('title', {required: false, maxlength: 100, placeholder: PAGE_TITLE})),
     field('Your name', input('sellerName', {required: false, value: localStorage.getItem(SELLER) ?? ''})),
     field('Customer’s name', input('customerName', {required: false})),
     field('Valid for', select(LIFETIMES, '1d', {name: 'expiresIn'}), 'It ends earlier if your own access does, such as a token or a single sign-on that is not allowed lasting links.'),
@@ -89,8 +113,8 @@ function openDialog(tab, view, query) {
   showPreview();
 }
 
-/** @type {(tab: View, link: {id: string, url: string, expires: string, warnings?: string[], warningCodes?: string[]}) => void} */
-function showLink(tab, {id, url, expires, ...link}) {
+/** @type {(tab: View, link: {id: string, url: string, expires: string, warnings?: string[], warningCodes?: string[]}, definition: Definition) => void} */
+function showLink(tab, {id, url, expires, ...link}, definition) {
   const shown = el('code', {class: 'vkey', 'data-key': '/link'}, url);
   const dialog = tab.modal(
     'New link',
@@ -99,7 +123,7 @@ function showLink(tab, {id, url, expires, ...link}) {
       {class: 'form site'},
       el('h2', {}, 'New link'),
       notice('warning', `Anyone who has this link can open it until ${time(expires)}. Copy it now, because it is not shown again.`),
-      warningsOf(link),
+      warningsOf(link, definition),
       shown,
       el('p', {class: 'hint'}, 'To revoke it, you need its ID: ', el('code', {class: 'vkey'}, id)),
       toolbar(el('a', {href: url, target: '_blank', class: 'apart'}, 'Open'), copyTools('Copy link', shown), button('Done', () => dialog.close())),

@@ -5,7 +5,7 @@ import {highlighted} from '../payload.js';
 import {table} from '../table.js';
 import {badge, button, empty, facts, input, panel, select, submit} from '../ui.js';
 import {downloadCsv} from '../views/views/csv.js';
-import {figure, headOf} from '../views/views/figures.js';
+import {aligned, figure, headOf} from '../views/views/figures.js';
 import {COMPARISONS} from '../views/views/formulas.js';
 import {changed} from '../views/views/query.js';
 import {addDays} from '../views/views/times.js';
@@ -66,7 +66,7 @@ export function entries({tab, definition, scope, period, selection, draw}) {
     /** @type {Column<Found>[]} */
     const texts = dimensions.filter(name => found.items.some(entry => dimensionOf(entry, name))).map(name => [labelOf(name), entry => dimensionOf(entry, name) || '–', 'text']);
     /** @type {Column<Found>[]} */
-    const amounts = Object.entries(definition.values ?? {})
+    const amounts = Object.entries(aligned(definition.values, found.items))
       .filter(([, how]) => !how.count)
       .map(([name, how]) =>
         (how.unique ?? how.latest) === undefined

@@ -5,7 +5,7 @@ import {el, show} from '../dom.js';
 import {button, hint, loading} from '../ui.js';
 import {View, messageOf} from '../view.js';
 import {address, addressWith, takeToken} from './address.js';
-import {labelOf, moment} from './names.js';
+import {moment, pageTitle, wordsOf} from './names.js';
 import {overview} from './overview.js';
 import {statementPage} from './statement.js';
 
@@ -89,9 +89,9 @@ async function enter(tab) {
   const {views, expires} = scope;
   const view = views.find(name => name === address().get('view')) ?? views[0];
   /** @param {string} name */
-  const link = name => el('a', {href: addressWith({view: name, period: undefined, statement: undefined, by: undefined}), 'aria-current': name === view && 'page'}, labelOf(name));
+  const link = name => el('a', {href: addressWith({view: name, period: undefined, statement: undefined, by: undefined}), 'aria-current': name === view && 'page'}, wordsOf(name));
   show(masthead, el('strong', {}, issuer ?? location.hostname), views.length > 1 && el('div', {class: 'sections screen-only', role: 'navigation', 'aria-label': 'Reports'}, views.map(link)));
-  document.title = [labelOf(view), issuer].filter(Boolean).join(' · ');
+  document.title = [pageTitle(view), issuer].filter(Boolean).join(' · ');
 
   const {definition} = await get(path('views', view), {signal: tab.signal});
   const zone = definition.zone ?? 'UTC';

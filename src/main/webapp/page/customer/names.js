@@ -2,9 +2,10 @@
 
 import {el} from '../dom.js';
 import {capitalised} from '../text.js';
-import {alignmentOf, figure, headOf} from '../views/views/figures.js';
+import {aligned, alignmentOf, figure, headOf} from '../views/views/figures.js';
 import {groupValue} from '../views/views/query.js';
 import {rangeName, unusualDays, wallTime} from '../views/views/times.js';
+import {address} from './address.js';
 
 /** @import {Column} from '../table.js' */
 /** @import {Definition} from '../views/views/draft.js' */
@@ -16,8 +17,17 @@ const DAYS = new Intl.DateTimeFormat('en-GB', {dateStyle: 'medium', timeZone: 'U
 const MAX_NAMES = 5;
 
 /** @param {string} name such as input_tokens or inputTokens */
-export const labelOf = name =>
+export const wordsOf = name =>
   name === 'key' ? 'Account' : capitalised(name.replace(/[_-]+/g, ' ').replace(/([a-z])([A-Z][a-z])/g, (all, end, start) => `${end} ${start.toLowerCase()}`));
+
+/** @param {string} name of a field or a value; a link sees no paths, so its address carries the columns' own names */
+export const labelOf = name => address().get(`label.${name}`) || wordsOf(name);
+
+/** @param {string} name of a field */
+export const byTitle = name => `By ${address().get(`label.${name}`) || wordsOf(name).toLowerCase()}`;
+
+/** @param {string} view */
+export const pageTitle = view => address().get('title') || wordsOf(view);
 
 /** @type {(time: string, zone?: string) => string} */
 export function dayOf(time, zone = 'UTC') {
@@ -60,8 +70,8 @@ export const dimensionsOf = ({fields = {}}, {keys, sites}) => [...Object.keys(fi
 /** @type {(name: string) => Column<Total>} */
 export const groupColumn = name => [labelOf(name), total => groupValue(total, name) ?? el('em', {class: 'muted'}, 'None'), 'text'];
 
-/** @type {(definition: Definition) => Column<Pick<Total, 'values'>>[]} */
-export const valueColumns = ({values = {}}) => Object.entries(values).map(([name, how]) => [headOf(labelOf(name), how), one => figure(one.values[name], how), alignmentOf(how)]);
+/** @type {(definition: Definition, rows: Pick<Total, 'values'>[]) => Column<Pick<Total, 'values'>>[]} */
+export const valueColumns = ({values}, rows) => Object.entries(aligned(values, rows)).map(([name, how]) => [headOf(labelOf(name), how), one => figure(one.values[name], how), alignmentOf(how)]);
 
 /**
  * The value to ask for if a query's figures do not matter. Unique values would be counted from all entries.

@@ -9,11 +9,12 @@ import {windowName} from '../views/views/times.js';
 import {address, addressWith, go} from './address.js';
 import {breakdown} from './breakdown.js';
 import {entries} from './entries.js';
-import {cheapValue, holderOf, labelOf, lengthOf, periodTitle} from './names.js';
+import {cheapValue, holderOf, lengthOf, pageTitle, periodTitle, wordsOf} from './names.js';
 import {Part} from './part.js';
 import {statements} from './statements.js';
 import {summary} from './summary.js';
 
+/** @import {Total} from '../views/views/query.js' */
 /** @import {Portal} from './main.js' */
 /** @typedef {{name: string, start: string, end: string}} Period */
 /** @typedef {Portal & {period: Period, isPresent: boolean, selection: URLSearchParams, draw: () => void}} Shown its scope has only the chosen key and site */
@@ -36,6 +37,8 @@ export function overview(portal) {
 
   /** @type {Period[] | undefined} those with entries, the latest first */
   let periods;
+  /** @type {Total[]} Their figures tell how many decimals the main value has. */
+  let totals = [];
   let parts = isChosen && wanted === present.name ? partsOf(present) : undefined;
   const issued = definition.period ? statements(portal, draw) : undefined;
   const calendar = new Part(tab, loadPeriods, draw);
@@ -43,11 +46,12 @@ export function overview(portal) {
   /** @param {Period} period */
   function partsOf(period) {
     const shown = {...portal, scope: chosen, period, isPresent: period.name === present.name, selection: changed(everything, {from: period.start, to: period.end}), draw};
-    return {summary: summary(shown), breakdown: breakdown(shown), entries: scope.shows === 'totals' ? undefined : entries(shown)};
+    return {summary: summary(shown, () => totals), breakdown: breakdown(shown), entries: scope.shows === 'totals' ? undefined : entries(shown)};
   }
 
   async function loadPeriods() {
     const {page, remarks} = await readSoFar(totalsAddress(everything, {window: length, sort: '-start', values: cheapValue(definition), limit: String(MAX_PERIODS)}), true, tab.signal);
+    totals = page.items;
     periods = page.items.map((/** @type {Period} */ {start, end}) => periodOf(start, end));
     if (!isChosen) {
       // An entry with a mistyped year must not take the page into the future.
@@ -64,7 +68,7 @@ export function overview(portal) {
   /** @type {(name: string, choices: string[][], value?: string) => HTMLElement} */
   function chooser(name, choices, value = '') {
     const onchange = (/** @type {{target: HTMLSelectElement}} */ event) => go({[name]: event.target.value || undefined});
-    return select(choices, value, {id: name, 'aria-label': labelOf(name), onchange});
+    return select(choices, value, {id: name, 'aria-label': wordsOf(name), onchange});
   }
 
   function tools() {
@@ -87,7 +91,7 @@ export function overview(portal) {
   function draw() {
     const details = parts?.summary.hasEntries() ? parts : undefined;
     tab.show(
-      heading(labelOf(view), `For ${holderOf(chosen)}`, tools()),
+      heading(pageTitle(view), `For ${holderOf(chosen)}`, tools()),
       calendar.problem(parts ? 'Earlier periods' : 'Your figures'),
       parts?.summary.render(nothing) ?? (periods ? nothing() : loading()),
       details?.breakdown.render(),

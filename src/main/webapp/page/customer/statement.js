@@ -6,7 +6,7 @@ import {table} from '../table.js';
 import {count} from '../text.js';
 import {button, facts, heading, loading, panel, select} from '../ui.js';
 import {downloadCsv} from '../views/views/csv.js';
-import {tile} from '../views/views/figures.js';
+import {aligned, tile} from '../views/views/figures.js';
 import {fitted, lineNotes} from '../views/views/lines.js';
 import {badges, explained} from '../views/views/marks.js';
 import {changed, parametersOf, routeOf, totalsAddress} from '../views/views/query.js';
@@ -14,7 +14,7 @@ import {readAllLines, readSoFar} from '../views/views/requests.js';
 import {rangeName} from '../views/views/times.js';
 import {address, addressWith, go} from './address.js';
 import {offered} from './breakdown.js';
-import {cheapValue, dayOf, dimensionsOf, groupColumn, holderOf, labelOf, periodTitle, valueColumns} from './names.js';
+import {byTitle, cheapValue, dayOf, dimensionsOf, groupColumn, holderOf, labelOf, pageTitle, periodTitle, valueColumns} from './names.js';
 import {Part} from './part.js';
 
 /** @import {Column} from '../table.js' */
@@ -103,7 +103,7 @@ export async function statementPage(portal) {
   function sheet(statement) {
     const {definition, start, end, closed, id, values, number} = statement;
     const marks = marksOf(statement, uncounted);
-    const about = number > 1 ? 'Late entries and corrections since the period’s previous statement' : labelOf(view);
+    const about = number > 1 ? 'Late entries and corrections since the period’s previous statement' : pageTitle(view);
     const tools = [csvButton(tab, statement, by), button('Print', () => print()), hasOneKey && verifyButton(portal, statement, {...statement, key: scope.keys[0]}, {class: 'primary'})];
     const details = {From: issuer, For: holderOf(scope), Period: rangeName(start, end, definition), Issued: dayOf(closed, definition.zone), Status: badges(statement, marks), Reference: el('code', {}, id)};
     return el(
@@ -113,7 +113,7 @@ export async function statementPage(portal) {
       explained(marks),
       omissions?.problem('Whether entries were left out'),
       el('div', {class: 'panel form'}, facts(details)),
-      el('div', {class: 'tiles'}, Object.entries(definition.values ?? {}).map(([name, how]) => tile(labelOf(name), values[name], how))),
+      el('div', {class: 'tiles'}, Object.entries(aligned(definition.values, [statement, ...statement.items])).map(([name, how]) => tile(labelOf(name), values[name], how))),
       lines(statement),
     );
   }
@@ -123,14 +123,14 @@ export async function statementPage(portal) {
     const {definition, items} = statement;
     const split = by ? [by] : [];
     /** @type {Column<Line>[]} */
-    const columns = [...(hasOneKey && by ? split : ['key', ...split]).map(groupColumn), ...valueColumns(definition)];
+    const columns = [...(hasOneKey && by ? split : ['key', ...split]).map(groupColumn), ...valueColumns(definition, [statement, ...items])];
     if (items.some(line => line.credited)) {
       columns.push(['Credited entries', line => line.credited ?? 0, 'number']);
     }
     if (!hasOneKey && !by) {
       columns.push(['Actions', line => line.key && verifyButton(portal, statement, {...line, key: line.key}), 'actions screen-only']);
     }
-    const choices = dimensionsOf(definition, scope).filter(name => name !== 'key' && (name === by || isOffered?.(name))).map(name => [name, `By ${labelOf(name).toLowerCase()}`]);
+    const choices = dimensionsOf(definition, scope).filter(name => name !== 'key' && (name === by || isOffered?.(name))).map(name => [name, byTitle(name)]);
     const onchange = (/** @type {{target: HTMLSelectElement}} */ event) => go({by: event.target.value || undefined});
     return panel(
       {title: 'Lines', tools: choices.length > 0 && select([['', 'By account'], ...choices], by, {id: 'by', 'aria-label': 'Break down', onchange})},

@@ -39,7 +39,7 @@ export function statements(portal, draw) {
       ['Period', one => el('a', {href: link(one)}, statementTitle(one, definition))],
       ['Issued', one => dayOf(one.closed, definition.zone)],
       ['Status', one => el('div', {class: 'marks'}, badges(one, marksOf(one, rejectedIn(one))))],
-      ...valueColumns(definition),
+      ...valueColumns(definition, all),
       ['Actions', actions, 'actions screen-only'],
     ];
     const rows = fitted(table(all, {label: 'Statements by period', key: one => `${one.period}/${one.number}`, stacked: true, columns}));

@@ -4,11 +4,12 @@ import {get, path} from '../client.js';
 import {el} from '../dom.js';
 import {count} from '../text.js';
 import {badge, hint, loading, notice} from '../ui.js';
-import {figure, numericValues, rounded, tile, withUnit} from '../views/views/figures.js';
+import {reworded} from '../views/views/advice.js';
+import {aligned, figure, numericValues, rounded, tile, withUnit} from '../views/views/figures.js';
 import {plot} from '../views/views/plot.js';
 import {changed, totalsAddress} from '../views/views/query.js';
 import {readSoFar} from '../views/views/requests.js';
-import {labelOf, lengthOf, moment, periodTitle, shortName} from './names.js';
+import {labelOf, lengthOf, moment, periodTitle, shortName, wordsOf} from './names.js';
 import {Part} from './part.js';
 
 /** @import {Measure} from '../views/views/draft.js' */
@@ -17,8 +18,11 @@ import {Part} from './part.js';
 /** @import {Shown} from './overview.js' */
 /** @typedef {{name: string, key: string, value: string, at: string, total: string | null, crossed: boolean}} Usage */
 
-/** @param {Shown} shown */
-export function summary({tab, view, definition, scope, period, isPresent, selection, draw}) {
+/**
+ * @param {Shown} shown
+ * @param {() => Total[]} others the totals of all periods
+ */
+export function summary({tab, view, definition, scope, period, isPresent, selection, draw}, others) {
   const {values = {}} = definition;
   const numeric = numericValues(definition);
   const asked = changed(selection, {window: lengthOf(definition) === 'day' ? 'hour' : 'day'});
@@ -57,13 +61,13 @@ export function summary({tab, view, definition, scope, period, isPresent, select
       chart = chartOf(name);
       totals.reload();
     }
-    return tile(labelOf(name), whole?.total?.values[name], how, numeric.length > 1 && numeric.includes(name) && {isCharted: name === chart?.name, choose});
+    return tile(labelOf(name), whole?.total?.values[name], how, numeric.length > 1 && numeric.includes(name) && {isCharted: name === chart?.name, choose}, whole?.remarks.isEarly);
   }
 
   /** @param {Usage} usage */
   function bar({name, key, value, at, total, crossed}) {
     const how = values[value] ?? {};
-    const title = scope.keys.length > 1 ? `${labelOf(name)} · ${key}` : labelOf(name);
+    const title = scope.keys.length > 1 ? `${wordsOf(name)} · ${key}` : wordsOf(name);
     // It is rounded down, so that 100% means that the threshold is reached.
     const percent = Math.max(0, Math.floor((100 * Number(total)) / Number(at)));
     return el(
@@ -83,7 +87,7 @@ export function summary({tab, view, definition, scope, period, isPresent, select
     const {total, remarks} = whole;
     return [
       caveats(remarks),
-      total ? el('div', {class: 'tiles', 'data-key': '/figures'}, Object.entries(values).map(tileOf)) : !remarks.isEarly && nothing(),
+      total ? el('div', {class: 'tiles', 'data-key': '/figures'}, Object.entries(aligned(values, others())).map(tileOf)) : !remarks.isEarly && nothing(),
       thresholds?.problem('Your thresholds') ?? (usages.length > 0 && el('ul', {class: 'panel usages', 'aria-label': 'Thresholds', 'data-key': '/usage'}, usages.map(bar))),
       total && chart?.render(),
     ];
@@ -109,7 +113,7 @@ function caveats({isEarly, isExpired, omitted, includesErased, warnings = []}) {
     (isExpired || omitted?.expired) && 'Some older entries are no longer stored, and may be missing from them.',
     unread > 0 && `They leave out ${count(unread, 'entry', 'entries')} that could not be counted.`,
     includesErased && 'They include billed entries that have since been deleted.',
-    ...warnings.map(text => `${text}.`),
+    ...warnings.map(text => `${reworded(text)}.`),
   ].filter(Boolean);
   const title = includesErased && texts.length === 1 ? 'These figures differ from the entries' : 'These figures may be incomplete';
   return texts.length > 0 && notice('warning', el('strong', {}, title), el('p', {}, texts.join(' ')));

@@ -4,7 +4,8 @@ import {Refusal, get, path, send} from '../client.js';
 import {el} from '../dom.js';
 import {table} from '../table.js';
 import {badge, button, empty, field, filter, footer, hint, input, loading, notice, panel, select} from '../ui.js';
-import {rounded, withUnit} from './views/figures.js';
+import {exactly, isDuration, rounded, withUnit} from './views/figures.js';
+import {labelOf} from './views/labels.js';
 
 /** @import {Column} from '../table.js' */
 /** @import {Context, Section} from './views/detail.js' */
@@ -53,7 +54,7 @@ export function thresholds({tab, query, definition, isReady, draw, signal}) {
 
   /** @param {Threshold} [one] */
   function edit(one) {
-    const choices = Object.keys(values).filter(name => KINDS.some(kind => kind in values[name])).map(name => [name, name]);
+    const choices = Object.keys(values).filter(name => KINDS.some(kind => kind in values[name])).map(name => [name, `${labelOf(definition, name)}${isDuration(values[name]) ? ', with the level in seconds' : ''}`]);
     const content = [
       field('Name', input('name', {value: one?.name, readonly: Boolean(one)}), 'Customers see it. It replaces a threshold of the same name.'),
       field('Value', select(choices, one?.value ?? '', {name: 'value', required: true})),
@@ -75,7 +76,7 @@ export function thresholds({tab, query, definition, isReady, draw, signal}) {
   }
 
   /** @type {(exact: string, value: string) => HTMLElement} */
-  const amount = (exact, value) => el('span', {title: exact}, withUnit(rounded(exact, values[value] ?? {}), values[value] ?? {}));
+  const amount = (exact, value) => el('span', {title: exactly(exact, values[value] ?? {})}, withUnit(rounded(exact, values[value] ?? {}), values[value] ?? {}));
 
   /** @param {Threshold} threshold */
   function used({name, value}) {
@@ -88,7 +89,7 @@ export function thresholds({tab, query, definition, isReady, draw, signal}) {
     const all = [
       ['Name', one => [el('strong', {}, one.name), one.problem && hint(`Not checked: ${one.problem}`), one.numberReadAs && hint(`Its key matches only a string. The view reads such a number as ${one.numberReadAs}.`)], 'fill'],
       ['Key', one => one.key ?? el('em', {}, 'Each key')],
-      ['Value', one => one.value],
+      ['Value', one => labelOf(definition, one.value)],
       ['Level', one => amount(one.at, one.value), 'number'],
     ];
     if (shown.usage) {

@@ -5,6 +5,7 @@ import {el} from '../../dom.js';
 import {table} from '../../table.js';
 import {capitalised, count, number} from '../../text.js';
 import {notice} from '../../ui.js';
+import {reworded} from './advice.js';
 
 /** @import {Column} from '../../table.js' */
 /** @import {Period} from './periods.js' */
@@ -75,7 +76,7 @@ export async function readAccount(view, listed, signal) {
   /** @type {Period} */
   const period = listed.account ? await get(path('views', view, 'periods', listed.period), {signal}) : listed;
   const {billed, unbilled, rejected, account = {billed, unbilled, rejected}, warnings = []} = period;
-  const texts = warnings.map(text => el('p', {}, `${capitalised(text)}.`));
+  const texts = warnings.map(text => el('p', {}, `${capitalised(reworded(text))}.`));
   return {period, content: [accountTable(account), texts.length > 0 && notice('warning', el('strong', {}, 'Check this before you bill'), texts)]};
 }
 

@@ -5,7 +5,9 @@ import {el} from '../../dom.js';
 import {count} from '../../text.js';
 import {button} from '../../ui.js';
 import {readAccount} from './account.js';
+import {rethrowReworded} from './advice.js';
 import {numericValues, tile} from './figures.js';
+import {labelOf} from './labels.js';
 import {isSite, missingList, titleOf} from './marks.js';
 
 /** @import {View} from '../../view.js' */
@@ -48,7 +50,7 @@ export function closeButton(tab, view, listed, closed) {
  */
 function amounts({definition = {}, unbilledValues = {}}) {
   const names = numericValues(definition).filter(name => typeof unbilledValues[name] === 'string');
-  return el('div', {class: 'tiles'}, names.map(name => tile(name, unbilledValues[name], definition.values?.[name] ?? {})));
+  return el('div', {class: 'tiles'}, names.map(name => tile(labelOf(definition, name), unbilledValues[name], definition.values?.[name] ?? {})));
 }
 
 /**
@@ -74,7 +76,7 @@ function consequences(failure) {
 /** @type {(tab: View, where: string) => Promise<string>} */
 async function close(tab, where) {
   for (let waited = false; ; waited = true) {
-    const response = await call('POST', where, {signal: tab.signal, timeout: TIMEOUT});
+    const response = await call('POST', where, {signal: tab.signal, timeout: TIMEOUT}).catch(rethrowReworded);
     if (response.status !== 202) {
       /** @type {Statement & {supplements?: Statement[]}} */
       const statement = await response.json();

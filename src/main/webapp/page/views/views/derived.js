@@ -1,6 +1,7 @@
 /** The columns that formulas over totals add: the view's stored ones, the question's own, and the comparisons that need no formula. */
 
 import {quoted} from './formulas.js';
+import {labelOf} from './labels.js';
 import {ALL_TIME, changed, chartedValue, listOf, windowOf} from './query.js';
 
 /** @import {Definition, Measure} from './draft.js' */
@@ -17,7 +18,7 @@ export function comparisons(query, definition) {
     return [];
   }
   const how = definition.values?.[value] ?? {};
-  const x = quoted(value);
+  const [x, label] = [quoted(value), labelOf(definition, value)];
   const window = windowOf(query) === ALL_TIME ? 'period' : windowOf(query);
   const lacksWindow = windowOf(query) === ALL_TIME && 'choose a window first';
   const lacksSum = !how.count && how.sum === undefined && 'only for counts and sums';
@@ -26,19 +27,19 @@ export function comparisons(query, definition) {
       name: 'share',
       title: 'Share of the total',
       lacks: lacksSum || (listOf(query, 'by').length === 0 && 'group the totals first'),
-      columns: [{name: 'share-percent', label: `Share of ${value}`, how: {unit: '%'}, formula: `round(100 * ${x} / total(${x}), 1)`}],
+      columns: [{name: 'share-percent', label: `Share of ${label}`, how: {unit: '%'}, formula: `round(100 * ${x} / total(${x}), 1)`}],
     },
     {
       name: 'previous',
       title: `Previous ${window}`,
       lacks: lacksWindow,
       columns: [
-        {name: 'previous-window', label: `Previous ${value}`, how, formula: `previous(${x})`},
+        {name: 'previous-window', label: `Previous ${label}`, how, formula: `previous(${x})`},
         // A loss that shrinks is a rise.
         {name: 'change-percent', label: 'Change', how: {unit: '%'}, formula: `round(100 * (${x} - previous(${x})) / abs(previous(${x})), 1)`},
       ],
     },
-    {name: 'running', title: 'Running total', lacks: lacksSum || lacksWindow, columns: [{name: 'running-sum', label: `Running ${value}`, how, formula: `running(${x})`}]},
+    {name: 'running', title: 'Running total', lacks: lacksSum || lacksWindow, columns: [{name: 'running-sum', label: `Running ${label}`, how, formula: `running(${x})`}]},
   ];
 }
 

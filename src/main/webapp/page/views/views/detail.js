@@ -2,8 +2,9 @@ import {Refusal, get, path, send} from '../../client.js';
 import {createLinkButton} from '../../customer/create-link.js';
 import {el} from '../../dom.js';
 import {count, number} from '../../text.js';
-import {button, heading, keyed, loading, notice} from '../../ui.js';
+import {badge, button, heading, keyed, loading, notice} from '../../ui.js';
 import {thresholds} from '../thresholds.js';
+import {reworded} from './advice.js';
 import {periods, unbilled} from './periods.js';
 import {addressOf, changed, isBilling, resolved, sectionOf} from './query.js';
 import {questionLine} from './question/line.js';
@@ -31,7 +32,7 @@ import {earlierNote} from './versions.js';
  * @property {AbortSignal} signal is aborted when another section takes its place
  */
 
-/** @typedef {{render(): unknown, poll(): Promise<void>, isLoading?(): boolean, drawn?(): unknown}} Section `drawn` runs once it is on the page */
+/** @typedef {{render(): unknown, poll(): Promise<void>, isLoading?(): boolean, isPartial?(): boolean, drawn?(): unknown}} Section `drawn` runs once it is on the page */
 
 const POLL_MILLIS = 2000;
 
@@ -66,7 +67,7 @@ export function detail(tab, name, query) {
       return;
     }
     tab.show(
-      heading(name, summary(status, tab.user.node), keyed('/state', el('div', {}, stateOf(status))), all, createLinkButton(tab, name, query), tab.user.may('parley-admin') && adminTools(tab, status)),
+      heading(name, summary(status, tab.user.node), keyed('/state', el('div', {}, shown.section.isPartial?.() && status.state === 'ready' ? badge('info', 'Updating', 'The figures below are partial, and are being read again') : stateOf(status))), all, createLinkButton(tab, status, query), tab.user.may('parley-admin') && adminTools(tab, status)),
       sectionLinks(query, status),
       warnings(status, sectionOf(query) !== 'totals' && addressOf({view: name, show: 'rejected'})),
       !isBilling(query) && line({definition: status.definition, query, ask}, status.formulas ?? []),
@@ -168,5 +169,5 @@ function adminTools(tab, {name}) {
 async function deletionWarnings(name, signal) {
   /** @type {{warnings: string[]}} An older node lacks this path, and the view must still be deletable. */
   const preview = await get(path('views', name, 'deletion'), {signal}).catch(() => ({warnings: ['the node could not say whether the view has unbilled entries']}));
-  return preview.warnings.map(text => notice('warning', `${text[0].toUpperCase()}${text.slice(1)}.`));
+  return preview.warnings.map(reworded).map(text => notice('warning', `${text[0].toUpperCase()}${text.slice(1)}.`));
 }

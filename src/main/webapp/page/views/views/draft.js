@@ -3,7 +3,7 @@
 import {exact} from '../../client.js';
 import {WEEKDAYS} from './times.js';
 
-/** @typedef {Partial<Record<string, string | boolean | number>> & {unit?: string, decimals?: number}} Measure such as {sum: '/amount', optional: true} */
+/** @typedef {Partial<Record<string, string | boolean | number>> & {unit?: string, decimals?: number, places?: number}} Measure such as {sum: '/amount', optional: true}; only `aligned` sets `places` */
 
 /**
  * @typedef {object} Definition

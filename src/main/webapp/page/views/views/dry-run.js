@@ -7,6 +7,7 @@ import {table} from '../../table.js';
 import {count, number} from '../../text.js';
 import {hint} from '../../ui.js';
 import {messageOf} from '../../view.js';
+import {reworded} from './advice.js';
 import {marked} from './formulas.js';
 import {OUTCOME, PAYLOAD, REASON, readingColumns} from './rows.js';
 
@@ -76,9 +77,9 @@ export class DryRun {
     try {
       const response = await call('PUT', this.#where, {body: json, headers: {'Content-Type': 'application/json'}, signal: this.#tab.signal});
       const {items, warnings} = exact(await response.text());
-      outcome = {rows: items.map(rowOf), warnings};
+      outcome = {rows: items.map(rowOf), warnings: warnings?.map(reworded)};
     } catch (failure) {
-      outcome = {problem: messageOf(failure)};
+      outcome = {problem: reworded(messageOf(failure))};
     }
     if (json === this.#wanted) {
       this.#last = {json, ...outcome};

@@ -2,6 +2,7 @@ import {Refusal, call, get, path} from '../../client.js';
 import {el} from '../../dom.js';
 import {button, empty, field, footer, heading, hint, loading, notice, panel} from '../../ui.js';
 import {messageOf} from '../../view.js';
+import {rethrowReworded} from './advice.js';
 import {draftOf, jsonOf, newJson, patternsOf, repeatedName} from './draft.js';
 import {DryRun} from './dry-run.js';
 import {bound, partsForm} from './parts.js';
@@ -105,7 +106,7 @@ function edit(tab, head, present, streams, proposal) {
 
   async function save() {
     const name = target.name.trim();
-    await saveView(tab, name, json, present, target.from.trim());
+    await saveView(tab, name, json, present, target.from.trim()).catch(rethrowReworded);
     location.hash = addressOf({view: name});
   }
 

@@ -7,7 +7,8 @@
  */
 
 import {baseName} from './draft.js';
-import {namesIn} from './formulas.js';
+import {isDuration} from './figures.js';
+import {namesIn, quoted} from './formulas.js';
 
 /** @import {Definition} from './draft.js' */
 
@@ -18,6 +19,15 @@ const known = new WeakMap();
 
 /** @type {(definition: Definition, name: string) => string} any other name, such as `key`, is its own label */
 export const labelOf = (definition, name) => labelsOf(definition).get(name) ?? name;
+
+/** @type {(definition: Definition, name: string) => string} for help texts, because a formula has to use the name, and the unit as it is stored */
+export function inFormulas(definition, name) {
+  const notes = [labelsOf(definition).get(name), isDuration(definition.values?.[name] ?? {}) && 'in seconds'].filter(Boolean);
+  return notes.length > 0 ? `${quoted(name)} (${notes.join(' ')})` : quoted(name);
+}
+
+/** @type {(definition: Definition, formula: string) => string} with a label for the name that it begins with, as the filters of the menus do */
+export const labelled = (definition, formula) => formula.replace(/^(?:"([\w-]+)"|(\w+))(?= )/, (all, inQuotes, word) => labelsOf(definition).get(inQuotes ?? word) ?? all);
 
 /**
  * The labels that differ from their names. No two fields or values are shown alike.

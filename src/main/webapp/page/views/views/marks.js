@@ -3,6 +3,7 @@
 import {el} from '../../dom.js';
 import {count} from '../../text.js';
 import {badge, keyed, notice} from '../../ui.js';
+import {reworded} from './advice.js';
 import {addressOf} from './query.js';
 
 /** @import {Tone} from '../../ui.js' */
@@ -60,7 +61,7 @@ const MARKED = ['statement-provisional', 'statement-forced', 'statement-partial'
 
 /** @type {(statement: Statement, erased?: number) => Mark[]} */
 export function marksOf({status, forced, missing, partial, warnings: all = [], warningCodes = []}, erased = 0) {
-  const warnings = all.filter((_, index) => !MARKED.includes(warningCodes[index]));
+  const warnings = all.filter((_, index) => !MARKED.includes(warningCodes[index])).map(reworded);
   const without = missing.length > 0 ? `It was closed without waiting for ${missingList(missing)}.` : 'It was closed without waiting for the period’s end or for other nodes.';
   /** @type {(Mark | false)[]} */
   const marks = [

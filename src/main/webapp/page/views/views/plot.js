@@ -5,13 +5,15 @@ import {el, own} from '../../dom.js';
 import {count} from '../../text.js';
 import {hint, keyed, notice} from '../../ui.js';
 import {isInvalid, messageOf} from '../../view.js';
-import {figure, headOf, rounded, withUnit} from './figures.js';
+import {aligned, figure, headOf, isDuration, rounded, withUnit} from './figures.js';
+import {labelOf} from './labels.js';
 import {ALL_TIME, addressOf, entriesBehind, groupValue, listOf, narrowed, totalsAddress, windowOf} from './query.js';
 import {readSoFar} from './requests.js';
 import {windowScale} from './times.js';
 
 /** @import {Series} from '../../chart.js' */
 /** @import {Context} from './detail.js' */
+/** @import {Measure} from './draft.js' */
 /** @import {Total} from './query.js' */
 /** @typedef {{items: Total[], more: boolean, partial?: boolean}} Page */
 /** @typedef {{description: string, positions: number[], series: Series[], label: (position: number) => string}} Bars */
@@ -20,7 +22,9 @@ import {windowScale} from './times.js';
 const MAX_SERIES = 4;
 const MAX_RANKS = 10;
 const MAX_WINDOWS = 1000;
+const HOUR = 3600;
 
+const MISSING = 'Some entries are missing from this chart';
 const COMPACT = new Intl.NumberFormat('en', {notation: 'compact', maximumSignificantDigits: 3});
 
 let charts = 0;
@@ -28,10 +32,11 @@ let charts = 0;
 /**
  * @param {Pick<Context, 'query' | 'asked' | 'definition' | 'isReady' | 'signal'>} context
  * @param {string} name the value to show
- * @param {{title?: string, tick?: (window: string) => string}} [names] what the chart calls that value, and each window
+ * @param {{title?: string, how?: Measure, tick?: (window: string) => string}} [options] what the chart calls that value, how it writes it, and what it calls each window
  */
-export function plot({query, asked, definition, isReady, signal}, name, {title = name, tick = label => label} = {}) {
-  const how = definition.values?.[name] ?? {};
+export function plot({query, asked, definition, isReady, signal}, name, {title = labelOf(definition, name), how = definition.values?.[name] ?? {}, tick = label => label} = {}) {
+  // Bars are in hours, so that the axis has round times.
+  const scale = isDuration(how) ? HOUR : 1;
   const by = listOf(asked, 'by');
   const window = windowOf(asked);
   // The chart follows a table that begins with the smallest.
@@ -49,8 +54,11 @@ export function plot({query, asked, definition, isReady, signal}, name, {title =
   /** @type {(selection: URLSearchParams, shape: Record<string, string>) => Promise<Page>} */
   const read = async (selection, shape) => (await readSoFar(totalsAddress(selection, {values: name, ...shape}), isReady(), signal)).page;
 
+  /** @param {Total[]} totals */
+  const howAmong = totals => aligned({[name]: how}, totals)[name];
+
   /** @param {Total} total */
-  const groupName = total => by.map(one => groupValue(total, one) ?? `No ${one}`).join(' · ');
+  const groupName = total => by.map(one => groupValue(total, one) ?? `No ${labelOf(definition, one)}`).join(' · ');
 
   /** @param {Page} groups */
   const scope = ({items, more}) => (more ? `The ${items.length} ${sort === name ? 'smallest' : 'largest'} of all groups` : 'All groups');
@@ -98,7 +106,7 @@ export function plot({query, asked, definition, isReady, signal}, name, {title =
     const {position, label} = windowScale(window, starts[0], definition.zone ?? 'UTC');
     const cut = first > -Infinity && `Only the latest ${count(starts.length, window)} with entries`;
     return {
-      description: [groups && scope(groups), cut, pages.some(page => page.partial) && 'Some entries are missing from this chart'].filter(Boolean).join(' · '),
+      description: [groups && scope(groups), cut, pages.some(page => page.partial) && MISSING].filter(Boolean).join(' · '),
       positions: starts.map(position),
       series: pages.map((page, i) => seriesOf(wanted[i].label, page, starts)),
       label,
@@ -109,21 +117,23 @@ export function plot({query, asked, definition, isReady, signal}, name, {title =
   function seriesOf(label, page, starts) {
     const figures = new Map(page.items.map(total => [total.start, total.values[name]]));
     const exact = starts.map(start => figures.get(start) ?? null);
-    return {label, values: exact.map(one => (one === null ? null : Number(one))), texts: exact.map(one => one && withUnit(rounded(one, how), how))};
+    const padded = howAmong(page.items);
+    return {label, values: exact.map(one => (one === null ? null : Number(one) / scale)), texts: exact.map(one => one && withUnit(rounded(one, padded), how))};
   }
 
   /** @param {Page} groups */
   function ranks(groups) {
     const amounts = groups.items.map(total => Number(total.values[name]));
+    const padded = howAmong(groups.items);
     const [low, high] = [Math.min(0, ...amounts), Math.max(0, ...amounts)];
     const at = (/** @type {number} */ amount) => (100 * (amount - low)) / (high - low || 1);
     /** @type {(total: Total, i: number) => HTMLElement} */
     function rank(total, i) {
       const bar = el('svg', {viewBox: '0 0 100 1', preserveAspectRatio: 'none', 'aria-hidden': 'true'}, el('path', {d: `M${at(0)} 0H${at(amounts[i])}V1H${at(0)}z`}));
-      const parts = [el('span', {title: groupName(total)}, groupName(total)), bar, el('span', {class: 'number'}, figure(total.values[name], how))];
+      const parts = [el('span', {title: groupName(total)}, groupName(total)), bar, el('span', {class: 'number'}, figure(total.values[name], padded))];
       return el('li', {class: amounts[i] < 0 && 'negative'}, el('a', {href: addressOf(entriesBehind(query, definition, total))}, parts));
     }
-    const caption = el('figcaption', {}, el('h2', {}, `${headOf(title, how)} by ${by.join(', ')}`), hint(scope(groups)));
+    const caption = el('figcaption', {}, el('h2', {}, `${headOf(title, how)} by ${by.map(one => labelOf(definition, one)).join(', ')}`), hint([scope(groups), groups.partial && MISSING].filter(Boolean).join(' · ')));
     return el('figure', {class: 'panel', 'data-key': '/ranking'}, caption, el('ol', {class: 'ranking'}, groups.items.map(rank)));
   }
 
@@ -135,7 +145,7 @@ export function plot({query, asked, definition, isReady, signal}, name, {title =
       const about = {
         title: `${headOf(title, how)} per ${window}`,
         description,
-        format: COMPACT.format,
+        format: isDuration(how) ? (/** @type {number} */ hours) => rounded((hours * HOUR).toFixed(3), {unit: how.unit}) : COMPACT.format,
         bars: (/** @type {number} */ at) => (bars ? tick(bars.label(at)) : ''),
         stacked: Boolean(how.count) || how.sum !== undefined,
       };

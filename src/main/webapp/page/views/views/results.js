@@ -1,9 +1,11 @@
 import {Refusal} from '../../client.js';
 import {el} from '../../dom.js';
 import {List} from '../../list.js';
-import {badge, empty, keyed, notice} from '../../ui.js';
+import {empty, keyed, notice} from '../../ui.js';
 import {isInvalid, messageOf} from '../../view.js';
 import {omissionsNote} from './account.js';
+import {reworded} from './advice.js';
+import {partialMark} from './figures.js';
 import {marked} from './formulas.js';
 import {addressOf, isBilling, parametersOf, routeOf, timeProblem} from './query.js';
 import {isBehind, read, readSoFar} from './requests.js';
@@ -31,6 +33,7 @@ export class Results {
   #alongside;
   #isLoaded = false;
   #due = 0;
+  #awaitsReady = false;
 
   /** @type {Map<'beside' | 'page', Remarks>} */
   #remarks = new Map();
@@ -79,7 +82,8 @@ export class Results {
     return !this.#isLoaded && !this.#problem && !this.#obstacle;
   }
 
-  get #partial() {
+  /** Whether any of the figures was read before the view reached the end of the log. */
+  get isPartial() {
     return [...this.#remarks.values()].some(one => one.isEarly);
   }
 
@@ -134,13 +138,17 @@ export class Results {
   /** Reads the page again if that is due. */
   async poll() {
     const started = performance.now();
-    if (this.#problem || started < this.#due) {
+    // Figures from the time of filling are replaced without a rest once the view is ready.
+    if (this.#problem || (started < this.#due && !(this.#awaitsReady && this.#isReady()))) {
       return;
     }
+    const wasReady = this.#isReady();
+    this.#awaitsReady = false;
     this.#due = Infinity;
     try {
       await Promise.all([this.#list.load(), this.#alongside?.()]);
       this.#isLoaded = true;
+      this.#awaitsReady = !wasReady;
       this.#draw();
       this.#due = performance.now() + REST * (performance.now() - started);
     } catch (failure) {
@@ -153,7 +161,7 @@ export class Results {
 
   /** Marks a page that was read before the view reached the end of the log. */
   mark() {
-    return this.#partial && keyed('/partial', badge('warning', 'Partial', 'The view has not read the whole log yet'));
+    return this.isPartial && keyed('/partial', partialMark());
   }
 
   /** What the reader has to know before relying on the results. */
@@ -166,7 +174,7 @@ export class Results {
     const omissions = omissionsNote({omitted, includesErased: all.some(one => one.includesErased)}, isExpired, reasons);
     const warnings = [...new Set(all.flatMap(one => one.warnings ?? []))];
     return [
-      warnings.length > 0 && keyed('/warnings', notice('warning', warnings.map(text => el('p', {}, text)))),
+      warnings.length > 0 && keyed('/warnings', notice('warning', warnings.map(text => el('p', {}, reworded(text))))),
       omissions && keyed('/omitted', omissions),
       isExpired && keyed('/expired', notice('warning', el('strong', {}, 'Expired entries are missing'), el('p', {}, EXPIRED))),
     ];
@@ -182,6 +190,6 @@ export class Results {
     if (this.#obstacle) {
       return empty('Not available', this.#obstacle);
     }
-    return this.#list.content(table, this.#partial ? empty('Nothing so far', 'The view has not read the whole log yet.') : empty(title, advice));
+    return this.#list.content(table, this.isPartial ? empty('Nothing so far', 'The view has not read the whole log yet.') : empty(title, advice));
   }
 }

@@ -8,7 +8,8 @@ import {table} from '../../table.js';
 import {capitalised} from '../../text.js';
 import {badge, panel} from '../../ui.js';
 import {csvTools} from './csv.js';
-import {figure, headOf} from './figures.js';
+import {aligned, figure, headOf} from './figures.js';
+import {labelOf} from './labels.js';
 import {changed, sectionOf} from './query.js';
 import {Results} from './results.js';
 import {compared, readable, timed} from './times.js';
@@ -52,11 +53,12 @@ const REJECTED = [COLUMNS.time, OUTCOME, REASON, COLUMNS.stream, PAYLOAD];
  * @param {(value?: string) => Order} [orderBy] without a value, it gives the order by time
  * @returns {Column<ViewRow>[]}
  */
-export function readingColumns({fields = {}, values = {}}, orderBy) {
+export function readingColumns(definition, orderBy) {
+  const {fields, values} = definition;
   /** @type {(part: 'fields' | 'values', name: string) => Column<ViewRow>} */
-  const column = (part, name) => [name, row => abbreviated(textOf(row[part]?.[name]))];
+  const column = (part, name) => [labelOf(definition, name), row => abbreviated(textOf(row[part]?.[name]))];
   /** @type {(name: string, how: Measure) => Column<ViewRow>} */
-  const amount = (name, how) => [headOf(name, how), row => row.values?.[name] && figure(textOf(row.values[name]), how), 'number', orderBy?.(name)];
+  const amount = (name, how) => [headOf(labelOf(definition, name), how), row => row.values?.[name] && figure(textOf(row.values[name]), how), 'number', orderBy?.(name)];
   const measures = Object.entries(values ?? {}).filter(([, how]) => !how.count);
   return [
     ['Event time', ({eventTime}) => eventTime && el('time', {datetime: eventTime, title: eventTime}, readable(eventTime)), undefined, orderBy?.()],
@@ -75,8 +77,6 @@ export function rows({tab, query: address, asked: query, ask, definition, isRead
   const results = new Results(tab, query, {pageSize: PAGE_SIZE, isReady, draw});
   const isSearch = sectionOf(query) === 'entries';
   const order = query.get('order') || undefined;
-  /** @type {Column<ViewRow>[]} */
-  const usual = isSearch ? [...readingColumns(definition, orderBy), COLUMNS.stream, UNDATED] : REJECTED;
   const open = new Set();
 
   /** @type {(value?: string) => Order} */
@@ -113,11 +113,13 @@ export function rows({tab, query: address, asked: query, ask, definition, isRead
       open.clear();
       results.until = undefined;
     }
+    /** @type {Column<ViewRow>[]} */
+    const usual = isSearch ? [...readingColumns({...definition, values: aligned(definition.values, found)}, orderBy), COLUMNS.stream, UNDATED] : REJECTED;
     const site = found.some(row => row.from) ? [COLUMNS.site] : [];
     const corrected = found.some(row => row.correction) ? [CORRECTED] : [];
     const columns = [usual[0], ...corrected, ...usual.slice(1, -1), ...site, ...usual.slice(-1)];
     const title = isSearch ? 'Entries' : 'Rejected entries and conflicts';
-    const first = order?.replace(/^-?/, sign => (sign ? 'Largest ' : 'Smallest ')) ?? 'Newest';
+    const first = order ? `${order.startsWith('-') ? 'Largest' : 'Smallest'} ${labelOf(definition, order.replace(/^-/, ''))}` : 'Newest';
     const description = isSearch ? `${first} first, with times in ${definition.zone}` : 'A conflict has the identity of a counted entry, and other content';
     const list = table(found, {label: title, key: row => row.path, details: {open, toggle, content: row => details(tab, row, onErased)}, columns, stacked: isSearch});
     const entries = panel(
@@ -129,7 +131,7 @@ export function rows({tab, query: address, asked: query, ask, definition, isRead
     return [results.notes(), entries];
   }
 
-  return {render, poll: () => results.poll(), isLoading: () => results.isLoading};
+  return {render, poll: () => results.poll(), isLoading: () => results.isLoading, isPartial: () => results.isPartial};
 }
 
 /**

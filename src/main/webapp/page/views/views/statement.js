@@ -7,6 +7,7 @@ import {count, number} from '../../text.js';
 import {button, checkbox, empty, facts, field, heading, input, keyed, notice, panel, submit} from '../../ui.js';
 import {accountTable} from './account.js';
 import {csvTools} from './csv.js';
+import {labelOf} from './labels.js';
 import {figureColumns, fitted, lineColumns, lineNotes} from './lines.js';
 import {badges, explained, marksOf, statementAddress, titleOf} from './marks.js';
 import {addressOf, listOf, parametersOf, routeOf} from './query.js';
@@ -90,7 +91,7 @@ export function statementPage(tab, query) {
         explained(marks),
         selection(statement),
         panel({title: 'Details'}, el('div', {class: 'form'}, details(statement, !key))),
-        !key && panel({title: 'Totals of all keys'}, fitted(table([statement], {label: 'Totals', columns: figureColumns(statement.definition, [statement])}))),
+        !key && panel({title: 'Totals of all keys'}, fitted(table([statement], {label: 'Totals', columns: figureColumns(statement.definition, [statement, ...statement.items])}))),
         !key && statement.account && panel({title: 'Account', description: `What had become of the entries that no earlier statement has read${statement.credited ? '. A credit moves an entry from Billed to Voided' : ''}`}, fitted(accountTable(statement.account))),
         lines(statement, title, marks),
       ),
@@ -106,7 +107,7 @@ export function statementPage(tab, query) {
       const chosen = [['key', String(form.get('key'))], ['by', form.getAll('by').join(',')]];
       location.hash = statementAddress(statement, Object.fromEntries(chosen.filter(([, value]) => value)));
     }
-    const boxes = ['stream', 'site', ...Object.keys(statement.definition.fields ?? {})].map(name => checkbox(name, {name: 'by', value: name, checked: by.includes(name)}));
+    const boxes = ['stream', 'site', ...Object.keys(statement.definition.fields ?? {})].map(name => checkbox(labelOf(statement.definition, name), {name: 'by', value: name, checked: by.includes(name)}));
     return el(
       'form',
       {class: 'panel form selection screen-only', 'data-key': '/selection', onsubmit},

@@ -3,6 +3,7 @@
 import {el} from '../../dom.js';
 import {capitalised, count} from '../../text.js';
 import {badge, hint, keyed, notice} from '../../ui.js';
+import {reworded} from './advice.js';
 
 /** @import {Definition} from './draft.js' */
 /** @typedef {{entries: number, duplicates: number, conflicts: number, rejected: number, voided?: number}} Counts */
@@ -42,8 +43,8 @@ export function warnings(status, rejectedAddress) {
   return [
     state === 'filling' && keyed('/filling', notice('info', el('strong', {}, 'The view is filling'), el('p', {}, meanwhile))),
     state === 'failing' && keyed('/failing', notice('bad', el('strong', {}, 'The view does not advance'), el('p', {}, problem))),
-    definitionConflict && keyed('/conflict', notice('warning', el('strong', {}, 'A concurrent change is lost'), el('p', {}, `${capitalised(definitionConflict)}.`))),
-    doubts.length > 0 && keyed('/doubts', notice('warning', el('strong', {}, 'Check the definition'), doubts.map(text => el('p', {}, text)))),
+    definitionConflict && keyed('/conflict', notice('warning', el('strong', {}, 'A concurrent change is lost'), el('p', {}, `${capitalised(reworded(definitionConflict))}.`))),
+    doubts.length > 0 && keyed('/doubts', notice('warning', el('strong', {}, 'Check the definition'), doubts.map(text => el('p', {}, reworded(text))))),
     left.length > 0 &&
       rejectedAddress &&
       keyed('/rejected', notice('warning', `Totals and searches leave out ${left.join(' and ')}. `, el('a', {href: rejectedAddress}, 'See the reasons'))),

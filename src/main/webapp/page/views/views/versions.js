@@ -4,6 +4,7 @@ import {el} from '../../dom.js';
 import {highlighted} from '../../payload.js';
 import {capitalised} from '../../text.js';
 import {button, field, hint, keyed, notice, toolbar} from '../../ui.js';
+import {reworded} from './advice.js';
 import {bound} from './parts.js';
 import {dateOf, windowName} from './times.js';
 
@@ -21,7 +22,7 @@ export function fromField({definition}, target, onChanged) {
 export async function confirmDrops(tab, dropped) {
   if (dropped.length > 0) {
     const advice = el('p', {}, 'This changes what those periods bill. To keep them as they are, cancel, and name a later period in From period.');
-    await tab.confirm('Drop definitions', [notice('warning', dropped.map(text => el('p', {}, `${capitalised(text)}.`))), advice]);
+    await tab.confirm('Drop definitions', [notice('warning', dropped.map(text => el('p', {}, `${capitalised(reworded(text))}.`))), advice]);
   }
 }
 

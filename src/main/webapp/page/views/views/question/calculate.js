@@ -5,6 +5,7 @@ import {el} from '../../../dom.js';
 import {button, checkbox, field, hint, input, submit} from '../../../ui.js';
 import {comparisons, derivedName} from '../derived.js';
 import {quoted} from '../formulas.js';
+import {inFormulas} from '../labels.js';
 import {changed, chartedValue, listOf, parametersOf, resolved, routeOf} from '../query.js';
 import {option} from './menus.js';
 
@@ -33,7 +34,7 @@ export function calculateMenu(tab, menus, {definition, query, ask}, stored) {
   /** @param {StoredFormula} [old] */
   function edit(old) {
     menus.close();
-    const names = Object.keys(definition.values ?? {}).map(quoted).join(', ');
+    const names = Object.keys(definition.values ?? {}).map(name => inFormulas(definition, name)).join(', ');
     const content = [
       field('Name', input('name', {value: old?.name, readonly: Boolean(old), autocapitalize: 'off'})),
       field(

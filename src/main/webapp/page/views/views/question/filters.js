@@ -6,6 +6,7 @@ import {button, hint, input, notice, select, submit} from '../../../ui.js';
 import {isInvalid, messageOf} from '../../../view.js';
 import {figure, numericValues} from '../figures.js';
 import {COMPARISONS, hasValue, marked} from '../formulas.js';
+import {inFormulas, labelOf, labelled} from '../labels.js';
 import {changed, dimensionsOf, groupValue, listOf, parameterOf, resolved, sectionOf, totalsAddress} from '../query.js';
 import {option} from './menus.js';
 
@@ -112,7 +113,7 @@ export function filterMenus(menus, draw, signal) {
       begin(question, name);
       menus.enter();
     };
-    return [dimensionsOf(question.definition).map(name => option(name, choose(name))), el('hr'), option('Formula…', choose(FORMULA))];
+    return [dimensionsOf(question.definition).map(name => option(labelOf(question.definition, name), choose(name))), el('hr'), option('Formula…', choose(FORMULA))];
   }
 
   /** @type {(question: Question, name: string) => HTMLElement} */
@@ -144,7 +145,7 @@ export function filterMenus(menus, draw, signal) {
     return el(
       'form',
       {class: 'values', 'data-key': '/values', onsubmit},
-      el('div', {class: 'apply'}, el('strong', {}, name), select(comparisons, comparison, {'aria-label': 'Comparison', onchange})),
+      el('div', {class: 'apply'}, el('strong', {}, labelOf(question.definition, name)), select(comparisons, comparison, {'aria-label': 'Comparison', onchange})),
       el('div', {class: 'apply'}, input('value', {type: 'search', placeholder, 'aria-label': placeholder, autocapitalize: 'off', spellcheck: 'false', oninput}), submit('Apply')),
       el(
         'div',
@@ -191,20 +192,20 @@ export function filterMenus(menus, draw, signal) {
       {class: 'formula', 'data-key': FORMULA, onsubmit},
       el('textarea', {name: 'filter', rows: 3, 'aria-label': 'Formula', placeholder, autocapitalize: 'off', spellcheck: 'false', onkeydown}, edit.typed),
       edit.problem && notice('bad', el('p', {}, edit.problem), marked(edit.typed, edit.problem)),
-      el('div', {class: 'apply', 'data-key': '/apply'}, hint(`Write it as in SQL, with ${[...amounts, ...dimensionsOf(definition)].join(', ')}.`), submit('Apply')),
+      el('div', {class: 'apply', 'data-key': '/apply'}, hint(`Write it as in SQL, with ${[...amounts, ...dimensionsOf(definition)].map(name => inFormulas(definition, name)).join(', ')}.`), submit('Apply')),
     );
   }
 
   return question => {
-    const {query} = question;
+    const {definition, query} = question;
     const panel = () => (edit.name === FORMULA ? formulaPanel(question) : edit.name ? valuesPanel(question, edit.name) : namesPanel(question));
 
     /** @param {Filter} filter */
     function chip(filter) {
       const [parameter, value] = filter;
       const name = nameOf(filter);
-      const [subject, object] = parameter === 'missing' ? [name, 'has no value'] : [`${name} is`, value];
-      const label = name === FORMULA ? el('code', {title: value}, value) : [subject, ' ', el('strong', {title: object}, object)];
+      const [subject, object] = parameter === 'missing' ? [labelOf(definition, name), 'has no value'] : [`${labelOf(definition, name)} is`, value];
+      const label = name === FORMULA ? el('code', {title: value}, labelled(definition, value)) : [subject, ' ', el('strong', {title: object}, object)];
       const remove = () => {
         begin(question, undefined, filter);
         apply(question);

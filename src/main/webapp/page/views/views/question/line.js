@@ -3,6 +3,7 @@
 import {el} from '../../../dom.js';
 import {capitalised} from '../../../text.js';
 import {button, checkbox, hint, input, submit} from '../../../ui.js';
+import {labelOf} from '../labels.js';
 import {ALL_TIME, changed, dimensionsOf, isSelection, listOf, resolved, sectionOf, windowOf} from '../query.js';
 import {WINDOWS, addDays, isDate, rangeName, wallTime} from '../times.js';
 import {calculateMenu} from './calculate.js';
@@ -127,8 +128,8 @@ function groupingMenu(menus, {definition, query, ask}) {
     const window = names.length === 0 && chosen === ALL_TIME ? undefined : (chosen ?? (by.length === 0 ? ALL_TIME : undefined));
     ask(regrouped(query, {by: names.join(',') || undefined, window}));
   }
-  return menus.render({key: '/by', label: by.length > 0 ? `By ${by.join(', ')}` : 'Group by', title: 'Group by'}, () =>
-    [...new Set([...dimensionsOf(definition), ...by])].map(name => checkbox(name, {name: 'by', value: name, checked: by.includes(name), onchange: () => toggle(name)})),
+  return menus.render({key: '/by', label: by.length > 0 ? `By ${by.map(name => labelOf(definition, name)).join(', ')}` : 'Group by', title: 'Group by'}, () =>
+    [...new Set([...dimensionsOf(definition), ...by])].map(name => checkbox(labelOf(definition, name), {name: 'by', value: name, checked: by.includes(name), onchange: () => toggle(name)})),
   );
 }
 

@@ -171,10 +171,11 @@ class PageCustomerIT extends ApiTest {
     page.see("dialog", "Enter a key or a site.");
     page.find("[name=sellerName]").sendKeys("Northwind");
     page.find("[name=customerName]").sendKeys("Acme Ltd");
+    page.find("[name=title]").sendKeys("Your orders");
     page.find("[name=keys]").sendKeys("acme\nbolt\nacne\n\t");
     page.see(".link-preview", "no entry with the key \"acne\"");
     page.browser().switchTo().frame(page.find("iframe"));
-    page.seeMatch("body", "(?!.*Entries)Northwind.*For Acme Ltd.*January 2020.*107.00 EUR.*");
+    page.seeMatch("body", "(?!.*Entries)Northwind.*Your orders.*For Acme Ltd.*January 2020.*107.00 EUR.*");
     page.browser().switchTo().defaultContent();
     page.press("dialog", "Create");
     String url = page.text(keyed("/link"));

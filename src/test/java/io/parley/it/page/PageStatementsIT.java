@@ -61,7 +61,7 @@ class PageStatementsIT extends ApiTest {
     page.press("Close period");
     page.seeMatch(MONTH, ".*Closed.*Statement 1\\s+Final.*");
     page.click(MONTH + " .marks a");
-    page.seeMatch(LINE_ROWS, "acme\\s+2\\s+9,007,199,254,740,993.50\\s+bolt\\s+1\\s+7\\s*");
+    page.seeMatch(LINE_ROWS, "acme\\s+2\\s+9,007,199,254,740,993.50\\s+bolt\\s+1\\s+7.00\\s*");
     page.click(LINE_ROWS + " a");
     page.seeMatch(LINE_ROWS, "acme\\s+2\\s+9,007,199,254,740,993.50\\s*");
     assertFalse(page.text("main").contains("9,007,199,254,741,000.50"));

@@ -153,7 +153,7 @@ class PageViewsIT extends ApiTest {
     show("&by=model&from=2026-03-01T00:45");
     page.seeMatch(
         TOTALS,
-        "2026-03 only 1 Mar 2026, 00:45.*None\\s+1\\s+7\\s+2026-03.*large\\s+1\\s+0.25\\s*");
+        "2026-03 only 1 Mar 2026, 00:45.*None\\s+1\\s+7.00\\s+2026-03.*large\\s+1\\s+0.25\\s*");
     page.click(TOTALS + " a");
     page.see(ENTRIES, MARKUP);
     assertEquals(1, rows());

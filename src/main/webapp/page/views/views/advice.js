@@ -1,0 +1,31 @@
+/** The node's advice in the page's terms. The node writes its messages for the command line too, whose options the page does not have. */
+
+import {Refusal} from '../../client.js';
+
+/** @type {[RegExp, string][]} */
+const REWORDINGS = [
+  [/: parley totals VIEW --derive '(.*)'/g, ', such as $1. Add it under Calculate in the view'],
+  [/with --from if/g, 'with a From period if'],
+  [/add --from (\S+)/g, 'enter $1 as the From period'],
+  [/with from=PERIOD \(--from in the command\)/g, 'with a From period'],
+  [/see parley views rejected \S*[^\s.]/g, 'see Rejected in the view'],
+  [/see parley status/g, 'see Sites'],
+  [/ with parley close/g, ' under Periods'],
+  [/ from parley correct STREAM --list/g, ' of corrections'],
+  [/parley recompute --strict/g, 'a strict recomputation'],
+  [/parley recompute --require-complete/g, 'a recomputation that requires complete logs'],
+];
+
+/** @param {string} message of the node */
+export const reworded = message => REWORDINGS.reduce((text, [command, words]) => text.replace(command, words), message);
+
+/**
+ * @param {unknown} failure of a request
+ * @returns {never}
+ */
+export function rethrowReworded(failure) {
+  if (failure instanceof Refusal) {
+    failure.message = reworded(failure.message);
+  }
+  throw failure;
+}
