@@ -1,0 +1,63 @@
+package io.parley.app.load;
+
+import io.parley.app.load.Books.Entry;
+import io.parley.app.load.option.JsonText;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonString;
+import jakarta.json.JsonValue;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Tells which choices are true of an export.
+ *
+ * @param repeated whether the file was loaded before, so that it has nothing new to say
+ */
+@NullMarked
+record Answers(Books books, Export export, boolean repeated) {
+  boolean isTrue(JsonObject choice) {
+    return JsonText.member(choice, "options").entrySet().stream()
+        .allMatch(option -> isTrue(option.getKey(), option.getValue()));
+  }
+
+  private boolean isTrue(String option, JsonValue value) {
+    String text = value instanceof JsonString string ? string.getString() : value.toString();
+    boolean shares = repeated || !books.where(entry -> entry.isIn(export)).isEmpty();
+    return switch (option) {
+      case "overlap" -> text.equals("same") ? books.lookalikes(export).isEmpty() : !shares;
+      case "newFile" -> !shares;
+      case "missing" ->
+          text.equals("void") ? !repeated && allLack(true) : repeated || allLack(false);
+      case "replace" -> !repeated && !overwritesPerson();
+      case "supersede" ->
+          !repeated && named(text).filter(file -> books.isReplacedBy(file, export)).isPresent();
+      case "removedRows" -> text.equals("skip");
+      case "idField" -> text.equals("Order ID");
+      case "rowIds", "reload" -> true;
+      // The other options say how to read a file, and no reading mends a broken one.
+      default -> false;
+    };
+  }
+
+  /** Whether only a person has changed rows of the file, and not the exporter. */
+  private boolean overwritesPerson() {
+    return books.where(one -> export.rows().containsKey(one.sale()) && !one.isIn(export)).isEmpty();
+  }
+
+  private boolean allLack(boolean outdated) {
+    List<Entry> lacking = books.lacking(export);
+    return lacking.stream().allMatch(entry -> entry.isOutdatedBy(export) == outdated);
+  }
+
+  /** The latest file with that name, or with that load or source. */
+  Optional<Books.File> named(String name) {
+    String bare = name.replaceFirst("^s:(.*?)(#[0-9]+)?$", "$1");
+    return books.files.stream()
+        .filter(
+            file ->
+                file.export().name().equals(bare)
+                    || String.valueOf(file.load()).startsWith(name + "@"))
+        .reduce((earlier, later) -> later);
+  }
+}

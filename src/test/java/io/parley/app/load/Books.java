@@ -1,0 +1,152 @@
+package io.parley.app.load;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The model of a stream: which sales must count, given the files that were loaded and what people
+ * did. It knows each row's sale, which no loader does.
+ */
+@NullMarked
+final class Books {
+  /**
+   * One version of a sale.
+   *
+   * @param exported its row in the files
+   * @param counted the same, or a person's correction, or null after a person's void
+   * @param files the numbers of the current files that have it
+   * @param reported whether a load has already warned that it is outdated
+   */
+  record Entry(
+      int sale, Sale exported, @Nullable Sale counted, Set<Integer> files, boolean reported) {
+    boolean isTouched() {
+      return !exported.equals(counted);
+    }
+
+    boolean isIn(Export export) {
+      return exported.equals(export.rows().get(sale));
+    }
+
+    /** Whether the sale is cancelled, has moved, or is in the file with other values. */
+    boolean isOutdatedBy(Export export) {
+      Sale now = export.truth().get(sale);
+      return now == null
+          || !now.time().equals(exported.time())
+          || (export.rows().containsKey(sale) && !isIn(export));
+    }
+
+    Entry counting(@Nullable Sale other) {
+      return new Entry(sale, exported, other, files, reported);
+    }
+
+    Entry asReported() {
+      return new Entry(sale, exported, counted, files, true);
+    }
+
+    Entry inFile(int file, boolean has) {
+      Set<Integer> now = new HashSet<>(files);
+      var unused = has ? now.add(file) : now.remove(file);
+      return new Entry(sale, exported, counted, now, reported);
+    }
+  }
+
+  /**
+   * A file that was loaded, and is not undone.
+   *
+   * @param load the name by which it can be undone; null if it has no load of its own
+   * @param ids the options that gave its rows ids
+   * @param onlyAdded whether everything that counted before it still counted after it
+   */
+  record File(int number, Export export, @Nullable String load, String ids, boolean onlyAdded) {}
+
+  final List<Entry> entries = new ArrayList<>();
+  final List<File> files = new ArrayList<>();
+
+  Books copy() {
+    Books copy = new Books();
+    copy.entries.addAll(entries);
+    copy.files.addAll(files);
+    return copy;
+  }
+
+  List<Sale> counted() {
+    return entries.stream().map(Entry::counted).filter(Objects::nonNull).toList();
+  }
+
+  List<Entry> where(Predicate<Entry> test) {
+    return entries.stream().filter(test).toList();
+  }
+
+  /**
+   * The books after a perfect load of the file. A person's void outlasts any change of its sale.
+   */
+  Books with(Export export, int file) {
+    Books next = copy();
+    next.entries.removeIf(entry -> entry.counted != null && entry.isOutdatedBy(export));
+    next.entries.replaceAll(entry -> entry.isIn(export) ? entry.inFile(file, true) : entry);
+    export
+        .rows()
+        .forEach(
+            (sale, row) -> {
+              List<Entry> known = next.where(entry -> entry.sale == sale);
+              if (known.stream().noneMatch(entry -> entry.isIn(export))) {
+                next.entries.add(
+                    new Entry(sale, row, known.isEmpty() ? row : null, Set.of(file), false));
+              }
+            });
+    return next;
+  }
+
+  /** The books after an undo. A row counts while any current file has it. */
+  Books without(File file) {
+    Books next = copy();
+    next.files.remove(file);
+    next.entries.replaceAll(entry -> entry.inFile(file.number, false));
+    next.entries.removeIf(entry -> entry.files.isEmpty() && entry.counted != null);
+    return next;
+  }
+
+  /** The entries in the file's time whose values it lacks. Of equal ones, outdated ones lack. */
+  List<Entry> lacking(Export export) {
+    List<Sale> rows = new ArrayList<>(export.rows().values());
+    List<Entry> rest = new ArrayList<>(where(entry -> export.covers(entry.exported)));
+    rest.removeIf(entry -> entry.isIn(export) && rows.remove(entry.exported));
+    rest.removeIf(entry -> entry.isOutdatedBy(export) && rows.remove(entry.exported));
+    rest.removeIf(entry -> entry.counted == null);
+    return rest;
+  }
+
+  /** The file's rows that are equal by chance to the entry of a sale that the file lacks. */
+  List<Sale> lookalikes(Export export) {
+    List<Sale> others = new ArrayList<>();
+    where(entry -> !entry.isIn(export) && (entry.counted == null || !entry.isOutdatedBy(export)))
+        .forEach(entry -> others.add(entry.exported));
+    List<Sale> rows = new ArrayList<>(export.rows().values());
+    where(entry -> entry.isIn(export)).forEach(entry -> rows.remove(entry.exported));
+    rows.removeIf(row -> !others.remove(row));
+    return rows;
+  }
+
+  /** Whether the export has all that is still true of an earlier file. */
+  boolean isReplacedBy(File file, Export export) {
+    return where(entry -> entry.files.contains(file.number)).stream()
+        .allMatch(entry -> entry.isIn(export) || entry.isOutdatedBy(export));
+  }
+
+  /** What is in the first list more often than in the second. */
+  static List<Sale> minus(List<Sale> first, List<Sale> second) {
+    List<Sale> rest = new ArrayList<>(first);
+    second.forEach(rest::remove);
+    return rest;
+  }
+
+  static boolean same(List<Sale> first, List<Sale> second) {
+    return first.size() == second.size() && minus(first, second).isEmpty();
+  }
+}

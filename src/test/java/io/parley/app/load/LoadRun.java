@@ -1,0 +1,367 @@
+package io.parley.app.load;
+
+import io.parley.app.load.Attempt.End;
+import io.parley.app.load.Books.Entry;
+import io.parley.app.load.option.JsonText;
+import io.parley.app.load.option.LoadException;
+import io.parley.app.load.option.LoadOptions;
+import io.parley.app.load.option.Option;
+import jakarta.json.JsonObject;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One seed of {@link LoadSimulationTest}: a user who loads a shop's exports. The run ends early
+ * once a load has rightly warned of a wrong total that the model cannot follow.
+ */
+@NullMarked
+final class LoadRun {
+  private static final int STEPS = 10;
+  private static final int MAX_ATTEMPTS = 6;
+
+  private final List<String> steps = new ArrayList<>();
+  private final SimulatedNode node = new SimulatedNode();
+  private final Random random;
+  private final Path folder;
+  private final Consumer<String> excuses;
+  private final Consumer<String> events;
+  private final Exporter exporter;
+  private final LoadOptions usualIds;
+  private final boolean expert;
+  private Books books = new Books();
+  private int files;
+  private boolean ended;
+
+  /** {@code events} is told what has happened, so that a test can see what its seeds reach. */
+  LoadRun(long seed, Path folder, Consumer<String> excuses, Consumer<String> events) {
+    // Neighbouring seeds would give a Random the same first draws.
+    this.random = new Random(new SplittableRandom(seed).nextLong());
+    this.folder = folder;
+    this.excuses = excuses;
+    this.events = events;
+    this.exporter = new Exporter(random, steps::add);
+    this.expert = random.nextBoolean();
+    if (random.nextInt(3) == 0) {
+      usualIds = LoadOptions.NONE;
+    } else if (exporter.hasIds) {
+      usualIds = LoadOptions.NONE.with(Option.ID_FIELD, "Order ID");
+    } else {
+      usualIds = LoadOptions.NONE.with(Option.ROW_IDS, random.nextBoolean());
+    }
+  }
+
+  void run() {
+    try {
+      exporter.sell();
+      for (int step = 0; step < STEPS && !ended; step++) {
+        switch (books.files.isEmpty() ? 0 : random.nextInt(12)) {
+          case 1, 2 -> repeat();
+          case 3, 4 -> correct();
+          case 5 -> undo();
+          case 6 -> loadBroken();
+          case 7 -> loseLoad();
+          default -> loadNext();
+        }
+      }
+    } catch (RuntimeException | AssertionError e) {
+      throw new AssertionError("\n" + String.join("\n", steps) + "\n" + e.getMessage(), e);
+    }
+  }
+
+  private Export nextExport() {
+    if (random.nextInt(4) > 0) {
+      exporter.sell();
+    }
+    while (random.nextInt(3) == 0) {
+      exporter.restate();
+    }
+    return exporter.export();
+  }
+
+  /** An expert uses the options rightly. Anybody else sometimes forgets the ids. */
+  private LoadOptions optionsFor(Export export) {
+    if (!expert) {
+      return random.nextInt(15) == 0 ? LoadOptions.NONE : usualIds;
+    }
+    Answers answers = new Answers(books, export, false);
+    for (Books.File file : books.files) {
+      if (file.load() != null
+          && answers.named(file.export().name()).equals(Optional.of(file))
+          && export.from().compareTo(file.export().from()) <= 0
+          && books.isReplacedBy(file, export)
+          && random.nextBoolean()) {
+        return usualIds.with(Option.SUPERSEDE, file.export().name());
+      }
+    }
+    return usualIds.with(Option.REPLACE, usualIds.has(Option.ID_FIELD));
+  }
+
+  private void loadNext() {
+    Export export = nextExport();
+    LoadOptions options = optionsFor(export);
+    if (random.nextInt(4) == 0) {
+      node.crashAfter(random.nextInt(4), random.nextBoolean());
+      options = options.with(Option.BATCH, 1 + random.nextInt(4) + export.rows().size() / 6);
+    }
+    load(export, options, false);
+    node.cancelCrash();
+  }
+
+  /** Loads an earlier file again, perhaps under another name. */
+  private void repeat() {
+    Books.File file = random.nextBoolean() ? lastFile() : pick(books.files);
+    Export export = file.export();
+    boolean renamed = random.nextInt(3) == 0;
+    steps.add("The user finds %s again.".formatted(export.name()));
+    events.accept("repeat");
+    load(renamed ? export.named("copy-" + export.name()) : export, usualIds, true);
+  }
+
+  /** A restore loses a load, and the user repeats it. Headquarters has kept the lost entries. */
+  private void loseLoad() {
+    Export export = nextExport();
+    LoadOptions options = optionsFor(export);
+    Books saved = books.copy();
+    int backup = node.backup();
+    load(export, options, false);
+    Set<String> lost = node.appendedSince(backup);
+    steps.add("A restore loses that load.");
+    events.accept("restore");
+    node.restore(backup);
+    books = saved;
+    ended = false;
+    if (random.nextInt(4) > 0) {
+      boolean renamed = !options.hasIds() && random.nextInt(3) == 0;
+      load(renamed ? export.named("again-" + export.name()) : export, options, false);
+      Set<String> again = node.appendedSince(backup);
+      Broken.unless(
+          lost.isEmpty() || again.isEmpty() || lost.equals(again),
+          "a repeat after a restore has the lost identities",
+          lost,
+          again);
+    }
+  }
+
+  /** Runs the command, again after a crash, and again with each true answer. */
+  private void load(Export export, LoadOptions first, boolean repeated) {
+    Books expected = repeated ? books.copy() : books.with(export, ++files);
+    Answers answers = new Answers(books, export, repeated);
+    boolean plain = isPlain(export, first, repeated);
+    Path path = write(export);
+    List<JsonObject> messages = new ArrayList<>();
+    LoadOptions options = first;
+    JsonObject choice = null;
+    String name = null;
+    boolean stored = false;
+    boolean crashed = false;
+    boolean unanswerable = false;
+    for (int attempts = 1; ; attempts++) {
+      Broken.unless(attempts <= MAX_ATTEMPTS, "the questions end");
+      Attempt attempt = Attempt.of(node, path, options, steps::add);
+      if (attempt.end() == End.CRASHED) {
+        events.accept("crash");
+        attempt.messages().stream().skip(1).forEach(messages::add);
+        crashed = true;
+        continue;
+      }
+      Broken.unless(
+          !plain || attempt.messages().isEmpty(), "a plain load neither stops nor warns", attempt);
+      if (attempt.end() == End.FINISHED) {
+        stored = true;
+        name = attempt.report().getString("load", name);
+        messages.addAll(attempt.messages());
+        if (choice != null) {
+          Attempt.requireTotal(choice, "after", node.counted(), "a choice tells its total");
+        }
+        if (Books.same(expected.counted(), node.counted())) {
+          break;
+        }
+      }
+      JsonObject next = answer(attempt, answers, options);
+      if (next == null) {
+        unanswerable = attempt.end() == End.STOPPED || !attempt.choices().isEmpty();
+        break;
+      }
+      events.accept("answer");
+      choice = next;
+      options = options.with(JsonText.member(choice, "options"));
+    }
+    List<Sale> counted = node.counted();
+    if (!stored) {
+      events.accept("stop without a true answer");
+      Broken.unless(
+          Books.same(books.counted(), counted),
+          crashed ? "a repeat finishes a crashed load" : "a load that stops has changed nothing");
+      return;
+    }
+    events.accept(plain ? "plain load" : "other load");
+    if (repeated) {
+      Broken.unless(
+          Books.same(books.counted(), counted), "a repeat changes nothing", Sale.total(counted));
+      return;
+    }
+    Verdict verdict =
+        new Verdict(
+            books, export, messages, choice != null && !unanswerable, ids(options), excuses);
+    ended = !verdict.accepts(expected, counted);
+    boolean onlyAdded = !options.supersedes() && Books.minus(books.counted(), counted).isEmpty();
+    String load = name;
+    boolean own = books.files.stream().noneMatch(file -> Objects.equals(file.load(), load));
+    expected.files.add(new Books.File(files, export, own ? load : null, ids(options), onlyAdded));
+    books = expected;
+    steps.add("The total is %s.".formatted(Sale.total(counted)));
+    if (ended) {
+      events.accept("early end");
+    }
+  }
+
+  /** The first true choice that adds something to the options. */
+  private static @Nullable JsonObject answer(Attempt attempt, Answers answers, LoadOptions given) {
+    return attempt.choices().stream()
+        .filter(answers::isTrue)
+        .filter(choice -> !given.with(JsonText.member(choice, "options")).equals(given))
+        .findFirst()
+        .orElse(null);
+  }
+
+  private static String ids(LoadOptions options) {
+    return options.has(Option.ID_FIELD) ? "idField" : options.hasIds() ? "rowIds" : "";
+  }
+
+  /** Whether anybody could see that the file is fine. */
+  private boolean isPlain(Export export, LoadOptions options, boolean repeated) {
+    if (options.supersedes()
+        || books.files.stream().anyMatch(file -> !file.ids().equals(ids(options)))) {
+      return false;
+    }
+    boolean later =
+        books.entries.stream().allMatch(one -> one.exported().time().compareTo(export.from()) < 0)
+            && books.where(one -> export.rows().containsKey(one.sale())).isEmpty();
+    if (later || books.files.isEmpty()) {
+      return later;
+    }
+    Export last = lastFile().export();
+    boolean grown = export.name().equals(last.name()) && export.text().startsWith(last.text());
+    boolean untouched =
+        books
+            .where(
+                one ->
+                    export.rows().containsKey(one.sale()) && (one.isTouched() || !one.isIn(export)))
+            .isEmpty();
+    if (repeated) {
+      return grown && untouched && export.text().equals(last.text()) && lastFile().load() != null;
+    }
+    return untouched
+        && books.lacking(export).isEmpty()
+        && books.lookalikes(export).isEmpty()
+        && (options.has(Option.ID_FIELD) || (grown && books.files.size() == 1));
+  }
+
+  /** A nightly job does not look at the file, and nobody answers its questions. */
+  private void loadBroken() {
+    Export whole = nextExport();
+    LoadOptions options = optionsFor(whole);
+    Attempt attempt = Attempt.of(node, write(exporter.broken(whole)), options, steps::add);
+    events.accept("broken file");
+    List<Sale> counted = node.counted();
+    Broken.unless(
+        Books.minus(books.counted(), counted).isEmpty(), "a broken file takes no row away");
+    if (!Books.same(books.counted(), counted)) {
+      Broken.unless(
+          Verdict.Cause.BROKEN.isNamedIn(attempt.messages()), "a load warns of a broken file");
+      ended = true;
+    } else if (random.nextBoolean()) {
+      steps.add("The download is repeated.");
+      load(whole, options, false);
+    }
+  }
+
+  /** A person corrects or voids an entry that no other one equals. */
+  private void correct() {
+    List<Sale> exported = books.entries.stream().map(Entry::exported).toList();
+    List<Entry> candidates =
+        books.where(
+            one ->
+                !one.isTouched()
+                    && Collections.frequency(exported, one.exported()) == 1
+                    && books.where(other -> other.sale() == one.sale()).size() == 1);
+    if (candidates.isEmpty()) {
+      return;
+    }
+    Entry entry = pick(candidates);
+    Sale right = random.nextBoolean() ? null : entry.exported().costing(20_000 + steps.size());
+    steps.add(
+        right == null
+            ? "A person voids %s.".formatted(entry.exported())
+            : "A person corrects %s to %s.".formatted(entry.exported(), right));
+    events.accept("correction");
+    node.correct(entry.exported(), right);
+    books.entries.set(books.entries.indexOf(entry), entry.counting(right));
+    Broken.unless(Books.same(books.counted(), node.counted()), "a correction counts");
+  }
+
+  /** Undoes a load that has only added rows, as have all later ones. */
+  private void undo() {
+    Books.File file = random.nextBoolean() ? lastFile() : pick(books.files);
+    List<Books.File> since = books.files.subList(books.files.indexOf(file), books.files.size());
+    String load = file.load();
+    if (load == null || !since.stream().allMatch(one -> one.onlyAdded() && one.load() != null)) {
+      return;
+    }
+    steps.add("The user undoes %s, the load of %s.".formatted(load, file.export().name()));
+    JsonObject result;
+    try {
+      result = new Loader(node, SimulatedNode.STREAM).undo(load, null, false);
+    } catch (LoadException e) {
+      steps.add("It stops: " + e.getMessage());
+      Broken.unless(since.size() > 1, "the latest load can be undone");
+      Broken.unless(Books.same(books.counted(), node.counted()), "a refused undo changes nothing");
+      return;
+    }
+    events.accept("undo");
+    boolean latest = since.size() == 1 && file.number() == files;
+    books = books.without(file);
+    List<Sale> surplus = Books.minus(node.counted(), books.counted());
+    List<Sale> deficit = Books.minus(books.counted(), node.counted());
+    Broken.unless(surplus.isEmpty(), "an undo voids the rows that no other file has", surplus);
+    if (!deficit.isEmpty()) {
+      Broken.unless(
+          !JsonText.texts(result, "overlapping").isEmpty(),
+          "an undo keeps the rows of other files, or names those files",
+          deficit,
+          result);
+      ended = true;
+    } else if (latest && random.nextBoolean()) {
+      load(file.export(), usualIds, false);
+    }
+  }
+
+  private Books.File lastFile() {
+    return books.files.get(books.files.size() - 1);
+  }
+
+  private Path write(Export export) {
+    try {
+      return Files.writeString(folder.resolve(export.name()), export.text());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private <T> T pick(List<T> all) {
+    return all.get(random.nextInt(all.size()));
+  }
+}

@@ -1,0 +1,64 @@
+package io.parley.app.load;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.parley.Seeds;
+import io.parley.Trials;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Loads the exports of a simulated shop into a node in memory, between corrections, undos, crashes
+ * and restores. After each load, the rows that count are those of the {@link Books}, or the load
+ * has stopped and changed nothing, or it has warned of the right cause.
+ */
+@NullMarked
+class LoadSimulationTest {
+  private final Map<String, Integer> excused = new ConcurrentSkipListMap<>();
+  private final Map<String, Integer> reached = new ConcurrentSkipListMap<>();
+
+  @Test
+  void theTotalIsRightOrTheLoadSaysWhyNot(TestInfo test, @TempDir Path folder) {
+    Seeds seeds = Seeds.of(test, Math.max(20, Trials.of(200)));
+    try {
+      seeds.run(
+          seed -> new LoadRun(seed, subfolder(folder), counter(excused), counter(reached)).run());
+    } finally {
+      reached.forEach((event, count) -> System.out.printf("Reached %6d  %s%n", count, event));
+      excused.forEach((reason, rows) -> System.out.printf("Excused %6d  %s%n", rows, reason));
+    }
+    Set<String> wanted =
+        Set.of(
+            "answer",
+            "broken file",
+            "correction",
+            "crash",
+            "plain load",
+            "repeat",
+            "restore",
+            "undo");
+    assertTrue(!seeds.areFixed() || reached.keySet().containsAll(wanted), reached::toString);
+  }
+
+  private static Consumer<String> counter(Map<String, Integer> counts) {
+    return name -> counts.merge(name, 1, Integer::sum);
+  }
+
+  private static Path subfolder(Path folder) {
+    try {
+      return Files.createTempDirectory(folder, "seed");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

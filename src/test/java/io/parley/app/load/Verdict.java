@@ -1,0 +1,109 @@
+package io.parley.app.load;
+
+import io.parley.app.load.Books.Entry;
+import jakarta.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Judges what counts after a load. Each row that differs from the model needs a warning of its own
+ * cause, or an excuse. After a truthful answer, only an excuse will do.
+ *
+ * @param messages the problems and warnings that the user has seen
+ * @param answered whether the user has answered all questions truthfully, and there was one
+ * @param ids the options that gave the rows ids
+ */
+@NullMarked
+record Verdict(
+    Books before,
+    Export export,
+    List<JsonObject> messages,
+    boolean answered,
+    String ids,
+    Consumer<String> excuses) {
+
+  /** Why a total is wrong, and the words that name it. */
+  enum Cause {
+    DOUBLED("rows that count twice", "count twice|both files will count|both versions will"),
+    OUTDATED("an outdated row", "lacks|missing|beside its old entry|both versions will count"),
+    CORRECTED("a lost correction or void", "had corrected|been corrected|erased or voided"),
+    LOOKALIKE("a row taken for an equal one", "only equal|is a copy of|and continues it"),
+    LOST("a lost row", "voids the rows"),
+    BROKEN("a broken file", "line [0-9]+|incomplete|still being written|none of the columns");
+
+    private final String what;
+    private final Pattern words;
+
+    Cause(String what, String words) {
+      this.what = what;
+      this.words = Pattern.compile(words);
+    }
+
+    boolean isNamedIn(List<JsonObject> messages) {
+      return messages.stream().anyMatch(one -> words.matcher(one.getString("message")).find());
+    }
+  }
+
+  /**
+   * Adds to the books the outdated rows that still count.
+   *
+   * @return whether the books then describe the stream, so that the run can go on
+   */
+  boolean accepts(Books expected, List<Sale> counted) {
+    List<Sale> surplus = Books.minus(counted, expected.counted());
+    List<Sale> deficit = Books.minus(expected.counted(), counted);
+    for (Entry entry : before.where(one -> one.isOutdatedBy(export))) {
+      if (entry.counted() != null && surplus.remove(entry.counted())) {
+        expected.entries.add(stillCounting(entry));
+      }
+    }
+    List<Sale> lookalikes = new ArrayList<>(before.lookalikes(export));
+    for (Sale row : deficit) {
+      if (lookalikes.remove(row)) {
+        if (ids.contains("rowIds")) {
+          excuses.accept("row ids take equal rows of two files for one");
+        } else {
+          require(Cause.LOOKALIKE, row);
+        }
+      } else {
+        boolean corrected =
+            !before.where(one -> one.isTouched() && isVersionOf(one, row)).isEmpty();
+        require(corrected ? Cause.CORRECTED : Cause.LOST, row);
+      }
+    }
+    for (Sale row : surplus) {
+      List<Entry> touched = before.where(one -> one.isTouched() && isVersionOf(one, row));
+      if (touched.isEmpty()) {
+        require(Cause.DOUBLED, row);
+      } else if (row.id().isEmpty() && touched.stream().noneMatch(one -> one.isIn(export))) {
+        excuses.accept("a voided row without an id has come back with other values");
+      } else {
+        require(Cause.CORRECTED, row);
+      }
+    }
+    return surplus.isEmpty() && deficit.isEmpty();
+  }
+
+  private boolean isVersionOf(Entry entry, Sale row) {
+    return row.equals(entry.counted()) || row.equals(export.rows().get(entry.sale()));
+  }
+
+  private Entry stillCounting(Entry entry) {
+    if (!export.covers(entry.exported())) {
+      excuses.accept("an outdated row lies outside the file's time");
+      return entry;
+    }
+    if (answered || !entry.reported()) {
+      require(Cause.OUTDATED, entry.exported());
+    }
+    return entry.asReported();
+  }
+
+  private void require(Cause cause, Sale row) {
+    Broken.unless(!answered, "a truthful answer prevents " + cause.what, row);
+    Broken.unless(cause.isNamedIn(messages), "a load warns of " + cause.what, row);
+  }
+}
