@@ -9417,9 +9417,19 @@ components:
         repeated: {type: integer, format: int64, description: Rows with the id and content of an earlier row}
         erased: {type: integer, format: int64, description: Rows that are left out because their entry was erased}
         voided: {type: integer, format: int64, description: Rows that are left out because their entry was voided}
-        superseded: {type: integer, format: int64, description: Entries of an earlier load that the option `supersede` or `reload` voids}
+        superseded: {type: integer, format: int64, description: Entries of an earlier load that the option `supersede`, `reload` or `missing` voids}
+        missing: {type: integer, format: int64, description: Rows of the stream's files that this file lacks in the time that it covers}
+        missingRows:
+          type: array
+          description: Up to five of them
+          items:
+            type: object
+            properties:
+              file: {type: string}
+              json: {type: string, description: The payload}
+        totals: {$ref: '#/components/schemas/LoadTotals'}
         proposedIds: {type: object, additionalProperties: true, description: The options `idField` and `rowIds` and perhaps `replace` that a dry run proposes for exports that overlap}
-        compared: {type: boolean, description: False if a fault kept the rows from being compared with the stream}
+        compared: {type: boolean, description: False if the rows could not be compared with all of the stream}
         source: {type: string}
         load: {type: string, description: The name by which it can be undone}
         entries:
@@ -9449,6 +9459,16 @@ components:
         warnings:
           type: array
           items: {$ref: '#/components/schemas/LoadProblem'}
+    LoadTotals:
+      type: array
+      description: The sums of the whole stream for up to three columns, best first. Absent if they are not known
+      items:
+        type: object
+        properties:
+          column: {type: string}
+          before: {type: string, description: An exact decimal}
+          after: {type: string, description: An exact decimal}
+          unit: {type: string, enum: [seconds], description: Present for a duration}
     LoadProblem:
       type: object
       required: [message, choices]
@@ -9457,6 +9477,8 @@ components:
         line: {type: integer, format: int64}
         column: {type: string}
         count: {type: integer, format: int64, description: How often it occurs}
+        code: {type: string, description: 'A stable name, such as `overlap-unclear` or `rows-missing`'}
+        text: {type: string, description: The message without any option of the command}
         option: {type: string, description: The option that settles it}
         choices:
           type: array
@@ -9465,6 +9487,7 @@ components:
             properties:
               label: {type: string}
               options: {type: object, additionalProperties: true, description: The options to set. A list is added to the present one}
+              totals: {$ref: '#/components/schemas/LoadTotals'}
     UndoneLoad:
       type: object
       properties:

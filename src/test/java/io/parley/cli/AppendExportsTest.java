@@ -18,17 +18,15 @@ class AppendExportsTest extends ExportsFixture {
   private static final String[] NET = {"--decimal-point", "Net Sales"};
 
   @Test
-  void anOverlapWithoutIdsIsNamedAndItsAdviceCountsEachRowOnce() throws IOException {
+  void anOverlapWithoutIdsIsNamedAndCountsOnce() throws IOException {
     defineView("Date", "Cost");
     Path[] files = {export("rolling-1.csv"), export("rolling-2.csv")};
-    parley("append s --dry-run", (Object) files).expect(0, "overlap in at least 2 rows");
-    parley("append s", (Object) files)
-        .expect(0, "line 3: " + files[0] + " has this row too", "at least 2 rows", "--row-ids");
-    assertEquals("5 for 0.90", totals());
-
+    parley("append s --dry-run", (Object) files).expect(0, "1 new, 2 known");
+    parley("append s", (Object) files).expect(0, "has 2 rows of this file, from " + files[0]);
+    assertEquals("3 for 0.60", totals());
     parley("append s --row-ids", files[1]).expect(2, "option", "--undo");
+    parley("append s --undo rolling-2.csv").expect(0, "Voided 1 entry");
     parley("append s --undo rolling-1.csv").expect(0, "Voided 2 entries");
-    parley("append s --undo rolling-2.csv").expect(0, "Voided 3 entries");
     assertEquals("", parley("append s --row-ids", (Object) files).expect(0).err());
     assertEquals("3 for 0.60", totals());
   }
@@ -48,11 +46,11 @@ class AppendExportsTest extends ExportsFixture {
   void anOverlapIsFoundInLargeFilesAndAcrossKindsOfIds() throws IOException {
     parley("append s", write("a.csv", "n,a\n" + numbers(1, 300).replace("\n", ",x\n"))).expect(0);
     parley("append s --dry-run", write("b.csv", "n,a\n" + numbers(300, 400).replace("\n", ",x\n")))
-        .expect(0, "line 2: ", "at least 1 row,");
+        .expect(2, "line 2: ", "has 1 row of this file");
     parley(
             "append s --dry-run --row-ids",
             write("c.csv", "n,a\n" + numbers(100, 200).replace("\n", ",x\n")))
-        .expect(0, "a.csv has this row too", "in another way");
+        .expect(2, "has 101 rows of this file", "a.csv");
     assertEquals("", parley("append s", write("d.csv", "n,a\n301,x\n")).expect(0).err());
   }
 

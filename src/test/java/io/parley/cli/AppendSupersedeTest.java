@@ -47,10 +47,10 @@ class AppendSupersedeTest extends ExportsFixture {
   void theAdviceForARewrittenColumnCountsEachRowOnce(String ids) throws IOException {
     defineView("Date", "Tokens");
     Object files = new Path[] {small("rolling-1.csv"), small("rolling-2.csv")};
-    String advised =
-        advice(parley("append s", ids, files).expect(0, "only in Cost"), "--id-field .*? --reload");
+    Run asked = parley("append s", ids, files).expect(6, "only in \"Cost\"");
+    String advised = advice(asked, "--overlap same --missing void");
     for (int run = 0; run < 2; run++) {
-      assertEquals("", parley(advised, files).expect(0).err());
+      parley(advised, ids, files).expect(0);
       assertEquals("3 for 700", totals());
     }
   }
@@ -80,13 +80,13 @@ class AppendSupersedeTest extends ExportsFixture {
     defineView("Date", "Cost");
     Path restated = small("restated-2.csv");
     Run run = parley("append s --id-field Id --replace", small("restated-1.csv"), restated);
-    String advised = advice(run.expect(0, "lacks or changes 1 row"), "--supersede .*");
+    String advised = advice(run.expect(0, "lacks 1 row"), "--missing void");
     parley(advised + " --id-field Id --dry-run", restated).expect(0, "would void 1");
     assertEquals("3 for 48.00", totals());
     parley(advised + " --id-field Id", restated).expect(0, "voided 1");
     assertEquals("2 for 28.00", totals());
     parley("append t --id-field Id --replace", costs("a.csv", "a11 b12"), costs("b.csv", "a11 c13"))
-        .expect(0, "lacks or changes 1 row");
+        .expect(0, "lacks 1 row");
   }
 
   @Test
@@ -107,8 +107,7 @@ class AppendSupersedeTest extends ExportsFixture {
     assertEquals("", parley("append s --key x", ids, consecutive).err());
     assertEquals("", parley("append s --key x", ids, costs("b.csv", "c31 d51 e21")).err());
     assertEquals("", parley("append s --key y", ids, costs("c.csv", "f11 g31")).err());
-    parley("append s --key y", ids, costs("d.csv", "h12 i32"))
-        .expect(0, "2020-03-01 to 2020-03-03 is already loaded", "c.csv");
+    parley("append s --key y", ids, costs("d.csv", "h12 i32")).expect(0, "lacks 2 rows", "c.csv");
   }
 
   @ParameterizedTest
@@ -235,15 +234,16 @@ class AppendSupersedeTest extends ExportsFixture {
   }
 
   @Test
-  void theAdviceForEqualRowsOutlastsALaterRewrite() throws IOException {
+  void filesThatOverlapGetIdsByAReload() throws IOException {
     defineView("Date", "Cost");
     Object files = new Path[] {costs("a.csv", "a11 b22"), costs("b.csv", "b22 c33")};
-    String advised = advice(parley("append s", files), "--id-field .*?(?= --reload)");
+    parley("append s", files).expect(0, "skipped 1");
+    String advised = "append s --id-field Id";
     parley(advised, files, "--reload").expect(0);
     parley(advised, costs("c.csv", "c35 d41"), "--replace").expect(0);
     assertEquals("4 for 9", totals());
     parley("append t", write("d.csv", "k,n\nx,1\n"), write("e.csv", "k,n\ny,2\nx,1\n"))
-        .expect(0, "never rewrites");
+        .expect(6, "--overlap same");
   }
 
   @ParameterizedTest

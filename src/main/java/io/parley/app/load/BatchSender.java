@@ -12,6 +12,7 @@ import io.parley.text.TextFile;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -36,7 +37,7 @@ final class BatchSender {
   private final ShiftedRows shifts;
   private final Bookmarks bookmarks;
   private final Report report;
-  private final TimeCoverage coverage;
+  private final @Nullable Plan plan;
   private final boolean events;
 
   /** The content of each id that this dry run has found new; null unless it is one. */
@@ -46,6 +47,9 @@ final class BatchSender {
 
   /** What precedes a line's number in the member that identifies it. */
   private final String numbering;
+
+  /** The numbers of the rows that a dry run has found new. */
+  final BitSet added = new BitSet();
 
   private final List<Row> pending = new ArrayList<>();
   private long maxLines;
@@ -61,7 +65,7 @@ final class BatchSender {
       Input input,
       @Nullable Resumption resumption,
       @Nullable HashTable pretended,
-      TimeCoverage coverage,
+      @Nullable Plan plan,
       Report report) {
     this.target = target;
     this.resumption = resumption;
@@ -71,7 +75,7 @@ final class BatchSender {
     this.bookmarks = new Bookmarks(target, stream);
     this.pretended = pretended;
     this.report = report;
-    this.coverage = coverage;
+    this.plan = plan;
     this.events = options.has(Option.CLOUDEVENTS);
     this.maxLines = options.number(Option.BATCH, DEFAULT_LINES);
     this.opening = "{\"op\":\"append\",\"stream\":" + JsonText.quote(stream) + ",";
@@ -88,7 +92,11 @@ final class BatchSender {
     String request =
         events ? TextFile.trim(line.text()) : opening + identity + line.members() + "}\n";
     Standing standing = options.hasIds() ? Standing.UNCERTAIN : Standing.NEW;
-    queue(new Row(line, event(line, 0), request, end, repeated ? Standing.REPEATED : standing));
+    Row row = new Row(line, event(line, 0), request, end, repeated ? Standing.REPEATED : standing);
+    if (plan != null && !repeated) {
+      plan.apply(row);
+    }
+    queue(row);
   }
 
   /**
@@ -232,10 +240,13 @@ final class BatchSender {
   private void count(Row row) {
     if (!row.settled) {
       row.settled = true;
-      if (row.standing == Standing.NEW) {
-        coverage.countAsNew(row.line);
+      Standing counted = report.count(row, corrections.applies(row));
+      if (plan != null) {
+        plan.count(row.line, counted);
       }
-      report.count(row, corrections.applies(row));
+      if (pretended != null && counted == Standing.NEW && row.end.lines() < Integer.MAX_VALUE) {
+        added.set((int) row.end.lines());
+      }
     }
   }
 
@@ -284,6 +295,7 @@ final class BatchSender {
   private void commit(List<Row> batch, boolean last) {
     if (resumption != null) {
       batch.forEach(resumption::hold);
+      resumption.skip(batch);
     }
     // Corrections come first, because the bookmark must not pass a row that is not stored.
     correct(batch.stream().filter(row -> !row.settled && corrections.applies(row)).toList());

@@ -96,6 +96,11 @@ record History(
     return count;
   }
 
+  /** Whether a sequence number has no entry, because another file had its row. */
+  boolean hasSkipped(long sequence) {
+    return loads.stream().anyMatch(load -> load.skipped.contains(sequence));
+  }
+
   /** The source's sequence number of a row; 0 if the loads that would tell are forgotten. */
   long sequenceOf(long row, Bookmark end) {
     long sequence =

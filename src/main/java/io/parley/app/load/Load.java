@@ -5,7 +5,10 @@ import jakarta.json.JsonObject;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +36,11 @@ final class Load {
   /** The entries of rows with ids. */
   final EntrySet added;
 
+  final SkippedRows skipped;
+
+  /** The files of which it has voided the rows that it lacks. */
+  final Set<String> voidedIn = new TreeSet<>();
+
   /** The identities of the entries whose response has not come. */
   final List<String> unconfirmed = new ArrayList<>();
 
@@ -58,6 +66,7 @@ final class Load {
     this.last = start.entries();
     this.firstRow = firstRow;
     this.added = new EntrySet();
+    this.skipped = new SkippedRows();
   }
 
   Load(JsonObject json) {
@@ -69,6 +78,8 @@ final class Load {
     this.last = JsonText.number(json, "last");
     this.firstRow = JsonText.number(json, "firstRow");
     this.added = new EntrySet(json);
+    this.skipped = new SkippedRows(JsonText.member(json, "skipped"));
+    voidedIn.addAll(JsonText.texts(json, "voidedIn"));
     unconfirmed.addAll(JsonText.texts(json, "unconfirmed"));
     this.replaced = JsonText.number(json, "replaced");
     this.reused = JsonText.number(json, "reused");
@@ -96,6 +107,10 @@ final class Load {
             last,
             "firstRow",
             firstRow,
+            "skipped",
+            skipped.json(),
+            "voidedIn",
+            voidedIn.isEmpty() ? null : voidedIn,
             "unconfirmed",
             unconfirmed,
             "replaced",
@@ -137,11 +152,12 @@ final class Load {
   }
 
   long entries() {
-    return last - first + 1 + unconfirmed.size() + added.size();
+    long numbered = last < first ? 0 : last - first + 1 - skipped.size();
+    return numbered + unconfirmed.size() + added.size();
   }
 
   boolean isEmpty() {
-    return entries() == 0 && replaced == 0;
+    return entries() == 0 && replaced == 0 && skipped.size() == 0 && voidedIn.isEmpty();
   }
 
   /** Notes the node's response to a row's correction. A row that came back is this load's. */
@@ -155,14 +171,17 @@ final class Load {
 
   /** Gives the members that name each of its entries in a correction. */
   void forEachEvent(String source, Consumer<String> events) {
-    forEachNumber(source, first, last, events);
+    forEachNumber(source, first, last, skipped::contains, events);
     added.forEachEvent(events);
     unconfirmed.forEach(events);
   }
 
-  static void forEachNumber(String source, long first, long last, Consumer<String> events) {
+  static void forEachNumber(
+      String source, long first, long last, LongPredicate skipped, Consumer<String> events) {
     String start =
         BatchSender.OWN + "\"source\":" + JsonText.quote(source) + ",\"sourceSequence\":";
-    LongStream.rangeClosed(first, last).forEach(sequence -> events.accept(start + sequence));
+    LongStream.rangeClosed(first, last)
+        .filter(skipped.negate())
+        .forEach(sequence -> events.accept(start + sequence));
   }
 }

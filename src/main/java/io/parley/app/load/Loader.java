@@ -13,6 +13,7 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -34,7 +35,11 @@ public final class Loader {
   /** Lets a dry run count a row as known that an earlier file of the same dry run has. */
   private final HashTable pretended = new HashTable();
 
+  private final List<Plan.Rehearsal> rehearsals = new ArrayList<>();
   private @Nullable RecentFiles recent;
+
+  /** That of the latest run; null if it needed none. */
+  private @Nullable Plan plan;
 
   public Loader(Target target, String stream) {
     this.target = target;
@@ -53,11 +58,11 @@ public final class Loader {
     } else {
       Recognition.Result found = identify(input, report, false);
       run(input, found, report, false);
-      // A table is an export, which people load again. Other pipes mostly carry live events.
+      // A single line is mostly a live event, and so are lines of text.
       if (found == null
           && !input.options().hasIds()
-          && input.format().isTable()
-          && !report.isEmpty()) {
+          && !input.options().has(Option.TEXT)
+          && report.count(Standing.NEW) > (input.format().isTable() ? 0 : 1)) {
         report.warning(
             Problem.of(
                 "piped rows without ids count twice if you load them again, and --undo cannot take them back. Next time, name the file, or give --id-field or --source"));
@@ -71,18 +76,32 @@ public final class Loader {
     Report trial = new Report(Report.Listener.NONE);
     trial.begin(input, true);
     // Another loader keeps the dry run out of this one's memory of recent files.
-    Recognition.Result tried = new Loader(target, stream).rehearse(input, change, trial);
+    Loader other = new Loader(target, stream);
+    Recognition.Result tried = other.rehearse(input, change, trial);
     trial.requireNoProblems();
     boolean supersedes = !change.sources().isEmpty();
-    change.plan(tried.resumption(), report);
+    other.planVoids(input, change, tried.resumption(), report);
+    List<JsonObject> totals = report.totals;
     Recognition.Result found = Objects.requireNonNull(identify(input, report, supersedes));
     found.resumption().superseding = change.sources();
     run(input, found, report, false);
+    report.totals = totals;
     report.requireNoProblems();
     change.complete(found.resumption().source());
     if (report.superseded > 0 && input.options().hasIds()) {
       // An archived entry is not found by its id, so its void may have hit a row of this file.
       run(input, identify(input, trial, true), trial, false);
+    }
+  }
+
+  private void planVoids(Input input, Supersession change, Resumption tried, Report report) {
+    change.plan(tried, report);
+    // A reloaded file has all the rows that it had.
+    if (input.options().has(Option.SUPERSEDE)) {
+      new CurrentFiles(bookmarks).requireNoneReliesOn(change.sources());
+    }
+    if (plan != null) {
+      plan.reportTotalsWithout(event -> change.voids(event.current()), report);
     }
   }
 
@@ -115,7 +134,7 @@ public final class Loader {
         Supersession change = new Supersession(target, bookmarks, input);
         Resumption tried = rehearse(input, change, report).resumption();
         if (!report.hasProblems()) {
-          change.plan(tried, report);
+          planVoids(input, change, tried, report);
         }
       } else {
         run(input, found, report, true);
@@ -131,6 +150,9 @@ public final class Loader {
     LoadOptions options = input.options();
     String source = options.text(Option.SOURCE);
     boolean unchecked = options.has(Option.UNCHECKED);
+    if (!input.isFile() && options.has(Option.OVERLAP, Option.MISSING)) {
+      throw new LoadException("--overlap and --missing need a file, and cannot read a pipe");
+    }
     if (input.isFile()
         && !supersedes
         && !options.has(Option.UNCHECKED, Option.NEW_FILE, Option.TEXT, Option.CLOUDEVENTS)) {
@@ -175,9 +197,10 @@ public final class Loader {
     }
     input.spellColumnsAs(files.columns());
     RecentFiles.Scan scan = files.new Scan(input, resumption == null ? "" : resumption.source());
+    Plan plan = found == null ? null : plan(input, found, report, dryRun);
+    this.plan = plan;
     BatchSender sender =
-        new BatchSender(
-            target, stream, input, resumption, dryRun ? pretended : null, scan.coverage, report);
+        new BatchSender(target, stream, input, resumption, dryRun ? pretended : null, plan, report);
     if (resumption != null) {
       resumption.coverage = scan.coverage;
     }
@@ -196,6 +219,12 @@ public final class Loader {
       if (resumption != null && !dryRun) {
         resumption.finish();
       }
+      if (plan != null) {
+        plan.finish(dryRun);
+      }
+      if (plan != null && resumption != null && dryRun && !report.hasProblems()) {
+        rehearsals.add(new Plan.Rehearsal(input, resumption.rehearsed(), sender.added));
+      }
     } catch (LoadException e) {
       if (resumption != null && !dryRun) {
         resumption.pause();
@@ -209,6 +238,56 @@ public final class Loader {
     if (remembers && !dryRun && !files.json().equals(before)) {
       bookmarks.saveRecent(files.json());
     }
+  }
+
+  /** Null if the input needs no comparison with the stream. A question stops a real load. */
+  private @Nullable Plan plan(Input input, Recognition.Result found, Report report, boolean dryRun)
+      throws IOException {
+    LoadOptions options = input.options();
+    Resumption resumption = found.resumption();
+    if (!input.isFile()
+        || options.has(Option.UNCHECKED, Option.TEXT, Option.CLOUDEVENTS)
+        || !(dryRun || options.has(Option.MISSING) || mayOverlap(input, found))) {
+      return null;
+    }
+    StoredRows stored = new StoredRows(target);
+    if (stored.isEmpty()
+        && !dryRun
+        && !recent().covers(Long.MIN_VALUE, Long.MAX_VALUE, resumption.source())) {
+      return null;
+    }
+    long loaded = found.copied() > 0 ? found.copied() : resumption.start().lines();
+    Plan plan = new Plan(target, input, resumption, loaded, new CurrentFiles(bookmarks), report);
+    plan.compare(stored, rehearsals, dryRun);
+    Problem question = plan.decide(recent());
+    if (question != null) {
+      report.problem(question);
+      if (!dryRun) {
+        throw LoadException.refusal(question);
+      }
+    }
+    if (plan.voidsRows() && !dryRun) {
+      new Supersession(target, bookmarks, input).requireCorrector();
+    }
+    return plan;
+  }
+
+  /** A file that grows meets nothing new, unless it has met others or they came in between. */
+  private boolean mayOverlap(Input input, Recognition.Result found) throws IOException {
+    Resumption resumption = found.resumption();
+    long loaded = resumption.start().lines();
+    if (found.copied() > 0 || "separate".equals(input.options().text(Option.OVERLAP))) {
+      return false;
+    }
+    if (loaded == 0) {
+      return true;
+    }
+    boolean undisturbed =
+        recent().isLatest(resumption.source())
+            && resumption.history().live().allMatch(load -> load.skipped.size() == 0);
+    return !undisturbed
+        && !input.options().has(Option.GROWING, Option.SOURCE)
+        && Bookmark.readWhile(input, read -> read.lines() <= loaded).lines() > loaded;
   }
 
   /** Whether to ask if the entries of skipped lines still count. A live log would ask forever. */
@@ -276,6 +355,9 @@ public final class Loader {
                         Problem.of(
                             "the stream %s remembers no load of %s; --loads lists those that can be undone"
                                 .formatted(stream, name))));
+    if (!found.load.undone && found.load.entries() > 0) {
+      new CurrentFiles(bookmarks).requireNoneReliesOn(List.of(found.stored.source()));
+    }
     JsonObject result =
         new Undo(target, found.stored, found.load, reason)
             .run(bookmarks, recent().relyingOn(found.stored, found.load), dryRun);

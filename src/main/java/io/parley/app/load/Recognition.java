@@ -114,12 +114,17 @@ final class Recognition {
           .ifPresent(change -> refuse(earlier, change, longer, report));
       if (!sharesIds(earlier) && !supersedes) {
         report.note(
-            "differs from the earlier file with this name, so all of it is new, as source \"%s\""
+            "differs from the earlier file with this name, so it is loaded as source \"%s\""
                 .formatted(alias));
       }
     }
     String source =
         options.hasIds() || hasEntries(generation) ? alias : names.unused(fingerprints.keySet());
+    if (!options.hasIds() && names.dependsOnFileName() && target.hasLostEntries()) {
+      String text =
+          "headquarters has entries that this site has lost in a restore, and this file is known there by its name. If it was loaded under another name before the restore, its rows count twice there. In that case, undo this load, and load the file under its old name";
+      report.warning(Problem.of(text).coded("name-after-restore", text));
+    }
     return new Result(resumption(source, alias), 0);
   }
 
@@ -236,7 +241,11 @@ final class Recognition {
     boolean idChanges =
         difference.equals(Comparison.LINE_DIFFERS)
             && History.idRule(options).equals(History.ROW_IDS);
-    if (newFile || (shared && !idChanges)) {
+    // The plan acts on an answer, but cannot give stored rows other options.
+    boolean answered =
+        options.has(Option.OVERLAP, Option.MISSING)
+            && !difference.equals(Comparison.OPTION_DIFFERS);
+    if (newFile || answered || (shared && !idChanges)) {
       return;
     }
     String start =

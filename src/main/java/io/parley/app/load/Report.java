@@ -58,6 +58,12 @@ public final class Report {
   /** How many entries of earlier files it voids. */
   long superseded;
 
+  /** How many missing rows it voids. */
+  long missingVoided;
+
+  /** The stream's totals before and after the load; null if they are not known. */
+  @Nullable List<JsonObject> totals;
+
   /** The options that would give the rows ids; null if it has none to propose. */
   @Nullable JsonObject proposedIds;
 
@@ -70,6 +76,8 @@ public final class Report {
   private boolean dryRun;
   private String format = "";
   private long rows;
+  private long missing;
+  private List<JsonObject> missingRows = List.of();
   private boolean compared = true;
   private boolean metOthers;
   private @Nullable String source;
@@ -108,8 +116,10 @@ public final class Report {
     }
   }
 
-  /** {@code corrects} says that the row is stored as a correction. */
-  void count(Row row, boolean corrects) {
+  /**
+   * {@code corrects} says that the row is stored as a correction. Returns how it has counted it.
+   */
+  Standing count(Row row, boolean corrects) {
     Standing counted =
         switch (row.standing) {
           case UNCERTAIN, UNDONE -> Standing.NEW;
@@ -148,6 +158,12 @@ public final class Report {
         problem(problem);
       }
     }
+    return counted;
+  }
+
+  void missing(long count, List<JsonObject> examples) {
+    missing = count;
+    missingRows = examples;
   }
 
   /** Whether a row has found an entry that another load had stored under its id. */
@@ -253,7 +269,13 @@ public final class Report {
         "voided",
         count(Standing.VOIDED),
         "superseded",
-        superseded,
+        superseded + missingVoided,
+        "missing",
+        missing,
+        "missingRows",
+        missingRows,
+        "totals",
+        totals,
         "proposedIds",
         dryRun && !hasProblems() ? proposedIds : null,
         "compared",

@@ -62,6 +62,7 @@ final class Resumption {
 
   private JsonObject written;
   private boolean wrote;
+  private List<Row> skipping = List.of();
 
   Resumption(
       Target target, Bookmarks bookmarks, String source, String alias, Kind kind, Input input) {
@@ -143,6 +144,12 @@ final class Resumption {
     return history;
   }
 
+  /** The source as a dry run shows it to the next file. */
+  Stored rehearsed() {
+    History named = History.of(JsonText.object("path", input.path()));
+    return new Stored(source, alias, start, named);
+  }
+
   Load load() {
     return load;
   }
@@ -154,6 +161,11 @@ final class Resumption {
 
   long sequenceOf(long row) {
     return history.sequenceOf(row, start);
+  }
+
+  /** Notes the rows of a batch that other files have. It is saved with that batch. */
+  void skip(List<Row> batch) {
+    skipping = batch;
   }
 
   /** Notes the entry that the stream already has for a row. */
@@ -220,6 +232,7 @@ final class Resumption {
    */
   String save(Bookmark end, List<Row> rows, boolean last) {
     Load next = new Load(load.json());
+    next.skipped.add(skipping);
     if (input.options().hasIds()) {
       rows.stream()
           .filter(row -> row.standing == Standing.NEW)
@@ -264,6 +277,7 @@ final class Resumption {
     kind = kind == Kind.UNLISTED_FILE ? Kind.FILE : kind;
     reached = end;
     wrote = true;
+    load.skipped.add(skipping);
     if (!input.options().hasIds()) {
       load.last = end.entries();
       load.finished = last;

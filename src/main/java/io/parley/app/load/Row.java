@@ -3,13 +3,15 @@ package io.parley.app.load;
 import io.parley.app.load.read.Line;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** A line on its way to the node. */
 final class Row {
   final Line line;
 
   /** The members that name its entry in a correction. */
-  final String event;
+  String event;
 
   /** Its line in a batch, or its CloudEvent. It is empty if an earlier run has appended it. */
   final String request;
@@ -34,12 +36,22 @@ final class Row {
   /** Whether it is counted already, and needs nothing more. */
   boolean settled;
 
+  /** The sources that may have its entry; null unless it is {@link #skip skipped}. */
+  @Nullable Set<String> providers;
+
   Row(Line line, String event, String request, Bookmark end, Standing standing) {
     this.line = line;
     this.event = event;
     this.request = request;
     this.end = end;
     this.standing = standing;
+  }
+
+  /** Keeps it from being looked up or appended, because another file has an equal row. */
+  void skip(Standing found, Set<String> sources) {
+    standing = found;
+    providers = sources;
+    event = "";
   }
 
   boolean wasAppended() {

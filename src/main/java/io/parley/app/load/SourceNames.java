@@ -64,6 +64,17 @@ record SourceNames(Target target, Bookmarks bookmarks, String stream, Input inpu
     return JsonText.number(target.source(source), "highest") > 0;
   }
 
+  /** Whether the file would get another source if it were renamed. */
+  boolean dependsOnFileName() throws IOException {
+    input.rewind();
+    try {
+      Line line = input.next();
+      return line != null && !DATED.matcher(line.hashed()).find();
+    } catch (BadLineException e) {
+      return false;
+    }
+  }
+
   private String first() throws IOException {
     input.rewind();
     try {

@@ -205,7 +205,8 @@ final class Supersession {
     EntrySet entries = new EntrySet();
     entries.addAll(history.rows());
     if ("".equals(history.ids())) {
-      Load.forEachNumber(file.source(), 1, file.bookmark().entries(), voids::add);
+      Load.forEachNumber(
+          file.source(), 1, file.bookmark().entries(), history::hasSkipped, voids::add);
     }
     for (Load load : history.loads()) {
       entries.addAll(load.added);
@@ -253,6 +254,11 @@ final class Supersession {
       String why = answer.getString("detail", "It has expired, or is only in the archive.");
       throw refusal("an entry of %s cannot be voided: %s".formatted(file.path(), why));
     }
+  }
+
+  /** Whether it will void the event for which this entry counts. */
+  boolean voids(JsonObject place) {
+    return lacking.contains(place);
   }
 
   static LoadException refusal(String why) {

@@ -61,6 +61,19 @@ public interface Target {
   /** {@code POST /streams/{stream}/corrections}, with one on each line. */
   JsonObject corrections(String lines, boolean dryRun);
 
+  /**
+   * {@code GET /log/entries?stream=…&order=desc&corrections=true}: a page of the stream, newest
+   * first.
+   *
+   * @param after the {@code next} of the page before; null for the first one
+   */
+  JsonObject entries(@Nullable String after);
+
+  /** Whether headquarters has entries that this site has lost in a restore. */
+  default boolean hasLostEntries() {
+    return false;
+  }
+
   /** True only if nothing in the stream is erased or corrected. It saves asking about each row. */
   default boolean isUntouched() {
     return false;

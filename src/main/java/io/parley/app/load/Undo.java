@@ -95,15 +95,13 @@ final class Undo {
   private List<String> superseded(Bookmarks bookmarks) {
     if (stored.history().successor() != null
         || stored.history().live().anyMatch(other -> other.number != load.number)) {
-      return List.of();
+      return List.copyOf(load.voidedIn);
     }
     var own = stored.history().loads().stream().filter(one -> one.superseded);
     var others =
         bookmarks.all().map(Stored::history).filter(one -> stored.source().equals(one.successor()));
-    return Stream.concat(own, others.flatMap(History::live))
-        .map(one -> one.file)
-        .distinct()
-        .toList();
+    var files = Stream.concat(own, others.flatMap(History::live)).map(one -> one.file);
+    return Stream.concat(files, load.voidedIn.stream()).distinct().toList();
   }
 
   private boolean isNumbered() {

@@ -100,7 +100,7 @@ public final class AppendCommand extends NodeCommand {
   @Option(
       names = "--dry-run",
       description =
-          "Store nothing. Show the first entries, the columns, all problems, and how many rows are new, known or changed.")
+          "Store nothing. Show the first entries, the columns, all problems, how many rows are new, known, changed or missing, and the totals before and after.")
   boolean dryRun;
 
   @Option(
@@ -125,6 +125,20 @@ public final class AppendCommand extends NodeCommand {
       description =
           "For rows whose entries were erased or voided (default: leave them out, and fail).")
   @Nullable String removedRows;
+
+  @Option(
+      names = "--overlap",
+      paramLabel = "same|separate",
+      description =
+          "Whether rows that equal stored ones are the same events (default: ask if it is unclear).")
+  @Nullable String overlap;
+
+  @Option(
+      names = "--missing",
+      paramLabel = "keep|void",
+      description =
+          "For stored rows that the file lacks in the time that it covers (default: keep them, and warn).")
+  @Nullable String missing;
 
   @Option(
       names = "--undo",
@@ -210,6 +224,10 @@ public final class AppendCommand extends NodeCommand {
                     reload,
                     "removedRows",
                     removedRows,
+                    "overlap",
+                    overlap,
+                    "missing",
+                    missing,
                     "reason",
                     reason))
             .checked();
@@ -370,7 +388,15 @@ public final class AppendCommand extends NodeCommand {
     } else {
       result.json().addProperty("appended", report.number("new"));
       result.json().addProperty("skipped", report.number("known") + report.number("repeated"));
-      Stream.of("source", "load", "erased", "voided", "superseded")
+      Stream.of(
+              "source",
+              "load",
+              "erased",
+              "voided",
+              "superseded",
+              "missing",
+              "missingRows",
+              "totals")
           .filter(report::has)
           .forEach(name -> result.json().add(name, report.json().get(name)));
       result.json().addProperty("replaced", report.number("changed"));

@@ -4,6 +4,7 @@ import io.parley.cli.remote.Fields;
 import io.parley.cli.support.Table;
 import io.parley.cli.support.Terminal;
 import io.parley.cli.support.Units;
+import java.util.Locale;
 
 /** Prints the results of {@code parley append} for people. */
 final class LoadText {
@@ -65,14 +66,21 @@ final class LoadText {
     if (report.has("proposedIds")) {
       Fields ids = report.object("proposedIds");
       terminal.print(
-          "If exports may overlap, load each with --id-field \"%s\"%s%s"
+          "If the exporter may change rows later, load each file with --id-field \"%s\"%s%s"
               .formatted(
                   ids.text("idField"),
                   ids.flag("rowIds") ? " --row-ids" : "",
                   ids.flag("replace") ? " --replace" : ""));
     }
     report.objects("warnings").forEach(warning -> terminal.print("warning: " + counted(warning)));
-    report.objects("problems").forEach(problem -> terminal.print("problem: " + counted(problem)));
+    for (Fields problem : report.objects("problems")) {
+      terminal.print("problem: " + counted(problem));
+      for (Fields choice : problem.objects("choices")) {
+        choice.objects("totals").stream()
+            .limit(1)
+            .forEach(total -> terminal.print("  " + choice.text("label") + ". " + total(total)));
+      }
+    }
     terminal.print(
         "Readable rows: %s; %s new, %s known, %s changed"
                 .formatted(
@@ -80,6 +88,7 @@ final class LoadText {
                     Units.number(report.number("new")),
                     Units.number(report.number("known")),
                     Units.number(report.number("changed")))
+            + part(report, "missing", ", %s missing")
             + part(report, "repeated", ", %s repeated in the input")
             + part(report, "erased", ", %s erased")
             + part(report, "voided", ", %s voided")
@@ -87,6 +96,29 @@ final class LoadText {
             + (report.flag("compared")
                 ? ""
                 : ". They could not be compared with the stream, so some of the new ones may be known"));
+    if (report.objects("problems").isEmpty()) {
+      report.objects("totals").forEach(total -> terminal.print(total(total)));
+    }
+  }
+
+  private static String total(Fields total) {
+    return "Total of %s: %s before, %s after"
+        .formatted(total.text("column"), amount(total, "before"), amount(total, "after"));
+  }
+
+  private static String amount(Fields total, String member) {
+    if (!total.has("unit")) {
+      return total.text(member);
+    }
+    long seconds = Long.parseLong(total.text(member));
+    long length = Math.abs(seconds);
+    return String.format(
+        Locale.ROOT,
+        "%s%d:%02d:%02d",
+        seconds < 0 ? "-" : "",
+        length / 3600,
+        length / 60 % 60,
+        length % 60);
   }
 
   static void loads(Fields list, Terminal terminal) {

@@ -6,6 +6,7 @@ import io.parley.cli.remote.Api;
 import io.parley.cli.remote.ApiException;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.remote.VoidOp;
+import io.parley.cli.site.LinkCommand;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
 import io.parley.json.JsonLibrary;
@@ -82,6 +83,17 @@ final class NodeTarget implements Target {
                 return api.get(path);
               }
             }));
+  }
+
+  @Override
+  public JsonObject entries(@Nullable String after) {
+    String path = "/log/entries?order=desc&corrections=true&limit=1000&stream=" + stream;
+    return json(call(() -> api.get(after == null ? path : path + "&after=" + Api.encode(after))));
+  }
+
+  @Override
+  public boolean hasLostEntries() {
+    return call(() -> LinkCommand.find(api)).filter(link -> link.has("lostAtSite")).isPresent();
   }
 
   @Override

@@ -11,6 +11,7 @@ import io.parley.api.http.LimitedBody;
 import io.parley.api.http.MediaTypes;
 import io.parley.api.http.Names;
 import io.parley.api.log.Appends;
+import io.parley.api.log.EntryJson;
 import io.parley.api.log.SourceView;
 import io.parley.api.log.StreamJson;
 import io.parley.api.problem.Problem;
@@ -18,7 +19,9 @@ import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.Problems;
 import io.parley.api.problem.RequestException;
 import io.parley.api.response.AsyncResponses;
+import io.parley.api.response.PageBudget;
 import io.parley.api.route.RequestContext;
+import io.parley.api.stream.FilterQuery;
 import io.parley.api.text.Json;
 import io.parley.app.correction.http.CorrectionWrites;
 import io.parley.app.correction.service.CorrectionService;
@@ -27,9 +30,13 @@ import io.parley.node.DataServices;
 import io.parley.node.NodeStatus;
 import io.parley.node.config.LimitSettings;
 import io.parley.node.error.UnconfirmedException;
+import io.parley.persistence.query.LogPage;
+import io.parley.persistence.query.LogPosition;
+import io.parley.persistence.query.LogReader;
 import io.parley.persistence.query.NamedCellReader;
 import io.parley.persistence.query.NamedPage;
 import io.parley.persistence.query.RegisterHead;
+import io.parley.replica.EntryFilter;
 import io.parley.replica.NewEntry;
 import io.parley.replica.RegisterCell;
 import jakarta.json.JsonException;
@@ -49,6 +56,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** A stream of this node, with the checks that the caller's own requests would have to pass. */
 final class CallerTarget implements Target {
@@ -59,6 +67,7 @@ final class CallerTarget implements Target {
   private final CorrectionService corrections;
   private final NodeStatus node;
   private final NamedCellReader names;
+  private final LogReader log;
   private final BatchBudget budget;
   private final RequestContext call;
   private final Caller caller;
@@ -70,6 +79,7 @@ final class CallerTarget implements Target {
       CorrectionService corrections,
       NodeStatus node,
       NamedCellReader names,
+      LogReader log,
       BatchBudget budget,
       RequestContext call,
       String stream) {
@@ -77,6 +87,7 @@ final class CallerTarget implements Target {
     this.corrections = corrections;
     this.node = node;
     this.names = names;
+    this.log = log;
     this.budget = budget;
     this.call = call;
     this.caller = call.caller();
@@ -133,6 +144,27 @@ final class CallerTarget implements Target {
   public JsonObject source(String name) {
     SourceView view = new SourceView(caller.rights(), Appends.writer(caller), stream);
     return guarded(() -> StreamJson.source(data.streams(), view, name).build());
+  }
+
+  @Override
+  public JsonObject entries(@Nullable String after) {
+    return guarded(
+        () -> {
+          caller.rights().requireReadStream(stream);
+          EntryFilter filter =
+              new FilterQuery(List.of(stream), null, null, null).readableBy(caller);
+          Optional<LogPosition> before = Optional.ofNullable(after).map(EntryJson::position);
+          LogPage page = log.latest(node.state(), filter, before, PAGE_SIZE, PageBudget.PAGE_BYTES);
+          boolean archived = data.wholeLog().counts().entries(stream) > 0;
+          return parse(
+              stream,
+              EntryJson.list(data.wholeLog().resolve(page, PageBudget.PAGE_BYTES), archived));
+        });
+  }
+
+  @Override
+  public boolean hasLostEntries() {
+    return guarded(() -> corrections.lossAtSite(stream).isPresent());
   }
 
   @Override

@@ -19,6 +19,8 @@ final class Choices {
           Option.REASON,
           Option.REMOVED_ROWS,
           Option.NEW_FILE,
+          Option.OVERLAP,
+          Option.MISSING,
           Option.SOURCE,
           Option.UNCHECKED);
 

@@ -26,6 +26,7 @@ import io.parley.node.DataServices;
 import io.parley.node.NodeStatus;
 import io.parley.node.Service;
 import io.parley.node.writer.Bulkhead;
+import io.parley.persistence.query.LogReader;
 import io.parley.persistence.query.NamedCellReader;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.StreamPattern;
@@ -62,6 +63,7 @@ public class LoadResource {
   @Inject private Service<DataServices> data;
   @Inject private Service<CorrectionService> corrections;
   @Inject private Service<NamedCellReader> names;
+  @Inject private Service<LogReader> log;
   @Inject private NodeStatus node;
   @Inject private BatchBudget budget;
   @Inject private LongTransfers transfers;
@@ -179,6 +181,7 @@ public class LoadResource {
         corrections.get(),
         node,
         names.get(),
+        log.get(),
         budget,
         call,
         StreamPattern.requireName(stream));

@@ -227,6 +227,15 @@ public final class LoadOptions {
             .formatted(number(HEADER_LINE, 1)));
     requireEither(SUMMARY_ROWS, "skip", "keep");
     requireEither(REMOVED_ROWS, "skip", "restore");
+    requireEither(Option.OVERLAP, "same", "separate");
+    requireEither(Option.MISSING, "keep", "void");
+    refuse(
+        has(Option.OVERLAP, Option.MISSING) && has(UNCHECKED, TEXT, CLOUDEVENTS),
+        "--overlap and --missing cannot be combined with --unchecked, --text or --cloudevents");
+    refuse(
+        "void".equals(text(Option.MISSING))
+            && ("separate".equals(text(Option.OVERLAP)) || supersedes()),
+        "--missing void cannot be combined with --overlap separate, --supersede or --reload");
     var unused = encoding();
     try {
       for (Option option : List.of(SOURCE, KEY, REASON)) {

@@ -23,6 +23,8 @@ public enum Option {
   SUPERSEDE(Type.TEXT),
   RELOAD(Type.FLAG),
   REMOVED_ROWS(Type.TEXT),
+  OVERLAP(Type.TEXT),
+  MISSING(Type.TEXT),
   REASON(Type.TEXT),
   GROWING(Type.FLAG),
   BATCH(Type.NUMBER),

@@ -12,23 +12,34 @@ import org.jspecify.annotations.Nullable;
  * @param line the number of the line, row or element; 0 if it concerns no single one
  * @param message the whole text, which also names the line
  * @param option the option that settles it, perhaps with a value that is none of the choices
+ * @param code a stable name for programs; null if it has none
+ * @param text the message without any option of the command; null if it has no code
  */
 public record Problem(
     long line,
     @Nullable String column,
     String message,
     @Nullable Option option,
-    List<Choice> choices) {
+    List<Choice> choices,
+    @Nullable String code,
+    @Nullable String text) {
 
-  /** An answer. {@link LoadOptions#with(JsonObject)} applies its options. */
-  public record Choice(String label, JsonObject options) {}
+  /**
+   * An answer. {@link LoadOptions#with(JsonObject)} applies its options. The totals are those after
+   * a load with it, if they are known.
+   */
+  public record Choice(String label, JsonObject options, @Nullable List<JsonObject> totals) {
+    Choice(String label, JsonObject options) {
+      this(label, options, null);
+    }
+  }
 
   public static Problem of(String message) {
     return of(0, message);
   }
 
   public static Problem of(long line, String message) {
-    return new Problem(line, null, message, null, List.of());
+    return new Problem(line, null, message, null, List.of(), null, null);
   }
 
   /** A place is a text such as "line 3". */
@@ -41,18 +52,28 @@ public record Problem(
   }
 
   public Problem in(String name) {
-    return new Problem(line, name, message, option, choices);
+    return new Problem(line, name, message, option, choices, code, text);
   }
 
   public Problem settledBy(Option answer) {
-    return new Problem(line, column, message, answer, choices);
+    return new Problem(line, column, message, answer, choices, code, text);
+  }
+
+  public Problem coded(String name, String withoutOptions) {
+    return new Problem(line, column, message, option, choices, name, withoutOptions);
   }
 
   /** Adds a choice. The first one also gives the problem its option. */
   public Problem or(String label, Option answer, Object value) {
+    return settledBy(option == null ? answer : option)
+        .or(label, LoadOptions.NONE.with(answer, value).json(), null);
+  }
+
+  /** Adds a choice that may set several options. */
+  public Problem or(String label, JsonObject options, @Nullable List<JsonObject> totals) {
     List<Choice> all = new ArrayList<>(choices);
-    all.add(new Choice(label, LoadOptions.NONE.with(answer, value).json()));
-    return new Problem(line, column, message, option == null ? answer : option, List.copyOf(all));
+    all.add(new Choice(label, options, totals));
+    return new Problem(line, column, message, option, List.copyOf(all), code, text);
   }
 
   /** Equal for problems that differ only in their line and value. */
@@ -72,6 +93,7 @@ public record Problem(
       json.add("column", column);
     }
     json.add("message", message);
+    JsonText.object("code", code, "text", text).forEach(json::add);
     if (option != null) {
       json.add("option", option.member());
     }
@@ -79,7 +101,10 @@ public record Problem(
             "choices",
             JsonText.array(
                 choices.stream()
-                    .map(one -> JsonText.object("label", one.label, "options", one.options))
+                    .map(
+                        one ->
+                            JsonText.object(
+                                "label", one.label, "options", one.options, "totals", one.totals))
                     .toList()))
         .build();
   }

@@ -75,6 +75,7 @@ public final class Questions {
         leader.message().replaceAll(flag, "$1 '" + names + "$2'")
             + ". The answer is for the columns "
             + String.join(", ", columns.stream().map(JsonText::shown).toList());
-    return new Problem(leader.line(), leader.column(), message, leader.option(), choices);
+    return new Problem(
+        leader.line(), leader.column(), message, leader.option(), choices, null, null);
   }
 }

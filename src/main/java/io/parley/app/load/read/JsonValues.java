@@ -39,7 +39,7 @@ public final class JsonValues {
   private JsonValues() {}
 
   /** Null unless the text is one JSON value. */
-  static @Nullable Object parse(String text) {
+  public static @Nullable Object parse(String text) {
     List<Object> top = new ArrayList<>();
     Deque<BiConsumer<String, Object>> open = new ArrayDeque<>();
     open.push((name, value) -> top.add(value));
@@ -77,7 +77,7 @@ public final class JsonValues {
   }
 
   /** The reverse of {@link #parse}, without blanks. */
-  static String write(Object value) {
+  public static String write(Object value) {
     if (value instanceof Map<?, ?> members) {
       StringJoiner json = new StringJoiner(",", "{", "}");
       members.forEach((name, member) -> json.add(write(name) + ":" + write(member)));

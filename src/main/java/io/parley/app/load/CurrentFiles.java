@@ -1,0 +1,85 @@
+package io.parley.app.load;
+
+import io.parley.app.load.Bookmarks.Stored;
+import io.parley.app.load.option.LoadException;
+import io.parley.app.load.option.Problem;
+import jakarta.json.JsonObject;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Tells which files the entries of a stream belong to. It reads a register only when it must. */
+final class CurrentFiles {
+  private final Bookmarks bookmarks;
+  private @Nullable List<Stored> withIds;
+  private @Nullable Stored latest;
+
+  CurrentFiles(Bookmarks bookmarks) {
+    this.bookmarks = bookmarks;
+  }
+
+  /** Empty for an entry that a pipe or a program has appended. */
+  Optional<Stored> of(StoredRows.Event event) {
+    JsonObject entry = event.entry();
+    if (event.id() == null) {
+      return Optional.ofNullable(entry.getString("source", null))
+          .flatMap(source -> bookmarks.cached(Bookmarks.id(source)));
+    }
+    if (withIds == null) {
+      withIds =
+          bookmarks
+              .all()
+              .filter(one -> one.history().successor() == null && one.bookmark().lines() > 0)
+              .filter(one -> !"".equals(one.history().ids()))
+              .toList();
+    }
+    // A file's entries mostly lie together.
+    if (latest == null || !has(latest, event)) {
+      latest = withIds.stream().filter(one -> has(one, event)).findFirst().orElse(null);
+    }
+    return Optional.ofNullable(latest);
+  }
+
+  private static boolean has(Stored file, StoredRows.Event event) {
+    History history = file.history();
+    return history.rows().contains(event.entry())
+        || history.live().anyMatch(load -> load.added.contains(event.entry()));
+  }
+
+  /**
+   * Refuses to take back files whose entries stand for rows that another file has skipped.
+   *
+   * @param sources those of the files that are to be undone or superseded
+   */
+  void requireNoneReliesOn(Collection<String> sources) {
+    for (Stored file : bookmarks.all().toList()) {
+      if (sources.contains(file.source()) || file.history().successor() != null) {
+        continue;
+      }
+      for (Load load : file.history().live().toList()) {
+        if (load.skipped.providers.stream().anyMatch(one -> leadsTo(one, sources))) {
+          String cause =
+              "nothing was changed, because %s skipped %s that the stream already had, and would lose them. Undo that load first, and load its file again afterwards"
+                  .formatted(load.file, Plural.rows(load.skipped.size()));
+          throw LoadException.refusal(
+              Problem.of(cause + ". To undo it, give --undo " + load.name(file.source()))
+                  .coded("rows-shared", cause));
+        }
+      }
+    }
+  }
+
+  /** A reload hands a file's rows on to its successor. */
+  private boolean leadsTo(String provider, Collection<String> sources) {
+    Set<String> seen = new HashSet<>();
+    String source = provider;
+    while (source != null && !sources.contains(source) && seen.add(source)) {
+      source =
+          bookmarks.cached(Bookmarks.id(source)).map(one -> one.history().successor()).orElse(null);
+    }
+    return source != null && sources.contains(source);
+  }
+}

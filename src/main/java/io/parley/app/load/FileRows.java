@@ -1,0 +1,182 @@
+package io.parley.app.load;
+
+import io.parley.app.load.option.LoadException;
+import io.parley.app.load.option.Option;
+import io.parley.app.load.read.HashTable;
+import io.parley.app.load.read.Input;
+import io.parley.app.load.read.JsonValues;
+import io.parley.app.load.read.Line;
+import io.parley.app.load.table.ColumnNames;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.LongPredicate;
+import java.util.function.ObjLongConsumer;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A file's rows as a multiset of hashes. A row's hash is the sum of those of its cells, so it does
+ * not depend on their order, and one cell can be taken out to find rows that differ only in it.
+ */
+final class FileRows {
+  private static final Pattern DECIMAL = Pattern.compile("-?(0|[1-9]\\d{0,30})\\.\\d{1,30}");
+  private static final int MAX_COLUMNS = 100;
+
+  final TimeCoverage time = new TimeCoverage();
+  final Totals zero;
+
+  /** The column with the number of a transaction; null if there is none. */
+  final @Nullable String identifier;
+
+  private final Input input;
+  private final LongPredicate compared;
+  private final HashTable counts = new HashTable();
+  private final HashTable ids = new HashTable();
+  private final HashTable shops = new HashTable();
+  private final Map<String, String> folded = new HashMap<>();
+  private final List<String> columns = new ArrayList<>();
+  private final List<String> shopColumns = new ArrayList<>();
+  private long size;
+  private boolean whole = true;
+
+  /** {@code compared} selects rows by their number, from 1. */
+  FileRows(Input input, LongPredicate compared) throws IOException {
+    this.input = input;
+    this.compared = compared;
+    Totals.Finder sums = new Totals.Finder();
+    IdColumns idColumns = new IdColumns();
+    read(
+        (line, row) -> {
+          sums.see(line.fields());
+          if (compared.test(row) && !line.fields().isEmpty()) {
+            idColumns.see(line);
+            add(line);
+          }
+        });
+    zero = sums.zero();
+    IdColumns.Proposal proposal = idColumns.propose(Set.of(), null);
+    String first = proposal == null ? null : proposal.columns().get(0);
+    identifier =
+        first == null || TimeCoverage.isTime(String.valueOf(idColumns.sample.get(0).get(first)))
+            ? null
+            : first;
+  }
+
+  private void add(Line line) {
+    if (size++ == 0) {
+      line.fields().keySet().stream()
+          .limit(MAX_COLUMNS)
+          .forEach(name -> columns.add(name.toString()));
+      columns.stream().filter(TimeCoverage::isShop).forEach(shopColumns::add);
+    }
+    time.see(line.fields());
+    long hash = hash(line.fields());
+    counts.put(hash, counts.get(hash) + 1);
+    shops.put(shop(line.fields()), 1);
+    String id = line.id();
+    if (id != null) {
+      ids.put(HashTable.hash(id), 1);
+    }
+  }
+
+  /** Gives the compared rows with their numbers. */
+  void forEach(ObjLongConsumer<Line> rows) throws IOException {
+    read(
+        (line, row) -> {
+          if (compared.test(row) && !line.fields().isEmpty()) {
+            rows.accept(line, row);
+          }
+        });
+  }
+
+  /** Stops at a fault, which the load itself will report. */
+  private void read(ObjLongConsumer<Line> rows) throws IOException {
+    long row = 0;
+    input.rewind(Input.Listener.NONE, false);
+    for (Line line = next(); line != null; line = next()) {
+      rows.accept(line, ++row);
+    }
+  }
+
+  private @Nullable Line next() throws IOException {
+    try {
+      return input.next();
+    } catch (LoadException e) {
+      whole = false;
+      return null;
+    }
+  }
+
+  long size() {
+    return size;
+  }
+
+  /** Whether it was read to its end. */
+  boolean isWhole() {
+    return whole && input.incomplete() == null;
+  }
+
+  long count(long hash) {
+    return counts.get(hash);
+  }
+
+  boolean hasId(@Nullable String id) {
+    return id != null && ids.get(HashTable.hash(id)) != 0;
+  }
+
+  /** Whether a stored row may come from this file's producer, and not from another shop. */
+  boolean isRelated(StoredRows.Event event, Map<?, ?> row) {
+    String own = input.options().text(Option.KEY);
+    // Ids that come from the content tell a row with a key from one without.
+    boolean strict =
+        event.id() != null && input.options().hasIds() && !input.options().has(Option.KEY_FIELD);
+    return (Objects.equals(own, event.key()) || (!strict && (own == null || event.key() == null)))
+        && (shops.get(shop(row)) != 0 || shopColumns.stream().noneMatch(row::containsKey));
+  }
+
+  private long shop(Map<?, ?> row) {
+    return shopColumns.stream().mapToLong(name -> cell(name, row.get(name))).sum();
+  }
+
+  long hash(Map<?, ?> row) {
+    long sum = 0;
+    for (var cell : row.entrySet()) {
+      sum += cell(cell.getKey().toString(), cell.getValue());
+    }
+    return sum;
+  }
+
+  /** For each column that an exporter may restate, the hash of the rest of the row. */
+  Map<String, Long> hashesWithoutOneCell(Map<?, ?> row) {
+    long hash = hash(row);
+    Map<String, Long> all = new HashMap<>();
+    for (String name : columns) {
+      if (!name.equals(identifier) && !time.isTimeColumn(name) && !shopColumns.contains(name)) {
+        all.put(name, hash - cell(name, row.get(name)) + cell(name, "\0"));
+      }
+    }
+    return all;
+  }
+
+  /** An empty cell counts as none, and 1.50 as 1.5, because exports differ in both. */
+  private long cell(String name, @Nullable Object value) {
+    if (value == null) {
+      return 0;
+    }
+    String text = value instanceof String string ? string : JsonValues.write(value);
+    if (DECIMAL.matcher(text).matches()) {
+      text = new BigDecimal(text).stripTrailingZeros().toPlainString();
+    }
+    String column =
+        folded.size() < 10 * MAX_COLUMNS
+            ? folded.computeIfAbsent(name, ColumnNames::folded)
+            : ColumnNames.folded(name);
+    return text.isBlank() ? 0 : HashTable.hash(column + "\n" + text);
+  }
+}

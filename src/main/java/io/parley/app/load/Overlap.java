@@ -1,0 +1,324 @@
+package io.parley.app.load;
+
+import io.parley.app.load.Bookmarks.Stored;
+import io.parley.app.load.StoredRows.Event;
+import io.parley.app.load.option.JsonText;
+import io.parley.app.load.option.Option;
+import io.parley.app.load.read.HashTable;
+import io.parley.app.load.read.Input;
+import io.parley.app.load.read.JsonValues;
+import io.parley.app.load.read.Line;
+import jakarta.json.JsonObject;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The facts of how a file's rows relate to the stream's. {@link Plan} decides what they mean.
+ *
+ * <p>Each stored event is first matched with a row that has its id, and otherwise with an equal row
+ * that no other event has taken. An event that finds neither, in the time that the file covers, is
+ * <b>missing</b>. {@link #classify} then reads the file again, and marks the rows that were taken.
+ * A row that was not, and that differs from a missing one in a single cell, is <b>restated</b>.
+ */
+final class Overlap {
+  private static final int SHOWN = 5;
+
+  /** One restated row is enough to ask, so the search for them need not be complete. */
+  private static final int MAX_SEARCHED = 10_000;
+
+  /** The numbers of the rows that equal a stored one, and of those that a person has voided. */
+  final BitSet equal = new BitSet();
+
+  final BitSet voided = new BitSet();
+
+  /** The paths of the files that have equal or missing rows, by source. */
+  final Map<String, String> providers = new LinkedHashMap<>();
+
+  final Map<String, String> lacking = new LinkedHashMap<>();
+  final EntrySet missing = new EntrySet();
+  final List<JsonObject> examples = new ArrayList<>();
+
+  /** The times of the related stored rows, and of the equal rows. */
+  final LongSummaryStatistics storedTime = new LongSummaryStatistics();
+
+  final LongSummaryStatistics equalTime = new LongSummaryStatistics();
+
+  final LongSummaryStatistics unmatchedTime = new LongSummaryStatistics();
+
+  /** The earliest time of any event that the node still has. */
+  long earliest = Long.MAX_VALUE;
+
+  /** What the entries have whose id the file has. */
+  final Map<String, Totals> replaced = new HashMap<>();
+
+  /** The sums of the stream, of the missing rows, and of the file's equal and unmatched rows. */
+  Totals before;
+
+  Totals ofMissing;
+  Totals ofEqual;
+  Totals ofUnmatched;
+
+  long sameId;
+  long erased;
+  long unmatched;
+
+  /** The unmatched rows in the time that the stream covers. */
+  long inserted;
+
+  long restated;
+  String restatedColumn = "";
+  String firstEqual = "";
+  String firstRestated = "";
+
+  private final FileRows file;
+  private final Input input;
+  private final CurrentFiles files;
+  private final List<String> superseded;
+  private final String source;
+  private final HashTable foundIds = new HashTable();
+  private final HashTable found = new HashTable();
+  private final HashTable foundVoided = new HashTable();
+  private final HashTable similar = new HashTable();
+  private final HashTable foundNumbered = new HashTable();
+
+  /** Rows that share an id may take another's number, so only the load tells what is left over. */
+  private final Map<String, Event> unclaimed = new LinkedHashMap<>();
+
+  private long searched;
+  private boolean hasFoundIds;
+
+  /** When a file that is only loaded again had its load. It cannot lack the rows of later files. */
+  private final Instant repeatOf;
+
+  Overlap(FileRows file, Input input, CurrentFiles files, Resumption resumption, boolean repeated) {
+    Instant last = lastLoad(resumption.history());
+    this.repeatOf = repeated && last.isAfter(Instant.MIN) ? last : Instant.MAX;
+    this.file = file;
+    this.input = input;
+    this.files = files;
+    this.source = resumption.source();
+    this.superseded = input.options().supersedes() ? resumption.superseding : List.of();
+    this.before = file.zero;
+    this.ofMissing = file.zero;
+    this.ofEqual = file.zero;
+    this.ofUnmatched = file.zero;
+  }
+
+  private static Instant lastLoad(History history) {
+    return history.latest().map(load -> Instant.parse(load.time)).orElse(Instant.MIN);
+  }
+
+  void see(Event event) {
+    before = before.plus(event.fields());
+    Map<?, ?> row = event.original().isEmpty() ? event.fields() : event.original();
+    earliest = Math.min(earliest, file.time.of(row).orElse(earliest));
+    String id = event.id();
+    if (event.entry().containsKey("from") || source.equals(event.entry().getString("source", ""))) {
+      return;
+    }
+    boolean mayMove = id != null && input.options().numbersIds() && input.options().replaces();
+    if (id != null
+        && mayMove
+        && !event.fields().isEmpty()
+        && isCovered(row)
+        && !take(foundNumbered, row)) {
+      unclaimed.put(id, event);
+    }
+    if (id != null && (mayMove || file.hasId(id))) {
+      foundIds.put(HashTable.hash(id), 1);
+      hasFoundIds = true;
+      if (replaced.size() < Plan.MAX_READ) {
+        replaced.put(id, file.zero.plus(event.fields()));
+      }
+      return;
+    }
+    erased += event.isErased() ? 1 : 0;
+    if (event.fields().isEmpty() && event.original().isEmpty()) {
+      return;
+    }
+    if (superseded.isEmpty()
+        || files.of(event).filter(one -> superseded.contains(one.source())).isEmpty()) {
+      match(event, () -> files.of(event).orElse(null));
+    }
+  }
+
+  /** Takes a row that an earlier file of the same dry run would have appended. */
+  void pretend(Line line, Stored owner) {
+    String id = line.id();
+    if (id != null && file.hasId(id)) {
+      foundIds.put(HashTable.hash(id), 1);
+      hasFoundIds = true;
+    } else {
+      JsonObject place = JsonText.object("origin", owner.source(), "sequence", line.number());
+      JsonObject entry = id == null ? place : JsonText.object("id", id);
+      match(new Event(entry, place, line.key(), line.fields(), Map.of()), () -> owner);
+    }
+  }
+
+  private interface Owner {
+    @Nullable Stored get();
+  }
+
+  private void match(Event event, Owner owner) {
+    boolean counts = !event.fields().isEmpty();
+    Map<?, ?> row = event.original().isEmpty() ? event.fields() : event.original();
+    if (!file.isRelated(event, row)) {
+      return;
+    }
+    OptionalLong time = file.time.of(row);
+    time.ifPresent(storedTime);
+    // The exporter may or may not have followed a person's correction.
+    boolean taken =
+        take(counts ? found : foundVoided, row)
+            || (counts && !event.original().isEmpty() && take(found, event.fields()));
+    if (taken && counts) {
+      Stored provider = owner.get();
+      if (provider != null) {
+        providers.put(provider.source(), provider.history().path());
+      }
+    } else if (counts && file.time.isEmpty()) {
+      remember(event, row);
+    } else if (counts && isCovered(row) && miss(event, owner.get())) {
+      remember(event, row);
+    }
+  }
+
+  private boolean isCovered(Map<?, ?> row) {
+    long time = file.time.of(row).orElse(Long.MIN_VALUE);
+    return time >= file.time.from() && time <= file.time.to();
+  }
+
+  /** Notes that a row of the file has been stored under this id. */
+  void claim(@Nullable String id) {
+    unclaimed.remove(id);
+  }
+
+  /** Runs after the file's last row. */
+  void missUnclaimed() {
+    for (Event event : unclaimed.values()) {
+      if (isCovered(event.fields()) && file.isRelated(event, event.fields())) {
+        files
+            .of(event)
+            .filter(one -> !superseded.contains(one.source()))
+            .ifPresent(one -> miss(event, one));
+      }
+    }
+  }
+
+  private boolean take(HashTable taken, Map<?, ?> row) {
+    long hash = file.hash(row);
+    long count = taken.get(hash);
+    if (count == file.count(hash)) {
+      return false;
+    }
+    taken.put(hash, count + 1);
+    return true;
+  }
+
+  /** Returns false if the event is not this file's concern. */
+  private boolean miss(Event event, @Nullable Stored holder) {
+    if (holder == null || lastLoad(holder.history()).isAfter(repeatOf)) {
+      return false;
+    }
+    String path = holder.history().path().isEmpty() ? holder.alias() : holder.history().path();
+    missing.add(event.current());
+    ofMissing = ofMissing.plus(event.fields());
+    lacking.put(holder.source(), path);
+    if (examples.size() < SHOWN) {
+      examples.add(JsonText.object("file", path, "json", JsonValues.write(event.fields())));
+    }
+    return true;
+  }
+
+  /** Two ids from the rows' own columns tell two events, however alike the rest is. */
+  private void remember(Event event, Map<?, ?> row) {
+    if ((event.id() == null || !input.options().has(Option.ID_FIELD))
+        && searched++ < MAX_SEARCHED) {
+      file.hashesWithoutOneCell(row).values().forEach(hash -> similar.put(hash, 1));
+    }
+  }
+
+  /** Whether the file needs no second pass, because the stream has nothing in its time. */
+  boolean isApart() {
+    return erased == 0
+        && !hasFoundIds
+        && !file.time.isEmpty()
+        && (storedTime.getMax() < file.time.from() || storedTime.getMin() > file.time.to());
+  }
+
+  /** Runs after the last event. Rows up to {@code loaded} take their events, but are not marked. */
+  void classify(long loaded) throws IOException {
+    HashTable used = new HashTable();
+    file.forEach(
+        (line, row) -> {
+          String id = line.id();
+          if (id != null && foundIds.get(HashTable.hash(id)) != 0) {
+            sameId++;
+            return;
+          }
+          long hash = file.hash(line.fields());
+          long nth = used.get(hash) + 1;
+          if (nth <= found.get(hash) + foundVoided.get(hash)) {
+            used.put(hash, nth);
+            file.time.of(line.fields()).ifPresent(equalTime);
+            if (row > loaded) {
+              (nth <= found.get(hash) ? equal : voided).set(Math.toIntExact(row));
+              ofEqual = ofEqual.plus(line.fields());
+              firstEqual = firstEqual.isEmpty() ? line.place() : firstEqual;
+            }
+          } else if (row > loaded) {
+            noteUnmatched(line);
+          }
+        });
+  }
+
+  private void noteUnmatched(Line line) {
+    unmatched++;
+    ofUnmatched = ofUnmatched.plus(line.fields());
+    OptionalLong time = file.time.of(line.fields());
+    time.ifPresent(unmatchedTime);
+    if (time.isPresent()
+        && (time.getAsLong() < storedTime.getMin() || time.getAsLong() > storedTime.getMax())) {
+      return;
+    }
+    inserted++;
+    if (searched == 0) {
+      return;
+    }
+    String column =
+        file.hashesWithoutOneCell(line.fields()).entrySet().stream()
+            .filter(one -> similar.get(one.getValue()) != 0)
+            .map(Map.Entry::getKey)
+            .findFirst()
+            .orElse(null);
+    if (column != null && restated++ == 0) {
+      restatedColumn = column;
+      firstRestated = line.place();
+    }
+  }
+
+  /** How many of the new rows equal a stored or a voided one. */
+  long equalRows() {
+    return (long) equal.cardinality() + voided.cardinality();
+  }
+
+  /** Whether it has any row in common with the stream. */
+  boolean sharesRows() {
+    return sameId > 0 || equalTime.getCount() > 0 || equalRows() > 0;
+  }
+
+  /** Whether the file and the stream cover more common time than the instant where they touch. */
+  boolean sharesTime() {
+    return Math.max(file.time.from(), storedTime.getMin())
+        < Math.min(file.time.to(), storedTime.getMax());
+  }
+}

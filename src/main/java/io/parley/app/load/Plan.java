@@ -1,0 +1,325 @@
+package io.parley.app.load;
+
+import io.parley.app.load.Bookmarks.Stored;
+import io.parley.app.load.StoredRows.Event;
+import io.parley.app.load.option.LoadOptions;
+import io.parley.app.load.option.Option;
+import io.parley.app.load.option.Problem;
+import io.parley.app.load.read.Input;
+import io.parley.app.load.read.Line;
+import java.io.IOException;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a load will do with a file, decided before it stores anything.
+ *
+ * <p>It compares the file with the stream's own entries, so it needs no state that a restore, a
+ * rename or an older command could outdate. {@link Overlap} finds the equal and the missing rows.
+ * Equal rows are the same events if chance cannot explain them: they have a time of day or a
+ * transaction's number, or they fill several days. Otherwise the plan asks, as it does if rows seem
+ * restated. The options {@code overlap} and {@code missing} are the answers.
+ *
+ * <p>The stream is read newest first. An event is seldom appended before it happens, so the read of
+ * a large stream ends at the entries that were appended before the file's time.
+ */
+final class Plan {
+  /** A stream of up to so many entries is read to its end, for its totals. */
+  private static final int SMALL_STREAM = 20_000;
+
+  /** The same for a dry run. It is also the most that a small file is compared with. */
+  static final int MAX_READ = 200_000;
+
+  /** Allows for zones, and for rows that have the date of the next day. */
+  private static final int LEAD = 2 * TimeCoverage.DAY;
+
+  /** A file of a dry run, with the numbers of the rows that it would append. */
+  record Rehearsal(Input input, Stored file, BitSet added) {}
+
+  private final Target target;
+  private final Input input;
+  private final LoadOptions options;
+  private final Report report;
+  private final FileRows file;
+  private final Overlap overlap;
+  private final Resumption resumption;
+  private final long loaded;
+
+  /** Why rows may be stored that it has not seen; null if it has seen all that matter. */
+  private @Nullable String gap;
+
+  private boolean hasTotals;
+  private boolean skips;
+  private boolean seeksMissing;
+  private boolean asks;
+  private boolean voids;
+  private Totals after;
+
+  /** {@code loaded} is the number of the file's rows that earlier runs have dealt with. */
+  Plan(
+      Target target,
+      Input input,
+      Resumption resumption,
+      long loaded,
+      CurrentFiles files,
+      Report report)
+      throws IOException {
+    this.target = target;
+    this.input = input;
+    this.options = input.options();
+    this.report = report;
+    this.loaded = loaded;
+    boolean all = options.hasIds() || options.has(Option.MISSING);
+    History history = resumption.history();
+    this.file =
+        new FileRows(
+            input, row -> all || row > loaded || history.hasSkipped(resumption.sequenceOf(row)));
+    this.overlap = new Overlap(file, input, files, resumption, all && file.size() <= loaded);
+    this.resumption = resumption;
+    this.after = file.zero;
+  }
+
+  /** Reads the stream, and adds the files that a dry run has pretended to load. */
+  void compare(StoredRows stored, List<Rehearsal> rehearsals, boolean dryRun) throws IOException {
+    long enough = dryRun ? MAX_READ : SMALL_STREAM;
+    long limit = Math.max(MAX_READ, 3 * file.size());
+    boolean foretells = file.time.isEmpty();
+    boolean passed = false;
+    Event event = stored.next();
+    for (; event != null && stored.count() <= limit; event = stored.next()) {
+      long latest = event.written() + LEAD;
+      foretells |= file.time.of(event.fields()).orElse(Long.MIN_VALUE) > latest;
+      passed = file.size() == 0 || (!foretells && latest < file.time.from());
+      if (passed && stored.count() >= enough) {
+        break;
+      }
+      overlap.see(event);
+    }
+    if (!passed && file.size() > 0) {
+      gap = event == null ? stored.gap() : "it has more than " + Plural.entries(limit);
+    }
+    hasTotals = event == null && stored.isExact() && file.isWhole() && rehearsals.isEmpty();
+    for (Rehearsal earlier : rehearsals) {
+      pretend(earlier);
+    }
+    if (!overlap.isApart()) {
+      overlap.classify(loaded);
+    }
+    after = overlap.before;
+  }
+
+  private void pretend(Rehearsal earlier) throws IOException {
+    try (Input again = earlier.input.reopen(options.list(Option.LEAVE_OUT), false)) {
+      again.rewind(Input.Listener.NONE, false);
+      Line line;
+      for (int row = 1; row < earlier.added.length() && (line = again.next()) != null; row++) {
+        if (earlier.added.get(row)) {
+          overlap.pretend(line, earlier.file);
+        }
+      }
+    }
+  }
+
+  /**
+   * Returns the question that stops the load, if there is one. Only the {@code recent} files tell
+   * the times of rows that are erased or have expired.
+   */
+  @Nullable Problem decide(RecentFiles recent) {
+    String source = resumption.source();
+    // The ends are left out, because consecutive files may touch.
+    if (gap == null
+        && loaded == 0
+        && overlap.erased == 0
+        && !options.supersedes()
+        && !file.time.isEmpty()
+        && recent.covers(
+            file.time.from() + 1, Math.min(file.time.to(), overlap.earliest) - 1, source)) {
+      gap = "the entries of an earlier file with this time have expired";
+    }
+    boolean loadedTime =
+        recent.covers(overlap.unmatchedTime.getMin(), overlap.unmatchedTime.getMax(), source);
+    String answer = options.text(Option.OVERLAP);
+    // A reload with ids goes through the files oldest first, and the later ones are still to come.
+    if ("separate".equals(answer)
+        || (answer == null && options.has(Option.NEW_FILE) && !options.has(Option.MISSING))
+        || (options.has(Option.RELOAD) && options.hasIds())) {
+      return null;
+    }
+    PlanMessages messages = new PlanMessages(overlap, hasTotals && overlap.sameId == 0);
+    voids = "void".equals(options.text(Option.MISSING));
+    if (voids
+        && (gap != null || file.time.isEmpty() || !file.isWhole() || overlap.missing.isLossy())) {
+      voids = false;
+      return PlanMessages.cannotVoid(
+          gap != null
+              ? "the missing rows cannot be found in the stream: " + gap
+              : "only a complete file with a column of dates tells which rows are missing");
+    }
+    if (gap != null && !options.hasIds()) {
+      report.notCompared();
+      report.warning(PlanMessages.notCompared(gap));
+    }
+    boolean answered = answer != null || options.has(Option.MISSING);
+    // Live logs, and inputs that the user has named, often have equal rows by chance.
+    boolean onlyWarns =
+        !answered
+            && (options.has(Option.SOURCE, Option.GROWING)
+                || (file.time.isEmpty() && file.identifier == null && !input.format().isTable()));
+    skips = !onlyWarns;
+    boolean restates = isRestated() && !options.has(Option.RELOAD, Option.MISSING);
+    seeksMissing = true;
+    if (voids && hasMissingRows()) {
+      resumption.load().voidedIn.addAll(overlap.lacking.values());
+    }
+    if (restates && file.time.isEmpty() && file.identifier != null) {
+      report.warning(messages.restatedWithoutTime());
+    }
+    if (onlyWarns) {
+      if (overlap.equalRows() > 0) {
+        report.warning(messages.countedTwice());
+      }
+      return null;
+    }
+    Problem question = question(messages, restates, answered, loadedTime);
+    asks = question != null;
+    if (question == null && !answered && overlap.equalRows() > 0) {
+      report.warning(messages.known());
+    }
+    return question;
+  }
+
+  private @Nullable Problem question(
+      PlanMessages messages, boolean restates, boolean answered, boolean loadedTime) {
+    // The ids of erased rows keep them out of a file that has ids.
+    if (overlap.erased > 0
+        && overlap.unmatched > 0
+        && !options.restores()
+        && (overlap.equalRows() > 0 || !options.hasIds())) {
+      if (overlap.equalRows() > 0 && (overlap.inserted > 0 || loadedTime)) {
+        return messages.mayComeBack();
+      } else if (loadedTime) {
+        report.warning(PlanMessages.mayHaveComeBack());
+      }
+    }
+    if (restates && !file.time.isEmpty()) {
+      return messages.restated();
+    }
+    if (overlap.equalRows() > 0 && !answered && !areSameEvents()) {
+      return messages.unclear();
+    }
+    return runs(overlap.equal) + runs(overlap.voided) > SkippedRows.MAX_RANGES
+        ? PlanMessages.tooScattered()
+        : null;
+  }
+
+  private static long runs(BitSet rows) {
+    return rows.stream().filter(row -> !rows.get(row - 1)).count();
+  }
+
+  /** Two shops have a few equal rows among many different ones, also with a time of day. */
+  private boolean areSameEvents() {
+    long different = Math.min(overlap.inserted, overlap.missing.size());
+    if (file.identifier != null || file.time.hasTimeOfDay()) {
+      return overlap.equalTime.getCount() >= different;
+    }
+    return different == 0 && overlap.equalTime.getMin() < overlap.equalTime.getMax();
+  }
+
+  /** Where consecutive files touch, two different rows may be that similar by chance. */
+  private boolean isRestated() {
+    return overlap.restated > 0
+        && (file.identifier != null
+            || overlap.sharesRows()
+            || (overlap.sharesTime() && 2 * overlap.restated >= overlap.inserted));
+  }
+
+  /** A file that only touches the stream's time, or has a few late rows, lacks nothing. */
+  private boolean hasMissingRows() {
+    long missing = overlap.missing.size();
+    if (missing == 0 || options.has(Option.RELOAD)) {
+      return false;
+    }
+    if (options.has(Option.MISSING)) {
+      return overlap.sharesRows()
+          || overlap.sharesTime()
+          || overlap.restated > 0
+          || file.time.from() == file.time.to();
+    }
+    boolean hasNewRows = overlap.unmatched + overlap.equalRows() > 0 || file.size() > loaded;
+    boolean oneDate = file.time.from() == file.time.to() && 2 * overlap.restated > file.size();
+    return hasNewRows
+        && (overlap.sharesRows()
+            || isRestated()
+            || oneDate
+            || (overlap.sharesTime() && 5 * overlap.inserted >= missing));
+  }
+
+  /** Marks a new row that the stream has in another file. */
+  void apply(Row row) {
+    int number = (int) Math.min(row.end.lines(), Integer.MAX_VALUE);
+    if (skips && overlap.equal.get(number)) {
+      row.skip(Standing.KNOWN, overlap.providers.keySet());
+    } else if (skips && overlap.voided.get(number) && !options.restores()) {
+      row.skip(Standing.VOIDED, Set.of());
+    }
+  }
+
+  /** Adds a row to the totals, once the node has told what becomes of it. */
+  void count(Line line, Standing counted) {
+    overlap.claim(line.id());
+    if (counted == Standing.NEW || counted == Standing.CHANGED) {
+      after = after.plus(line.fields());
+    }
+    if (counted == Standing.CHANGED) {
+      Totals old = overlap.replaced.get(line.id());
+      hasTotals &= old != null;
+      after = old == null ? after : after.minus(old);
+    }
+  }
+
+  boolean voidsRows() {
+    return voids;
+  }
+
+  /** Runs once the file's rows are stored, so that a failure before that costs no data. */
+  void finish(boolean dryRun) {
+    overlap.missUnclaimed();
+    boolean lacksRows = seeksMissing && hasMissingRows();
+    if (lacksRows) {
+      report.missing(overlap.missing.size(), overlap.examples);
+    }
+    if (lacksRows && voids) {
+      String reason =
+          RowCorrections.reason(
+              RowCorrections.SUPERSEDED + input.fileName(), options.text(Option.REASON));
+      if (!dryRun) {
+        Voids all = new Voids(target, reason, false, answer -> {});
+        overlap.missing.forEachEvent(all::add);
+        all.flush();
+        target.requireReplicated();
+      }
+      report.missingVoided = overlap.missing.size();
+      after = after.minus(overlap.ofMissing);
+    }
+    if (lacksRows && !asks && !options.has(Option.MISSING)) {
+      boolean known = hasTotals && !options.supersedes();
+      report.warning(new PlanMessages(overlap, known).missing(known ? after : null));
+    }
+    report.totals = hasTotals && !options.supersedes() ? overlap.before.json(after) : null;
+  }
+
+  /** Gives a supersession its totals. It must not have voided these entries yet. */
+  void reportTotalsWithout(Predicate<Event> voided, Report shown) {
+    if (hasTotals) {
+      Totals gone = file.zero;
+      StoredRows stored = new StoredRows(target);
+      for (Event event = stored.next(); event != null; event = stored.next()) {
+        gone = voided.test(event) ? gone.plus(event.fields()) : gone;
+      }
+      shown.totals = overlap.before.json(after.minus(gone));
+    }
+  }
+}

@@ -1,0 +1,66 @@
+package io.parley.app.load;
+
+import io.parley.app.load.option.JsonText;
+import jakarta.json.JsonNumber;
+import jakarta.json.JsonObject;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rows that a load did not append because another file has equal ones. They keep their sequence
+ * numbers, so that the identity of every other row does not depend on what else was loaded.
+ */
+final class SkippedRows {
+  /** Keeps a load's record within a register's size. */
+  static final int MAX_RANGES = 5000;
+
+  /** The sources of the files whose entries stand for these rows. */
+  final Set<String> providers = new TreeSet<>();
+
+  private final NavigableMap<Long, Long> ranges = new TreeMap<>();
+
+  SkippedRows() {}
+
+  SkippedRows(JsonObject json) {
+    providers.addAll(JsonText.texts(json, "providers"));
+    if (json.containsKey("numbers")) {
+      List<Long> ends = json.getJsonArray("numbers").getValuesAs(JsonNumber::longValue);
+      for (int i = 0; i < ends.size(); i += 2) {
+        ranges.put(ends.get(i), ends.get(i + 1));
+      }
+    }
+  }
+
+  /** Null if there are none. */
+  @Nullable JsonObject json() {
+    var ends = ranges.entrySet().stream().flatMap(one -> Stream.of(one.getKey(), one.getValue()));
+    return ranges.isEmpty()
+        ? null
+        : JsonText.object("providers", providers, "numbers", ends.toList());
+  }
+
+  /** Adds the skipped rows of a batch. */
+  void add(List<Row> batch) {
+    for (Row row : batch) {
+      long number = row.end.entries();
+      if (row.providers != null && !contains(number)) {
+        providers.addAll(row.providers);
+        ranges.put(contains(number - 1) ? ranges.floorKey(number) : number, number);
+      }
+    }
+  }
+
+  boolean contains(long number) {
+    var range = ranges.floorEntry(number);
+    return range != null && range.getValue() >= number;
+  }
+
+  long size() {
+    return ranges.entrySet().stream().mapToLong(one -> one.getValue() - one.getKey() + 1).sum();
+  }
+}

@@ -1,0 +1,179 @@
+package io.parley.app.load;
+
+import io.parley.app.load.option.JsonText;
+import io.parley.app.load.read.HashTable;
+import io.parley.app.load.read.JsonValues;
+import jakarta.json.JsonObject;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a stream's events with their corrections applied, newest first. In that order, the first
+ * correction of an event is the one that counts, and it comes before the event.
+ */
+final class StoredRows {
+  /**
+   * An event.
+   *
+   * @param entry its own entry, as the API shows it
+   * @param current the place of the entry that counts for it: its own, or its last correction
+   * @param fields empty if it is voided, or is no JSON object
+   * @param original what it had before a person replaced or voided it; otherwise empty
+   */
+  record Event(
+      JsonObject entry,
+      JsonObject current,
+      @Nullable String key,
+      Map<?, ?> fields,
+      Map<?, ?> original) {
+
+    @Nullable String id() {
+      return entry.getString("id", null);
+    }
+
+    boolean isErased() {
+      return entry.containsKey("erased") && fields.isEmpty();
+    }
+
+    /** When it was appended, in seconds since 1970. */
+    long written() {
+      return Instant.parse(entry.getString("timestamp")).getEpochSecond();
+    }
+  }
+
+  private record Correction(JsonObject place, @Nullable String key, String text, boolean byLoad) {}
+
+  private final Target target;
+  private final Map<String, Correction> corrections = new HashMap<>();
+  private final HashTable identities = new HashTable();
+  private List<JsonObject> page = List.of();
+  private int position;
+  private @Nullable String after;
+  private boolean ended;
+  private long count;
+  private @Nullable String gap;
+  private boolean exact = true;
+
+  StoredRows(Target target) {
+    this.target = target;
+    fetch();
+  }
+
+  private void fetch() {
+    position = 0;
+    try {
+      JsonObject reply = target.retrying(() -> target.entries(after));
+      page = JsonText.objects(reply, "items");
+      after = reply.getString("next", null);
+      gap = reply.getBoolean("archived", false) ? "some of its entries are archived" : gap;
+    } catch (Target.Failure e) {
+      if (!Set.of(400, 403, 404, 405, 501).contains(e.status)) {
+        throw e;
+      }
+      page = List.of();
+      after = null;
+      gap = e.status == 403 ? "you may not read it" : "the node is too old to list it";
+    }
+    ended = after == null;
+  }
+
+  /** Whether the stream is known to have no entry. Ask before {@link #next}. */
+  boolean isEmpty() {
+    return page.isEmpty() && ended && gap == null;
+  }
+
+  /** Null at the end. */
+  @Nullable Event next() {
+    while (position < page.size() || !ended) {
+      if (position == page.size()) {
+        fetch();
+        continue;
+      }
+      count++;
+      Event event = read(page.get(position++));
+      if (event != null) {
+        return event;
+      }
+    }
+    return null;
+  }
+
+  private @Nullable Event read(JsonObject entry) {
+    String key = entry.getString("key", null);
+    if (entry.containsKey("correction")) {
+      // A site's correction names its event by a place in that site's log.
+      exact &= !entry.containsKey("from");
+      JsonObject about = JsonText.member(entry, "correction");
+      String text = JsonText.member(entry, "json").getString("text", "");
+      corrections.putIfAbsent(
+          name(JsonText.member(about, "corrects")),
+          new Correction(place(entry), key, text, RowCorrections.isByALoad(about)));
+      return null;
+    }
+    exact &= !entry.containsKey("expired") && !entry.containsKey("lost");
+    Correction last = corrections.remove(name(entry));
+    String json = String.valueOf(entry.get("json"));
+    if (isCopy(entry, json)) {
+      exact &= last == null;
+      return null;
+    }
+    return last == null
+        ? new Event(entry, entry, key, fields(json), Map.of())
+        : new Event(
+            entry,
+            last.place,
+            last.text.isEmpty() ? key : last.key,
+            fields(last.text),
+            last.byLoad ? Map.of() : fields(json));
+  }
+
+  /** Two nodes may each have stored an event before they heard of the other's entry. */
+  private boolean isCopy(JsonObject entry, String json) {
+    if (!entry.containsKey("id") && !entry.containsKey("sourceSequence")) {
+      return false;
+    }
+    long hash =
+        HashTable.hash(
+            "%s %s %s %s %s"
+                .formatted(
+                    JsonText.member(entry, "from").get("site"),
+                    entry.get("source"),
+                    entry.get("id"),
+                    entry.get("sourceSequence"),
+                    json));
+    boolean seen = identities.get(hash) != 0;
+    identities.put(hash, 1);
+    return seen;
+  }
+
+  private static Map<?, ?> fields(String json) {
+    return JsonValues.parse(json) instanceof Map<?, ?> fields ? fields : Map.of();
+  }
+
+  static JsonObject place(JsonObject entry) {
+    return JsonText.object("origin", entry.get("origin"), "sequence", entry.get("sequence"));
+  }
+
+  private static String name(JsonObject place) {
+    return place.getString("origin", "") + "/" + JsonText.number(place, "sequence");
+  }
+
+  /** How many entries it has read. */
+  long count() {
+    return count;
+  }
+
+  /** Why it cannot show all entries; null if it can. */
+  @Nullable String gap() {
+    return gap;
+  }
+
+  /** Whether the events add up to what the stream counts, once all are read. */
+  boolean isExact() {
+    return exact && gap == null;
+  }
+}

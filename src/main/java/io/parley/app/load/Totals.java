@@ -1,0 +1,160 @@
+package io.parley.app.load;
+
+import io.parley.app.load.option.JsonText;
+import jakarta.json.JsonObject;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** The exact sums of a few columns. It is immutable. */
+final class Totals {
+  private static final int MAX_COLUMNS = 3;
+  private static final Pattern NUMBER =
+      Pattern.compile("[-+]?(0|[1-9]\\d{0,17})(\\.\\d{1,30})?([eE][-+]?\\d{1,2})?");
+  private static final Pattern DURATION = Pattern.compile("-?\\d{1,9}:[0-5]\\d(:[0-5]\\d)?");
+  private static final Pattern MONEY =
+      Pattern.compile("total|amount|cost|revenue|sales|net|gross|betrag|summe|importe|montant");
+  private static final Pattern LENGTH =
+      Pattern.compile("dur[aé]|dauer|hours|spent|elapsed|worked|total");
+  private static final Pattern NO_SUM =
+      Pattern.compile(
+          "\\b(id|no|nr|n|nº|number|ref|code|sku|zip|postcode|phone|invoice|order|receipt|line|year|month|week|day|hour|date|time|timestamp|rate|percent|balance|latitude|longitude|unit price)$|^n º|%");
+
+  private record Column(String name, boolean duration) {
+    /** Null unless the row has such a value. */
+    @Nullable BigDecimal in(Map<?, ?> row) {
+      String text = String.valueOf(row.get(name));
+      if (!duration) {
+        return NUMBER.matcher(text).matches() ? new BigDecimal(text) : null;
+      }
+      if (!DURATION.matcher(text).matches()) {
+        return null;
+      }
+      String[] parts = (text.replace("-", "") + ":0").split(":", -1);
+      long seconds =
+          (Long.parseLong(parts[0]) * 60 + Long.parseLong(parts[1])) * 60
+              + Long.parseLong(parts[2]);
+      return BigDecimal.valueOf(text.startsWith("-") ? -seconds : seconds);
+    }
+  }
+
+  /** Finds the columns of a file that add up. */
+  static final class Finder {
+    private static final int MAX_CANDIDATES = 200;
+
+    private static final class Values {
+      long count;
+      long others;
+      boolean fractions;
+      boolean codes = true;
+    }
+
+    private final Map<Column, Values> candidates = new LinkedHashMap<>();
+
+    void see(Map<?, ?> row) {
+      if (candidates.isEmpty()) {
+        row.keySet().stream().limit(MAX_CANDIDATES).forEach(name -> consider(name.toString()));
+      }
+      candidates.forEach(
+          (column, values) -> {
+            BigDecimal value = column.in(row);
+            if (value != null) {
+              values.count++;
+              values.fractions |= value.scale() > 0;
+              values.codes &= isCode(value);
+            } else if (row.get(column.name) instanceof String text && !text.isBlank()) {
+              values.others++;
+            }
+          });
+    }
+
+    private void consider(String name) {
+      String words = IdColumns.words(name);
+      if (LENGTH.matcher(words).find()) {
+        candidates.put(new Column(name, true), new Values());
+      }
+      if (words.equals("n") || !NO_SUM.matcher(words).find()) {
+        candidates.put(new Column(name, false), new Values());
+      }
+    }
+
+    /** A year, or a whole number that is too long for an amount. */
+    private static boolean isCode(BigDecimal value) {
+      return value.scale() == 0
+          && (value.precision() > 9 || (value.intValue() >= 1990 && value.intValue() < 2100));
+    }
+
+    /** The best columns, with sums of zero. */
+    Totals zero() {
+      List<Column> best =
+          candidates.entrySet().stream()
+              .filter(one -> one.getValue().count > one.getValue().others)
+              .filter(
+                  one -> one.getKey().duration || isMoney(one.getKey()) || !one.getValue().codes)
+              .sorted(
+                  Comparator.comparing((Map.Entry<Column, Values> one) -> !isMoney(one.getKey()))
+                      .thenComparing(one -> !one.getValue().fractions && !one.getKey().duration))
+              .limit(MAX_COLUMNS)
+              .map(Map.Entry::getKey)
+              .toList();
+      return new Totals(best, best.stream().map(column -> BigDecimal.ZERO).toList());
+    }
+
+    private static boolean isMoney(Column column) {
+      return MONEY.matcher(IdColumns.words(column.name)).find();
+    }
+  }
+
+  private final List<Column> columns;
+  private final List<BigDecimal> sums;
+
+  private Totals(List<Column> columns, List<BigDecimal> sums) {
+    this.columns = columns;
+    this.sums = sums;
+  }
+
+  Totals plus(Map<?, ?> row) {
+    List<BigDecimal> next = new ArrayList<>(sums);
+    for (int i = 0; i < next.size(); i++) {
+      BigDecimal value = columns.get(i).in(row);
+      next.set(i, value == null ? next.get(i) : next.get(i).add(value));
+    }
+    return new Totals(columns, next);
+  }
+
+  Totals plus(Totals other) {
+    List<BigDecimal> next = new ArrayList<>();
+    for (int i = 0; i < sums.size(); i++) {
+      next.add(sums.get(i).add(other.sums.get(i)));
+    }
+    return new Totals(columns, next);
+  }
+
+  Totals minus(Totals other) {
+    return plus(new Totals(columns, other.sums.stream().map(BigDecimal::negate).toList()));
+  }
+
+  /** The report's form, with these sums as those before a load. */
+  List<JsonObject> json(Totals after) {
+    List<JsonObject> all = new ArrayList<>();
+    for (int i = 0; i < sums.size(); i++) {
+      int scale = Math.max(sums.get(i).scale(), after.sums.get(i).scale());
+      all.add(
+          JsonText.object(
+              "column",
+              columns.get(i).name,
+              "before",
+              sums.get(i).setScale(scale).toPlainString(),
+              "after",
+              after.sums.get(i).setScale(scale).toPlainString(),
+              "unit",
+              columns.get(i).duration ? "seconds" : null));
+    }
+    return all;
+  }
+}
