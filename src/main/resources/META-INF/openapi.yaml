@@ -9477,6 +9477,8 @@ components:
         reused: {type: integer, format: int64, description: 'Rows that used the id of an old entry. Where both have the same time, a view voids both'}
         superseded: {type: array, items: {type: string}, description: 'Files that the load had superseded. To bring one back, load it with this load as `supersede`'}
         undoneBefore: {type: boolean}
+        kept: {type: integer, format: int64, description: Entries that still count because another current file has their rows}
+        keptBy: {type: array, items: {type: string}, description: The files that have those rows}
     Problem:
       type: object
       properties:
@@ -9621,6 +9623,14 @@ components:
           description: The state of the event before
           enum: [original, replaced, voided, erased, expired]
         reason: {type: string, description: 'Of the correction that was current before, if the caller may read the stream'}
+        versions:
+          type: array
+          description: The last 20 versions of a replaced event, oldest first. Only the dry run of a replacement has them, and only if the caller may read the stream
+          items:
+            type: object
+            properties:
+              reason: {type: string, description: The event's own entry has none}
+              same: {type: boolean, description: Whether it has the key and the payload of the request}
         origin: {$ref: '#/components/schemas/Origin'}
         sequence: {type: integer, format: int64}
         timestamp: {$ref: '#/components/schemas/Time'}

@@ -122,13 +122,14 @@ class AppendCorrectionsTest extends ExportsFixture {
   }
 
   @Test
-  void anUndoNamesTheLaterFilesThatSkippedKnownRows() throws IOException {
+  void anUndoKeepsTheRowsOfLaterFilesAndNamesThem() throws IOException {
     Path overlapping = write("b.csv", HEADER + rows(3, 4));
     parley("append s", IDS, write("a.csv", HEADER + rows(1, 3)), overlapping).expect(0);
     parley("append s", IDS, write("c.csv", HEADER + rows(5, 6)), overlapping).expect(0);
     assertEquals("", parley("append s --dry-run --undo c.csv").expect(0).err());
     parley("append s --undo a.csv")
-        .expect(0, "after the undo: " + overlapping + System.lineSeparator());
+        .expect(0, "Voided 2 entries", "kept 1 that other files have too (" + overlapping + ")");
+    assertEquals("4 for 4.00", totals());
   }
 
   @Test
@@ -242,9 +243,9 @@ class AppendCorrectionsTest extends ExportsFixture {
     parley("append s --undo b.csv").expect(0, "Voided 3 entries");
     assertEquals("3 for 3.00", totals());
     parley("append s", IDS, late).expect(0, "Appended 3 entries", "skipped 1");
-    parley("append s --undo s:a.csv@1").expect(0, "Voided 3 entries");
+    parley("append s --undo s:a.csv@1").expect(0, "Voided 2 entries", "kept 1");
     parley("append s --undo a.csv").expect(0, "undone already");
-    parley("append s", IDS, late).expect(0, "Appended 1 entry", "skipped 3");
+    parley("append s", IDS, late).expect(0, "Appended 0", "skipped 4");
     assertEquals("4 for 4.00", totals());
     parley("append s --loads").expect(0, "s:a.csv@1", "undone", "finished");
     parley("append s --undo c.csv").expect(6, "remembers no load of c.csv");
@@ -286,9 +287,10 @@ class AppendCorrectionsTest extends ExportsFixture {
             "line 3: its entry was voided",
             "line 4: its entry has been corrected");
     assertEquals("3 for 9.00", totals());
-    parley("append s --undo a.csv").expect(0, "Voided 2 entries", "1 had been erased or voided");
-    parley("append s --replace", IDS, file).expect(6, "Appended 2 entries", "left out 1 voided");
-    assertEquals("3 for 3.00", totals());
+    parley("append s --undo a.csv")
+        .expect(0, "Voided 1 entry", "kept 1", "1 had been erased or voided");
+    parley("append s --replace", IDS, file).expect(6, "Appended 1 entry", "left out 1 voided");
+    assertEquals("3 for 9.00", totals());
   }
 
   @Test

@@ -135,6 +135,8 @@ class AppendSupersedeTest extends ExportsFixture {
     Object files = new Path[] {costs("a.csv", "a11 b27"), costs("b.csv", "b27 c33")};
     parley("append s --id-field Id", files).expect(0);
     parley("close v 2020-03").expect(0);
+    parley("append s --id-field Id --supersede a.csv", costs("e.csv", "a11")).expect(0);
+    assertEquals("3 for 11", totals());
     parley("append s --id-field Id --supersede b.csv", costs("c.csv", "c33")).expect(0);
     parley("append s --id-field Id", files).expect(0, "left out 1 voided");
     parley("append s --supersede b.csv", costs("d.csv", "d33")).expect(6, "s:c.csv");
@@ -223,7 +225,8 @@ class AppendSupersedeTest extends ExportsFixture {
     parley("erase --key alice --reason asked").expect(0);
     Path swapped = write("b.csv", "r,who\nr1,bob\nr1,alice\n");
     parley(append + " --supersede a.csv", swapped).expect(6, "may bring them back");
-    parley(append + " --replace --dry-run", swapped).expect(0, "their order");
+    parley(append + " --replace", swapped).expect(6, "--unmatched-rows");
+    parley(append + " --replace --unmatched-rows add --dry-run", swapped).expect(0, "their order");
   }
 
   @Test
@@ -250,7 +253,7 @@ class AppendSupersedeTest extends ExportsFixture {
   @ValueSource(strings = {"eve", "eve bob ann", "ann bob joe eve"})
   void anErasedRowThatGetsAnotherNumberIsNamed(String given) throws IOException {
     String append =
-        "append s --id-field r --row-ids --key-field who --removed-rows skip --replace --batch 1 --header-line 1";
+        "append s --id-field r --row-ids --key-field who --removed-rows skip --replace --unmatched-rows add --batch 1 --header-line 1";
     parley(append, write("a.csv", "r,who\nr1,ann\nr1,bob\nr1,eve\nr2,tom\n")).expect(0);
     parley("erase --key eve --reason asked").expect(0);
     assertEquals("", parley(append, write("b.csv", "r,who\nr2,tim\nr2,tom\n")).expect(0).err());

@@ -11,6 +11,7 @@ import io.parley.app.load.read.Line;
 import io.parley.text.TextFile;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -34,6 +35,7 @@ final class BatchSender {
   private final LoadOptions options;
   private final RowCorrections corrections;
   private final ShiftedRows shifts;
+  private final RowMatching matching;
   private final Bookmarks bookmarks;
   private final Report report;
   private final TimeCoverage coverage;
@@ -62,7 +64,8 @@ final class BatchSender {
       @Nullable Resumption resumption,
       @Nullable HashTable pretended,
       TimeCoverage coverage,
-      Report report) {
+      Report report)
+      throws IOException {
     this.target = target;
     this.resumption = resumption;
     this.options = input.options();
@@ -79,10 +82,22 @@ final class BatchSender {
         resumption == null
             ? "\"id\":\"" + UUID.randomUUID() + "#"
             : "\"source\":" + JsonText.quote(resumption.source()) + ",\"sourceSequence\":";
+    this.matching = new RowMatching(input, corrections, shifts, this::otherFiles);
+    matching.match();
+  }
+
+  private OtherFiles otherFiles() {
+    List<String> own = new ArrayList<>();
+    if (resumption != null) {
+      own.add(resumption.source());
+      own.addAll(resumption.superseding);
+    }
+    return new OtherFiles(target, bookmarks, own);
   }
 
   /** Takes a line beyond the source's bookmark. */
-  void add(Line line, Bookmark end, boolean repeated) {
+  void add(Line read, Bookmark end, boolean repeated) {
+    Line line = matching.matched(read);
     String identity =
         options.hasIds() ? "" : numbering + end.entries() + (resumption == null ? "\"," : ",");
     String request =
@@ -96,7 +111,8 @@ final class BatchSender {
    *
    * @param sequence the entry's number in the source; 0 if it is not known
    */
-  void review(Line line, long sequence, Bookmark stored, boolean repeated) {
+  void review(Line read, long sequence, Bookmark stored, boolean repeated) {
+    Line line = matching.matched(read);
     queue(
         new Row(
             line,
@@ -143,6 +159,7 @@ final class BatchSender {
               .filter(row -> !row.event.isEmpty() && row.standing != Standing.REPEATED)
               .toList());
     }
+    matching.requireClear(batch);
     if (options.numbersIds() && !options.restores()) {
       shifts.warn(batch);
     }

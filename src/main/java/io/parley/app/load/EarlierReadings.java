@@ -9,14 +9,16 @@ import io.parley.app.load.read.Input;
 import io.parley.app.load.read.Line;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses a file whose rows the stream has in another reading: as release 1.0.0 misread them, or
- * with other columns left out. Hashes and ids come from the values, so those rows would count
- * twice.
+ * Refuses a file whose rows the stream has in another reading: as release 1.0.0 misread them,
+ * before their formulas were calculated, or with other columns left out. Hashes and ids come from
+ * the values, so those rows would count twice.
  *
  * <p>It reads the file both ways, and looks for the rows whose identity differs: in the bookmarks
  * that reach the first such row, and among the stream's ids.
@@ -36,13 +38,54 @@ record EarlierReadings(Target target, Bookmarks bookmarks, Input input) {
           true,
           "this row was loaded in another form, probably because release 1.0.0 misread it");
     }
+    // Libraries save a formula with 0 or without a result, and release 1.0.0 stored that.
+    for (String result : input.hasCalculatedFormulas() ? List.of("0", "") : List.<String>of()) {
+      try (Input other = input.reopenUncalculated(result)) {
+        requireNone(other, "this row was loaded before its formulas were calculated");
+      }
+    }
+  }
+
+  /** The sources that have exactly this file's rows, whichever columns their loads left out. */
+  Set<String> sourcesWithSameRows() throws IOException {
+    Set<List<String>> readings = new LinkedHashSet<>();
+    readings.add(input.options().list(Option.LEAVE_OUT));
+    if (!input.options().has(Option.TEXT, Option.CLOUDEVENTS)) {
+      readings.add(List.of());
+      JsonText.objects(bookmarks.recent(), "readings")
+          .forEach(one -> readings.add(JsonText.texts(one, "leftOut")));
+    }
+    List<Stored> all = bookmarks.all().toList();
+    Set<String> sources = new HashSet<>();
+    for (List<String> leftOut : readings) {
+      try (Input other = input.reopen(leftOut, false)) {
+        Comparison comparison = new Comparison(other, all);
+        all.stream()
+            .filter(
+                one ->
+                    comparison
+                        .changeOf(one.bookmark())
+                        .orElse("")
+                        .equals(Comparison.OPTION_DIFFERS))
+            .forEach(one -> sources.add(one.source()));
+      } catch (LoadException e) {
+        // A file that cannot be read with another file's options was not loaded with them.
+        if (leftOut.equals(input.options().list(Option.LEAVE_OUT))) {
+          throw e;
+        }
+      }
+    }
+    return sources;
   }
 
   private void requireNone(List<String> leftOut, boolean legacy, String cause) throws IOException {
-    Line stored;
     try (Input other = input.reopen(leftOut, legacy)) {
-      stored = bookmarks.list().isEmpty() ? null : firstStored(other);
+      requireNone(other, cause);
     }
+  }
+
+  private void requireNone(Input other, String cause) throws IOException {
+    Line stored = bookmarks.list().isEmpty() ? null : firstStored(other);
     if (stored != null) {
       throw LoadException.refusal(
           Problem.at(

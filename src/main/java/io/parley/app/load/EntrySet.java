@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -85,9 +86,30 @@ final class EntrySet {
     other.origins.forEach((origin, ranges) -> ranges.forEach((from, to) -> add(origin, from, to)));
   }
 
+  /** The entries that are in this set and not in the other. */
+  EntrySet without(EntrySet other) {
+    EntrySet rest = new EntrySet();
+    rest.lossy = lossy;
+    forEach(
+        (origin, sequence) -> {
+          if (!other.contains(origin, sequence)) {
+            rest.add(origin, sequence, sequence);
+          }
+        });
+    return rest;
+  }
+
+  /** The entries that are in both sets. */
+  EntrySet within(EntrySet other) {
+    return without(without(other));
+  }
+
   boolean contains(JsonObject place) {
-    long sequence = JsonText.number(place, "sequence");
-    var ranges = origins.get(place.getString("origin", ""));
+    return contains(place.getString("origin", ""), JsonText.number(place, "sequence"));
+  }
+
+  private boolean contains(String origin, long sequence) {
+    var ranges = origins.get(origin);
     var range = ranges == null ? null : ranges.floorEntry(sequence);
     return range != null && range.getValue() >= sequence;
   }
@@ -99,11 +121,16 @@ final class EntrySet {
 
   /** Gives the members that name each entry in a correction. */
   void forEachEvent(Consumer<String> events) {
+    forEach(
+        (origin, sequence) ->
+            events.accept("\"origin\":" + JsonText.quote(origin) + ",\"sequence\":" + sequence));
+  }
+
+  private void forEach(ObjLongConsumer<String> entries) {
     for (var origin : origins.entrySet()) {
-      String start = "\"origin\":" + JsonText.quote(origin.getKey()) + ",\"sequence\":";
       for (var range : origin.getValue().entrySet()) {
         LongStream.rangeClosed(range.getKey(), range.getValue())
-            .forEach(sequence -> events.accept(start + sequence));
+            .forEach(sequence -> entries.accept(origin.getKey(), sequence));
       }
     }
   }

@@ -69,6 +69,29 @@ record History(
     return options.hasIds() && idRule(options).equals(ids);
   }
 
+  /** Whether its rows count: it is not superseded, and not all of its loads are undone. */
+  boolean isCurrent() {
+    return successor == null
+        && (loads.isEmpty() || hasForgottenLoads() || live().findAny().isPresent());
+  }
+
+  boolean hasForgottenLoads() {
+    return !loads.isEmpty() && loads.get(0).number > 1;
+  }
+
+  /** Whether release 1.0.0 wrote it, and left out the rows that it had skipped as known. */
+  boolean lacksSkippedRows(Bookmark end) {
+    return !"".equals(ids)
+        && rows.size() == 0
+        && loads.stream().mapToLong(load -> load.added.size()).sum() < end.lines()
+        && loads.stream().allMatch(load -> load.unconfirmed.isEmpty());
+  }
+
+  /** The same history of a source that no longer has these entries. */
+  History without(EntrySet entries) {
+    return new History(ids, path, loads, rows.without(entries), superseding, successor);
+  }
+
   Stream<Load> live() {
     return loads.stream().filter(load -> !load.undone && !load.superseded);
   }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntToLongFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -23,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A column can be unique in one file by chance, as the customer is in a monthly bill. So a
  * proposal begins with the number of a transaction or else with a time, and takes more columns only
- * to tell rows apart. Each further column is one that the exporter may rewrite, so the few rows
- * that share a time of day are numbered instead.
+ * to tell rows apart. A time that rows share is no id: a filtered export would give such rows other
+ * ranks. See {@link OwnNumbers} for how a number is recognised in any language.
  */
 final class IdColumns {
   private static final int SAMPLED = 1000;
@@ -39,7 +40,7 @@ final class IdColumns {
       Pattern.compile(".*\\b(line|position|sku|code|" + NUMBER + ")");
   private static final Pattern UNSTABLE =
       Pattern.compile(
-          "\\b(amount|cost|price|total|fee|status|state|updated?|modified|export(ed)?|generated)\\b");
+          "(?U)\\b(amount|cost|price|total|fee|status|state|updated?|modified|export(ed)?|generated|estado|statut|stato|situação|zustand|статус)\\b");
   private static final Pattern AMOUNT =
       Pattern.compile("([A-Z]{3} )?[-+(\\p{Sc} ]*\\d[\\d.,' ]*([-)%\\p{Sc}]| [A-Z]{3})*");
 
@@ -54,7 +55,7 @@ final class IdColumns {
   /**
    * @param numbered whether rows may share the values, in this file or in a later one
    * @param coarse whether it rests on a date, which a file with the rest of that day has too
-   * @param vague whether only their order would tell the rows of one date apart
+   * @param vague whether only their order would tell the rows of one date or time apart
    */
   record Proposal(List<String> columns, boolean numbered, boolean coarse, boolean vague) {
     JsonObject options() {
@@ -104,9 +105,13 @@ final class IdColumns {
     List<String> usable =
         filled.stream().filter(name -> !rewritten.contains(name) && mayIdentify(name)).toList();
     Comparator<String> byValues = Comparator.comparingLong(name -> distinct(List.of(name)));
-    Optional<String> number = usable.stream().filter(IdColumns::isTransaction).max(byValues);
     Optional<String> time =
         usable.stream().filter(name -> values(name).allMatch(TimeCoverage::isTime)).max(byValues);
+    Optional<String> number =
+        usable.stream()
+            .filter(IdColumns::isTransaction)
+            .max(byValues)
+            .or(() -> ownNumber(rewritten, keyField, time.orElse(null)));
     String first = number.or(() -> time).orElse(null);
     if (first == null || sample.isEmpty()) {
       return null;
@@ -125,7 +130,7 @@ final class IdColumns {
                     || (number.isEmpty() && words(name).equals("sku")))
         .limit(2)
         .forEach(chosen::add);
-    for (String name : precise ? List.<String>of() : usable) {
+    for (String name : usable) {
       long before = distinct(chosen);
       chosen.add(name);
       if (chosen.size() > MAX_COLUMNS || distinct(chosen) == before) {
@@ -135,8 +140,35 @@ final class IdColumns {
     boolean coarse =
         number.isEmpty()
             && (!precise || values(first).allMatch(value -> value.startsWith("00:00", 11)));
-    boolean vague = coarse && (chosen.size() == 1 || distinct(chosen) < sample.size());
+    boolean vague =
+        (coarse && chosen.size() == 1) || (number.isEmpty() && distinct(chosen) < sample.size());
     return new Proposal(chosen, number.isEmpty() || distinct(chosen) < rows, coarse, vague);
+  }
+
+  /** The first column that has the exporter's own number, whatever its name. */
+  private Optional<String> ownNumber(
+      Set<String> rewritten, @Nullable String keyField, @Nullable String time) {
+    List<String> times = time == null ? List.of() : values(time).toList();
+    Object leftmost =
+        sample.stream().flatMap(row -> row.keySet().stream()).findFirst().orElse(null);
+    return filled.stream()
+        .filter(name -> !rewritten.contains(name) && !name.equalsIgnoreCase(keyField))
+        .filter(name -> isStable(name) && !name.contains(",") && !isCounter(name))
+        .filter(
+            name ->
+                OwnNumbers.identifies(name, name.equals(leftmost), values(name).toList(), times))
+        .findFirst();
+  }
+
+  /** A counter of the file's rows begins again in the next export. It may also count down. */
+  private boolean isCounter(String name) {
+    List<String> start =
+        values(name).limit(SAMPLED / 2).map(value -> value.replaceFirst("^0+(?=.)", "")).toList();
+    return Stream.<IntToLongFunction>of(i -> i, i -> i + 1L, i -> rows - i)
+        .anyMatch(
+            count ->
+                IntStream.range(0, start.size())
+                    .allMatch(i -> start.get(i).equals(String.valueOf(count.applyAsLong(i)))));
   }
 
   private static boolean isTransaction(String name) {
@@ -146,13 +178,9 @@ final class IdColumns {
   private boolean mayIdentify(String name) {
     boolean code =
         isTransaction(name) || TimeCoverage.isShop(name) || CODE.matcher(words(name)).matches();
-    // A counter of the file's rows begins again in the next export.
-    List<String> start = values(name).limit(SAMPLED / 2).toList();
-    boolean counter =
-        IntStream.range(0, start.size()).allMatch(i -> start.get(i).equals(String.valueOf(i + 1)));
     return isStable(name)
         && !name.contains(",")
-        && !counter
+        && !isCounter(name)
         && values(name)
             .filter(AMOUNT.asMatchPredicate())
             .allMatch(value -> code && value.matches("\\d+"));

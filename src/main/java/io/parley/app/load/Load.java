@@ -1,19 +1,21 @@
 package io.parley.app.load;
 
 import io.parley.app.load.option.JsonText;
+import io.parley.app.load.table.ColumnNames;
+import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
+import jakarta.json.JsonValue;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What one run has added to a stream, together with the runs that resumed it after a failure. It
- * names only its own entries, and none that it found there.
- */
+/** What one run has added to a stream, together with the runs that resumed it after a failure. */
 final class Load {
+  private static final int MAX_COLUMNS = 32;
 
   final long number;
   final String file;
@@ -33,11 +35,22 @@ final class Load {
   /** The entries of rows with ids. */
   final EntrySet added;
 
+  /** The entries of its rows that the stream already had, and that its source did not. */
+  final EntrySet found;
+
+  /** The entries that stayed when it was undone or superseded, because other files had them. */
+  final EntrySet spared;
+
+  /** The {@link #columnHash} of each column that all its rows have. Older releases left it null. */
+  @Nullable List<String> columns;
+
   /** The identities of the entries whose response has not come. */
   final List<String> unconfirmed = new ArrayList<>();
 
   /** How many of its rows are stored beside an old entry with their id. */
   long reused;
+
+  private Set<?> lastNames = Set.of();
 
   long replaced;
   boolean finished;
@@ -58,6 +71,8 @@ final class Load {
     this.last = start.entries();
     this.firstRow = firstRow;
     this.added = new EntrySet();
+    this.found = new EntrySet();
+    this.spared = new EntrySet();
   }
 
   Load(JsonObject json) {
@@ -69,6 +84,10 @@ final class Load {
     this.last = JsonText.number(json, "last");
     this.firstRow = JsonText.number(json, "firstRow");
     this.added = new EntrySet(json);
+    this.found = new EntrySet(JsonText.member(json, "found"));
+    this.spared = new EntrySet(JsonText.member(json, "spared"));
+    this.columns =
+        json.get("columns") instanceof JsonArray ? JsonText.texts(json, "columns") : null;
     unconfirmed.addAll(JsonText.texts(json, "unconfirmed"));
     this.replaced = JsonText.number(json, "replaced");
     this.reused = JsonText.number(json, "reused");
@@ -109,7 +128,13 @@ final class Load {
             "superseded",
             superseded,
             "removed",
-            removed));
+            removed,
+            "found",
+            found.size() == 0 ? null : found.writeTo(JsonValue.EMPTY_JSON_OBJECT),
+            "spared",
+            spared.size() == 0 ? null : spared.writeTo(JsonValue.EMPTY_JSON_OBJECT),
+            "columns",
+            columns));
   }
 
   /** What users call it. */
@@ -141,7 +166,33 @@ final class Load {
   }
 
   boolean isEmpty() {
-    return entries() == 0 && replaced == 0;
+    return entries() == 0 && replaced == 0 && found.size() == 0;
+  }
+
+  /** Notes a row before it is stored. {@code held} has the entries of the source's earlier rows. */
+  void note(Row row, EntrySet held) {
+    if (row.wasAppended()) {
+      return;
+    }
+    if (row.line.id() != null && !row.needsAppending() && !held.contains(row.entry)) {
+      found.add(row.entry);
+    }
+    // The hashes are computed only for a row whose columns differ from those of the last one.
+    Set<?> names = row.line.fields().keySet();
+    if (columns == null || !names.equals(lastNames)) {
+      List<String> own = names.stream().map(Load::columnHash).toList();
+      columns =
+          (columns == null
+                  ? own.stream().limit(MAX_COLUMNS)
+                  : columns.stream().filter(own::contains))
+              .toList();
+      lastNames = names;
+    }
+  }
+
+  /** A member's name may be personal data, so the register gets only a short hash of it. */
+  static String columnHash(Object name) {
+    return Integer.toHexString(ColumnNames.folded(name.toString()).hashCode() & 0xffffff);
   }
 
   /** Notes the node's response to a row's correction. A row that came back is this load's. */

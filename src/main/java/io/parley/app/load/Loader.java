@@ -92,7 +92,8 @@ public final class Loader {
     found.resumption().superseding = change.sources();
     run(input, found, report, true);
     if (!report.hasProblems() && (report.isEmpty() || input.incomplete() != null)) {
-      throw Supersession.refusal("the file has no rows, or is still being written");
+      throw Supersession.refusal(
+          "the file has no rows, or is still being written. To void all rows of a load, use --undo");
     }
     return found;
   }
@@ -252,8 +253,9 @@ public final class Loader {
   /**
    * Voids the entries that a load has added. The result has the members {@code load}, {@code file},
    * {@code voided}, {@code removed} (erased or voided before), {@code replaced} (which stay so),
-   * {@code overlapping} (later files that may have some of its rows), {@code reused} (rows with the
-   * id of an old entry), {@code superseded} (files that it had replaced, which stay so) and {@code
+   * {@code overlapping} (files whose records do not show if they have some of its rows), {@code
+   * kept} (rows that the files in {@code keptBy} have too), {@code reused} (rows with the id of an
+   * old entry), {@code superseded} (files that it had replaced, which stay so) and {@code
    * undoneBefore}.
    *
    * @param name a load's name, or a file or a source, which stands for its latest load. That may be
@@ -276,9 +278,7 @@ public final class Loader {
                         Problem.of(
                             "the stream %s remembers no load of %s; --loads lists those that can be undone"
                                 .formatted(stream, name))));
-    JsonObject result =
-        new Undo(target, found.stored, found.load, reason)
-            .run(bookmarks, recent().relyingOn(found.stored, found.load), dryRun);
+    JsonObject result = new Undo(target, found.stored, found.load, reason).run(bookmarks, dryRun);
     boolean allUndone = found.stored.history().loads().stream().allMatch(load -> load.undone);
     if (!dryRun && allUndone && recent().forget(found.stored.source())) {
       bookmarks.saveRecent(recent().json());

@@ -125,12 +125,18 @@ public final class Report {
         options.hasIds()
             && !row.wasAppended()
             && (counted == Standing.KNOWN || counted == Standing.CHANGED);
-    if (row.standing == Standing.CORRECTED && !(corrects && row.wasAppended())) {
+    if (row.unchangedSinceLoad) {
+      warning(
+          Problem.at(
+              row.line.place(),
+              "its entry has been corrected since. The correction stays, because the exporter has not changed this row"));
+    } else if (row.standing == Standing.CORRECTED
+        && (row.correctedByHand || !(corrects && row.wasAppended()))) {
       warning(
           Problem.at(
               row.line.place(),
               corrects
-                  ? "somebody had corrected its entry, and this row takes the place of that correction"
+                  ? "somebody had corrected its entry, and this row takes the place of that correction. The exporter seems to have changed the row too, so check which is right"
                   : "its entry has been corrected since, and stays so"
                       + (options.hasIds() ? ". To put this row in its place, add --replace" : "")));
     } else if (counted.isRemoved() && !options.has(Option.REMOVED_ROWS)) {

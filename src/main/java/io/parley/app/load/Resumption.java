@@ -158,6 +158,7 @@ final class Resumption {
 
   /** Notes the entry that the stream already has for a row. */
   void hold(Row row) {
+    load.note(row, held);
     if (input.options().hasIds() && !row.needsAppending()) {
       held.add(row.entry);
       found.add(row.entry);

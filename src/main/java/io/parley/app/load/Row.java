@@ -1,5 +1,6 @@
 package io.parley.app.load;
 
+import io.parley.app.load.option.JsonText;
 import io.parley.app.load.read.Line;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
@@ -31,6 +32,12 @@ final class Row {
   /** Whether an entry that was never corrected has its id and other content. */
   boolean differsFromOriginal;
 
+  /** Whether a person has replaced its entry, and no load has done so since. */
+  boolean correctedByHand;
+
+  /** Whether it is the row that was loaded last before that person's correction. */
+  boolean unchangedSinceLoad;
+
   /** Whether it is counted already, and needs nothing more. */
   boolean settled;
 
@@ -40,6 +47,12 @@ final class Row {
     this.request = request;
     this.end = end;
     this.standing = standing;
+  }
+
+  /** A row that is never stored, and only asks the node about the line's id and content. */
+  static Row question(Line line) {
+    String event = BatchSender.OWN + "\"id\":" + JsonText.quote(String.valueOf(line.id()));
+    return new Row(line, event, "?", Bookmark.START, Standing.UNCERTAIN);
   }
 
   boolean wasAppended() {

@@ -112,12 +112,24 @@ final class RowCorrections {
     } else if (outcome.equals("replaced") || (outcome.equals("refused") && differs(was))) {
       if (was.equals("replaced") && (row.wasAppended() || !earlier.startsWith(LOADED))) {
         row.standing = Standing.CORRECTED;
+        row.correctedByHand = !earlier.isEmpty() && !earlier.startsWith(LOADED);
+        row.unchangedSinceLoad = row.correctedByHand && equalsLastLoaded(answer);
       } else if (!row.wasAppended() && (options.replaces() || !options.has(Option.CLOUDEVENTS))) {
         // One CloudEvent can be written in many ways, which only the append sees through.
         row.standing = Standing.CHANGED;
         row.differsFromOriginal = was.equals("original");
       }
     }
+  }
+
+  /** False also if the node does not tell, because it is older or the version is gone. */
+  private static boolean equalsLastLoaded(JsonObject answer) {
+    // A version without a reason is the event's own entry.
+    return JsonText.objects(answer, "versions").stream()
+        .filter(version -> version.getString("reason", LOADED).startsWith(LOADED))
+        .reduce((earlier, later) -> later)
+        .map(version -> version.getBoolean("same", false))
+        .orElse(false);
   }
 
   /**
@@ -131,7 +143,7 @@ final class RowCorrections {
   /** Whether the row is to be stored as a correction. */
   boolean applies(Row row) {
     return switch (row.standing) {
-      case CHANGED, CORRECTED -> options.replaces();
+      case CHANGED, CORRECTED -> options.replaces() && !row.unchangedSinceLoad;
       case VOIDED, ERASED -> options.restores();
       case UNDONE -> true;
       default -> false;

@@ -1,8 +1,6 @@
 package io.parley.app.load;
 
-import io.parley.app.load.option.JsonText;
 import io.parley.app.load.read.HashTable;
-import io.parley.app.load.read.Line;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -22,27 +20,6 @@ final class ShiftedRows {
   /** The shared ids whose higher numbers have been looked up. */
   private final HashTable searched = new HashTable();
 
-  private record NumberedId(String shared, long number) {
-    static NumberedId of(Row row) {
-      String id = String.valueOf(row.line.id());
-      String shared = id.replaceFirst("#[0-9]+\\z", "");
-      return new NumberedId(
-          shared, shared.equals(id) ? 1 : Long.parseLong(id.substring(shared.length() + 1)));
-    }
-
-    long hash() {
-      return HashTable.hash(shared);
-    }
-
-    /** A row that serves only to look up a higher number. */
-    Row after(int distance) {
-      String id = shared + "#" + (number + distance);
-      Line bare = new Line("", "", id, null, "\"json\":{}", null, "", false, null);
-      String event = BatchSender.OWN + "\"id\":" + JsonText.quote(id);
-      return new Row(bare, event, "?", Bookmark.START, Standing.UNCERTAIN);
-    }
-  }
-
   ShiftedRows(RowCorrections corrections) {
     this.corrections = corrections;
   }
@@ -53,7 +30,8 @@ final class ShiftedRows {
     List<Row> rows = batch.stream().filter(row -> !row.wasAppended()).toList();
     noteRemoved(rows);
     List<NumberedId> replaced = new ArrayList<>();
-    for (NumberedId id : rows.stream().filter(corrections::applies).map(NumberedId::of).toList()) {
+    for (NumberedId id :
+        rows.stream().filter(corrections::applies).map(row -> NumberedId.of(row.line)).toList()) {
       if (searched.get(id.hash()) == 0) {
         searched.put(id.hash(), 1);
         replaced.add(id);
@@ -62,7 +40,7 @@ final class ShiftedRows {
     searchAbove(replaced);
     for (Row row : rows) {
       if ((row.needsAppending() || corrections.applies(row))
-          && removed.get(NumberedId.of(row).hash()) != 0) {
+          && removed.get(NumberedId.of(row.line).hash()) != 0) {
         row.warning =
             "it shares its id with an erased or voided row. If their order has changed, it is that row, and must be removed again";
       }
@@ -76,19 +54,24 @@ final class ShiftedRows {
       List<Row> highest = new ArrayList<>();
       for (NumberedId id : ids) {
         for (int distance = 1; distance <= step; distance++) {
-          asked.add(id.after(distance));
+          asked.add(id.with(id.number() + distance).question());
         }
         highest.add(asked.get(asked.size() - 1));
       }
       corrections.lookUp(asked);
       noteRemoved(asked);
-      ids = highest.stream().filter(row -> !row.needsAppending()).map(NumberedId::of).toList();
+      ids =
+          highest.stream()
+              .filter(row -> !row.needsAppending())
+              .map(row -> NumberedId.of(row.line))
+              .toList();
     }
   }
 
-  private void noteRemoved(List<Row> rows) {
+  /** Remembers the shared ids of those rows whose entries were erased or voided. */
+  void noteRemoved(List<Row> rows) {
     rows.stream()
         .filter(row -> row.standing.isRemoved())
-        .forEach(row -> removed.put(NumberedId.of(row).hash(), 1));
+        .forEach(row -> removed.put(NumberedId.of(row.line).hash(), 1));
   }
 }

@@ -18,16 +18,27 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Puts a file in the place of earlier ones, its <b>predecessors</b>, and voids the rows that it
- * lacks.
+ * Replaces earlier files with a new one, for {@code --supersede} and {@code --reload}.
  *
- * <p>A dry run of the file finds the entries that it shares with them by id. {@link #plan} checks
- * that all their other entries can be voided. Only then is the file loaded, and {@link #complete}
- * voids last, so that a row which the node refuses costs no data.
+ * <p>A <b>source</b> is the stream's record of one file, or of all inputs that were given the same
+ * {@code --source}. The sources to replace are the <b>predecessors</b>, and the new file's source
+ * is their <b>successor</b>. A source is <b>current</b> until it is superseded or undone.
  *
- * <p>After a crash, a predecessor's name may already mean the new file. That file's batches
- * therefore record its predecessors, which a repeated run or the next file takes over. A superseded
- * file keeps its bookmark, so that loading it again adds nothing.
+ * <ol>
+ *   <li>The constructor finds the predecessors: by name for {@code --supersede}, and by content for
+ *       {@code --reload}.
+ *   <li>The caller makes a dry run of the new file, which finds the entries that have its ids.
+ *   <li>{@link #plan} lists the predecessors' entries that neither the new file nor another current
+ *       file has. It refuses if one of them cannot be voided, or if the new file looks like a
+ *       {@link FailedDownload}. Nothing has been written so far.
+ *   <li>The caller loads the new file.
+ *   <li>{@link #complete} voids the listed entries, and marks the predecessors as superseded.
+ *       Voiding comes last, so that no data is lost if the node refuses a new row.
+ * </ol>
+ *
+ * <p>After a crash in the last two steps, a predecessor's name may already mean the new file. Each
+ * batch of the new file therefore records the predecessors, and a repeated run or the next file
+ * takes them over. A superseded file keeps its bookmark, so loading it again adds nothing.
  */
 final class Supersession {
   private final Target target;
@@ -35,7 +46,18 @@ final class Supersession {
   private final Input input;
   private final String reason;
   private final Map<String, Stored> predecessors = new LinkedHashMap<>();
+
+  /** The current versions of the entries to void. */
   private final EntrySet lacking = new EntrySet();
+
+  /** The entries that the new file lacks, and that stay because other current files have them. */
+  private final EntrySet spared = new EntrySet();
+
+  /** All entries of the predecessors that the new file lacks. */
+  private final EntrySet dropped = new EntrySet();
+
+  /** The sources that {@code --reload} has found to be this very file. */
+  private final Set<String> reloaded = new HashSet<>();
 
   Supersession(Target target, Bookmarks bookmarks, Input input) throws IOException {
     this.target = target;
@@ -74,9 +96,8 @@ final class Supersession {
   }
 
   private void includeOwn() throws IOException {
-    Comparison comparison = new Comparison(input, bookmarks.all().toList());
-    nearest(one -> comparison.changeOf(one.bookmark()).orElse("").equals(Comparison.OPTION_DIFFERS))
-        .forEach(this::include);
+    reloaded.addAll(new EarlierReadings(target, bookmarks, input).sourcesWithSameRows());
+    nearest(one -> reloaded.contains(one.source())).forEach(this::include);
     Optional<Stored> named =
         Optional.ofNullable(input.options().text(Option.SOURCE)).flatMap(this::read);
     if (predecessors.isEmpty() && named.isPresent()) {
@@ -88,13 +109,16 @@ final class Supersession {
     }
   }
 
-  /** Each load of a source that the user named may have been another file, even under one name. */
+  /** Inputs that share a {@code --source} may be different files, so a name means only the last. */
   private static void requireOnlyLatest(Stored file, String name) {
     long latest = file.history().live().mapToLong(load -> load.number).max().orElse(0);
     requireOnly(file, load -> load.number == latest && file.isCalled(name, load.file));
   }
 
-  /** A source is superseded as a whole. One that has begun to supersede itself has passed this. */
+  /**
+   * Refuses to void loads that the user did not mean, because a source is superseded as a whole.
+   * The check is skipped when an interrupted supersession is resumed.
+   */
   private static void requireOnly(Stored file, Predicate<Load> meant) {
     Load other = file.history().live().filter(meant.negate()).findFirst().orElse(null);
     if (other != null && !file.history().superseding().contains(file.source())) {
@@ -107,7 +131,9 @@ final class Supersession {
     }
   }
 
-  /** The versions of one file, oldest first. The input's path, then its folder, settles a doubt. */
+  /**
+   * The matching sources, oldest first. It prefers those with the input's path, then its folder.
+   */
   private List<Stored> nearest(Predicate<Stored> fits) {
     List<Stored> all =
         bookmarks
@@ -164,7 +190,7 @@ final class Supersession {
   }
 
   /** Finds the entries to void, after a dry run of the file that has met no problem. */
-  void plan(Resumption tried, Report report) {
+  void plan(Resumption tried, Report report) throws IOException {
     boolean meant = predecessors.containsKey(tried.source());
     read(tried.source()).ifPresent(this::include);
     for (Stored file : List.copyOf(predecessors.values())) {
@@ -179,14 +205,20 @@ final class Supersession {
       }
       include(current);
     }
-    // Only a source that the user names can have had other rows than the file has now.
+    // A file does not supersede its own source, unless --source has given that other rows before.
     if (!meant || !input.options().has(Option.SOURCE) || !input.options().hasIds()) {
       predecessors.remove(tried.source());
     }
     predecessors.values().removeIf(file -> file.history().successor() != null);
     RecentFiles recent = new RecentFiles(bookmarks.recent());
+    Set<String> withdrawn = new HashSet<>(predecessors.keySet());
+    withdrawn.add(tried.source());
+    OtherFiles others = new OtherFiles(target, bookmarks, withdrawn);
     for (Stored file : predecessors.values()) {
-      survey(file, tried.found, report);
+      survey(file, tried.found, others, report);
+      if (!input.options().has(Option.FORCE) && !reloaded.contains(file.source())) {
+        new FailedDownload(input, file, bookmarks).requireUnlikely(report);
+      }
       if (lacking.size() > 0 && tried.coverage.hasMovedOnFrom(recent.coverageOf(file.source()))) {
         report.note(
             "begins later than %s, and voids the rows before its first day too. If those still count, load a file of only those rows with --removed-rows restore, and give a rolling export ids and --replace instead of --supersede"
@@ -196,12 +228,30 @@ final class Supersession {
     if (predecessors.isEmpty() && input.options().has(Option.SUPERSEDE)) {
       report.note("is the named load or has superseded it already, so nothing is voided");
     }
+    warnOfSharedRows(others, report);
     report.superseded = lacking.size();
   }
 
-  private void survey(Stored file, EntrySet kept, Report report) {
+  private void warnOfSharedRows(OtherFiles others, Report report) {
+    // A reload goes through all files, and the last one that has an old entry voids it.
+    if (spared.size() > 0 && !input.options().has(Option.RELOAD)) {
+      report.note(
+          "lacks %s that will still count, because of %s. A row is voided once all files that have it are superseded or undone"
+              .formatted(Plural.rows(spared.size()), String.join(" and ", others.keeping())));
+    }
+    boolean sharable =
+        predecessors.values().stream().anyMatch(one -> !"".equals(one.history().ids()));
+    if (lacking.size() > 0 && sharable && !others.uncertain().isEmpty()) {
+      report.note(
+          "may void rows that %s has too, because the record of that file's rows is incomplete. To keep them, load that file again with --removed-rows restore"
+              .formatted(String.join(" or ", others.uncertain())));
+    }
+  }
+
+  private void survey(Stored file, EntrySet kept, OtherFiles others, Report report) {
     History history = file.history();
-    Voids voids = new Voids(target, reason, true, answer -> note(answer, history, kept, report));
+    Voids voids =
+        new Voids(target, reason, true, answer -> note(answer, history, kept, others, report));
     EntrySet entries = new EntrySet();
     entries.addAll(history.rows());
     if ("".equals(history.ids())) {
@@ -211,11 +261,7 @@ final class Supersession {
       entries.addAll(load.added);
       load.unconfirmed.forEach(voids::add);
     }
-    // Release 1.0.0 recorded only the entries that a load had added.
-    if (!"".equals(history.ids())
-        && history.rows().size() == 0
-        && entries.size() < file.bookmark().lines()
-        && history.loads().stream().allMatch(load -> load.unconfirmed.isEmpty())) {
+    if (history.lacksSkippedRows(file.bookmark())) {
       report.note(
           "cannot void the rows of %s that version 1.0.0 skipped as known. If it lacks any of those, void them with parley correct"
               .formatted(history.path()));
@@ -223,11 +269,14 @@ final class Supersession {
     entries.forEachEvent(voids::add);
     voids.flush();
     if (entries.isLossy() || kept.isLossy() || lacking.isLossy()) {
-      throw refusal("the entries of %s lie between too many others".formatted(history.path()));
+      throw refusal(
+          "the load of %s is too fragmented to supersede. Void its rows with parley correct"
+              .formatted(history.path()));
     }
   }
 
-  private void note(JsonObject answer, History file, EntrySet kept, Report report) {
+  private void note(
+      JsonObject answer, History file, EntrySet kept, OtherFiles others, Report report) {
     String was = answer.getString("was", "");
     boolean byLoad = RowCorrections.isByALoad(answer);
     boolean removed = was.equals("erased") || (was.equals("voided") && !byLoad);
@@ -235,7 +284,12 @@ final class Supersession {
     if (removed && input.options().numbersIds() && !input.options().restores()) {
       throw Recognition.mayComeBack("entries of " + file.path());
     }
-    if (kept.contains(JsonText.member(answer, "corrects")) || (was.equals("voided") && byLoad)) {
+    JsonObject entry = JsonText.member(answer, "corrects");
+    if (kept.contains(entry)) {
+      return;
+    }
+    dropped.add(entry);
+    if (was.equals("voided") && byLoad) {
       return;
     }
     if (removed) {
@@ -244,6 +298,8 @@ final class Supersession {
       if (!known && !input.options().restores()) {
         throw Recognition.mayComeBack("entries of " + file.path());
       }
+    } else if (others.keep(entry)) {
+      spared.add(entry);
     } else if (answer.getString("outcome", "").equals("voided")) {
       lacking.add(JsonText.member(answer, "replaces"));
       if (was.equals("replaced") && !byLoad) {
@@ -270,7 +326,7 @@ final class Supersession {
     }
   }
 
-  /** Runs once the file is stored as this source. */
+  /** Voids the listed entries, and marks the predecessors. The new file must be stored by now. */
   void complete(String successor) {
     Voids voids = new Voids(target, reason, false, answer -> {});
     lacking.forEachEvent(voids::add);
@@ -286,7 +342,9 @@ final class Supersession {
             .limit(Math.max(0, old.loads().size() - 1))
             .forEach(load -> load.superseded = true);
       }
-      History now = new History(old.ids(), old.path(), old.loads(), old.rows(), List.of(), next);
+      old.latest().ifPresent(load -> load.spared.addAll(spared));
+      EntrySet rows = next == null ? old.rows().without(dropped) : old.rows();
+      History now = new History(old.ids(), old.path(), old.loads(), rows, List.of(), next);
       Stored marked = new Stored(file.source(), file.alias(), file.bookmark(), now);
       lines.append(bookmarks.save(marked, !file.bookmark().marks().isEmpty()));
     }

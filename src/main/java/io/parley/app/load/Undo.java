@@ -9,11 +9,15 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Voids the entries of one load, and moves its source back so that the file can be loaded again.
+ *
+ * <p>An entry that another current file has stays, and is recorded as {@link Load#spared}. It is
+ * voided with the last file that has it. Other entries that the load only found in the stream stay.
  */
 final class Undo {
   private final Target target;
@@ -23,7 +27,15 @@ final class Undo {
   private final String reason;
 
   /** The positions of the events that need no void, as the dry run has found. */
-  private final BitSet spared = new BitSet();
+  private final BitSet skipped = new BitSet();
+
+  /** The entries that the load has found, and that other files have left to it. */
+  private final EntrySet inherited = new EntrySet();
+
+  /** The own entry of each event that the dry run has met. */
+  private final EntrySet met = new EntrySet();
+
+  private final EntrySet kept = new EntrySet();
 
   private int position;
   private long voided;
@@ -40,12 +52,15 @@ final class Undo {
   }
 
   /** It is safe to repeat after a failure. */
-  JsonObject run(Bookmarks bookmarks, List<String> overlapping, boolean dryRun) {
+  JsonObject run(Bookmarks bookmarks, boolean dryRun) {
     boolean repeated = load.undone;
+    OtherFiles others = new OtherFiles(target, bookmarks, List.of(stored.source()));
+    EntrySet rows = isOnlyLoad() ? stored.history().rows() : load.found;
     if (!repeated) {
       requirePossible();
+      inherited.addAll(rows.within(others.spared));
       // Asking first keeps a load from being undone by half.
-      voidAll(true);
+      voidAll(true, answer -> count(answer, others));
       if (refused > 0) {
         throw refusal(
             "%s of it cannot be voided, so nothing was: %s"
@@ -55,7 +70,9 @@ final class Undo {
     if (!repeated && !dryRun) {
       // A user who may not mark the load as undone must fail before anything is voided.
       bookmarks.requireWritable();
-      voidAll(false);
+      voidAll(false, answer -> {});
+      met.addAll(rows);
+      load.spared.addAll(kept);
       load.undone = true;
       load.removed = removed;
       Bookmark now = stored.bookmark();
@@ -65,7 +82,7 @@ final class Undo {
                   stored.source(),
                   stored.alias(),
                   isNumbered() ? now.rewoundTo(load.start) : Bookmark.START,
-                  stored.history()),
+                  stored.history().without(met)),
               !now.marks().isEmpty());
       var unused = target.retrying(() -> target.batch(line));
       target.requireReplicated();
@@ -82,7 +99,11 @@ final class Undo {
         "replaced",
         load.replaced,
         "overlapping",
-        voided == 0 ? List.of() : overlapping,
+        voided == 0 || isNumbered() ? List.of() : others.uncertain(),
+        "kept",
+        kept.size(),
+        "keptBy",
+        others.keeping(),
         "reused",
         voided == 0 ? 0 : load.reused,
         "superseded",
@@ -106,13 +127,19 @@ final class Undo {
         .toList();
   }
 
+  private boolean isOnlyLoad() {
+    History history = stored.history();
+    return !history.hasForgottenLoads()
+        && history.live().allMatch(one -> one.number == load.number);
+  }
+
   private boolean isNumbered() {
     return Objects.requireNonNullElse(stored.history().ids(), "").isEmpty();
   }
 
   private void requirePossible() {
     if (load.added.isLossy()) {
-      throw refusal("its entries lie between too many others to be remembered");
+      throw refusal("it is too fragmented to undo. Void its rows with parley correct");
     }
     for (Load later : stored.history().loads()) {
       if (isNumbered() && later.number > load.number && !later.undone) {
@@ -126,16 +153,17 @@ final class Undo {
     return LoadException.refusal(Problem.of("cannot undo the load %s: %s".formatted(name, why)));
   }
 
-  private void voidAll(boolean dryRun) {
+  private void voidAll(boolean dryRun, Consumer<JsonObject> answers) {
     position = 0;
-    Voids voids = new Voids(target, reason, dryRun, dryRun ? this::count : answer -> {});
-    load.forEachEvent(
-        stored.source(),
+    Voids voids = new Voids(target, reason, dryRun, answers);
+    Consumer<String> add =
         event -> {
-          if (dryRun || !spared.get(position++)) {
+          if (dryRun || !skipped.get(position++)) {
             voids.add(event);
           }
-        });
+        };
+    load.forEachEvent(stored.source(), add);
+    inherited.forEachEvent(add);
     voids.flush();
   }
 
@@ -148,10 +176,20 @@ final class Undo {
         && !answer.getString("was", "").equals("erased");
   }
 
-  private void count(JsonObject answer) {
-    spared.set(position++, !isDue(answer));
+  private void count(JsonObject answer, OtherFiles others) {
+    JsonObject entry = JsonText.member(answer, "corrects");
     String was = answer.getString("was", "");
-    if (isDue(answer) || (was.equals("voided") && RowCorrections.isByALoad(answer))) {
+    // A load that has restored an inherited entry names that event twice.
+    boolean again = met.contains(entry);
+    boolean stays = !was.equals("voided") && !was.equals("erased") && others.keep(entry);
+    skipped.set(position++, again || stays || !isDue(answer));
+    met.add(entry);
+    if (again) {
+      return;
+    }
+    if (stays) {
+      kept.add(entry);
+    } else if (isDue(answer) || (was.equals("voided") && RowCorrections.isByALoad(answer))) {
       voided++;
     } else if (was.equals("erased") || was.equals("voided")) {
       removed++;

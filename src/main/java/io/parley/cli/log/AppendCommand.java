@@ -120,6 +120,18 @@ public final class AppendCommand extends NodeCommand {
   boolean reload;
 
   @Option(
+      names = "--force",
+      description = "Supersede even if the file looks like a failed download.")
+  boolean force;
+
+  @Option(
+      names = "--unmatched-rows",
+      paramLabel = "add|replace",
+      description =
+          "For a row that shares its id and equals none of the entries with it (default: stop if that is unclear).")
+  @Nullable String unmatchedRows;
+
+  @Option(
       names = "--removed-rows",
       paramLabel = "skip|restore",
       description =
@@ -208,6 +220,10 @@ public final class AppendCommand extends NodeCommand {
                     supersede == null ? null : loadName(supersede),
                     "reload",
                     reload,
+                    "force",
+                    force,
+                    "unmatchedRows",
+                    unmatchedRows,
                     "removedRows",
                     removedRows,
                     "reason",

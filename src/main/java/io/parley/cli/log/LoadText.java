@@ -111,6 +111,8 @@ final class LoadText {
     return "%s %s of the %s"
             .formatted(
                 dryRun ? "Would void" : "Voided", Units.entries(result.number("voided")), load)
+        + part(result, "kept", "; kept %s that other files have too")
+        + (result.number("kept") == 0 ? "" : " (" + String.join(", ", result.texts("keptBy")) + ")")
         + part(result, "removed", "; %s had been erased or voided before")
         + part(
             result,

@@ -180,6 +180,11 @@ public final class CorrectionWrites {
     return many ? Json.object().add("items", Json.array(items, item -> item)) : items.get(0);
   }
 
+  private static JsonObjectBuilder version(Outcome.Compared version) {
+    JsonObjectBuilder json = Json.object().add("same", version.same());
+    return version.reason() == null ? json : json.add("reason", version.reason());
+  }
+
   private JsonObjectBuilder json(Outcome outcome, boolean reads) {
     JsonObjectBuilder json = Json.object().add("outcome", Json.label(outcome.kind()));
     if (outcome.was() != null) {
@@ -187,6 +192,9 @@ public final class CorrectionWrites {
     }
     if (reads && outcome.reason() != null) {
       json.add("reason", outcome.reason());
+    }
+    if (reads && dryRun && !outcome.versions().isEmpty()) {
+      json.add("versions", Json.array(outcome.versions(), CorrectionWrites::version));
     }
     Entry entry = outcome.entry();
     if (entry != null) {

@@ -2,6 +2,7 @@ package io.parley.app.correction.service;
 
 import io.parley.entry.CorrectionBody.Place;
 import io.parley.replica.Entry;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param corrects the event's own entry
  * @param replaces the entry that was current before; null if a dry run would have written it
  * @param entry the header of the entry that is current now; null if a dry run would write it
+ * @param versions the latest versions of a replaced event, oldest first, if the change replaces it
  * @param refusal why a dry run's change would fail
  */
 public record Outcome(
@@ -21,7 +23,16 @@ public record Outcome(
     @Nullable Place corrects,
     @Nullable Place replaces,
     @Nullable Entry entry,
+    List<Compared> versions,
     @Nullable RuntimeException refusal) {
+  /**
+   * A version of the event, compared with the change.
+   *
+   * @param reason null for the event's own entry
+   * @param same whether it has the change's key and payload
+   */
+  public record Compared(@Nullable String reason, boolean same) {}
+
   /** Only a dry run has the last two. */
   public enum Kind {
     REPLACED,

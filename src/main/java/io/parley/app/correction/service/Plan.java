@@ -53,6 +53,7 @@ record Plan(
     LongPredicate mayBeBilled) {
   private static final Origin NOWHERE = new Origin("dry-run", 0);
   private static final int MAX_NAMED = 10;
+  private static final int MAX_COMPARED = 20;
 
   /**
    * Decides on the writer, so that a rival request at this node cannot come in between.
@@ -138,8 +139,15 @@ record Plan(
     if (found.size() != 1) {
       return found.isEmpty()
           ? new Outcome(
-              Kind.UNKNOWN, null, null, null, null, null, unknown(changes.get(index).event()))
-          : new Outcome(Kind.REFUSED, null, null, null, null, null, several(found));
+              Kind.UNKNOWN,
+              null,
+              null,
+              null,
+              null,
+              null,
+              List.of(),
+              unknown(changes.get(index).event()))
+          : new Outcome(Kind.REFUSED, null, null, null, null, null, List.of(), several(found));
     }
     Event event =
         found
@@ -150,8 +158,10 @@ record Plan(
     CorrectionBody.Place original = placeOf(event);
     CorrectionBody.Place before =
         isStored(current) ? CorrectionBody.Place.of(current.header()) : null;
+    List<Outcome.Compared> versions = List.of();
     NewEntry entry;
     try {
+      versions = compare(changes.get(index), event);
       entry = correction(changes.get(index), event);
       if (entry != null) {
         permission.run();
@@ -161,7 +171,7 @@ record Plan(
       }
     } catch (RuntimeException e) {
       return new Outcome(
-          Kind.REFUSED, current.state(), current.reason(), original, before, null, e);
+          Kind.REFUSED, current.state(), current.reason(), original, before, null, versions, e);
     }
     Version now = entry == null ? current : Version.of(append.apply(entry), IdWindow.EMPTY);
     Kind kind = Kind.UNCHANGED;
@@ -175,7 +185,8 @@ record Plan(
       }
     }
     Entry header = isStored(now) ? now.header() : null;
-    return new Outcome(kind, current.state(), current.reason(), original, before, header, null);
+    return new Outcome(
+        kind, current.state(), current.reason(), original, before, header, versions, null);
   }
 
   private static void note(Map<Hash, List<Version>> recent, Version correction) {
@@ -191,6 +202,26 @@ record Plan(
   private static CorrectionBody.Place placeOf(Event event) {
     return Objects.requireNonNullElse(
         event.first().corrects(), CorrectionBody.Place.of(event.first().header()));
+  }
+
+  /** Lets a load tell whether an exporter has changed a row that somebody has corrected. */
+  private static List<Outcome.Compared> compare(Change change, Event event) {
+    if (change.replacement() == null || event.current().state() != State.REPLACED) {
+      return List.of();
+    }
+    String key = change.keepsKey() ? event.current().key() : change.key();
+    Value value = change.replacement().apply(Objects.requireNonNullElse(event.mediaType(), ""));
+    Hash content = Hash.sha256(value.bytes());
+    List<Version> all = new ArrayList<>(event.corrections());
+    if (!event.first().isCorrection()) {
+      all.add(0, event.first());
+    }
+    return all.stream()
+        .skip(Math.max(0, all.size() - MAX_COMPARED))
+        .map(
+            one ->
+                new Outcome.Compared(one.reason(), one.hasContent(key, value.mediaType(), content)))
+        .toList();
   }
 
   /** Null if the event is already as the change wants it. */

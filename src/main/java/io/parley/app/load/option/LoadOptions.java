@@ -227,6 +227,8 @@ public final class LoadOptions {
             .formatted(number(HEADER_LINE, 1)));
     requireEither(SUMMARY_ROWS, "skip", "keep");
     requireEither(REMOVED_ROWS, "skip", "restore");
+    requireEither(Option.UNMATCHED_ROWS, "add", "replace");
+    refuse(has(Option.FORCE) && !supersedes(), "--force needs --supersede or --reload");
     var unused = encoding();
     try {
       for (Option option : List.of(SOURCE, KEY, REASON)) {

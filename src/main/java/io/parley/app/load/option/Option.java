@@ -22,6 +22,8 @@ public enum Option {
   REPLACE(Type.FLAG),
   SUPERSEDE(Type.TEXT),
   RELOAD(Type.FLAG),
+  FORCE(Type.FLAG),
+  UNMATCHED_ROWS(Type.TEXT),
   REMOVED_ROWS(Type.TEXT),
   REASON(Type.TEXT),
   GROWING(Type.FLAG),

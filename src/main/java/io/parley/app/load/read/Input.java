@@ -146,6 +146,18 @@ public final class Input implements Closeable {
     return open(Objects.requireNonNull(file), name, other, limits, legacy);
   }
 
+  /** Whether it is a workbook in which a formula has a result other than 0. */
+  public boolean hasCalculatedFormulas() {
+    return workbook != null && workbook.hasCalculatedFormulas();
+  }
+
+  /** Opens a workbook again as release 1.0.0 read it while all its formulas had this result. */
+  public Input reopenUncalculated(String result) throws IOException {
+    Input other = reopen(List.of(), true);
+    Objects.requireNonNull(other.workbook).assumeResult(result);
+    return other;
+  }
+
   /** Whether release 1.0.0 may have made other entries of it. */
   public boolean mayDifferFromLegacy() {
     return options.has(Option.SUMMARY_ROWS)

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.xml.stream.XMLStreamException;
+import org.jspecify.annotations.Nullable;
 
 /** Spells the cells of a workbook as views read them, whatever their display format. */
 final class SheetCells {
@@ -32,6 +33,9 @@ final class SheetCells {
   private final List<String> strings = new ArrayList<>();
   private final List<String> formats = new ArrayList<>();
   private final SerialDates days;
+
+  /** What every formula gives in place of its saved result; null to read the saved ones. */
+  @Nullable String assumedResult;
 
   SheetCells(boolean from1904) {
     this.days = from1904 ? SerialDates.FROM_1904 : SerialDates.FROM_1900;

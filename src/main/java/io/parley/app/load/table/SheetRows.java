@@ -147,6 +147,9 @@ final class SheetRows implements Sample.Rows {
         value = xml.is("v") ? xml.text() : xml.richText();
       }
     }
+    if (formula != null && spelling.assumedResult != null) {
+      return spelling.cell("", style, spelling.assumedResult, formula);
+    }
     Cell cell =
         spelling.cell(
             type, style, value == null ? "" : value, formula == null ? Cell.Role.VALUE : formula);

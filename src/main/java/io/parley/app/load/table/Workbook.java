@@ -199,6 +199,15 @@ public final class Workbook implements Closeable {
         || survey.merges().stream().anyMatch(merge -> merge.bottom() > merge.top());
   }
 
+  public boolean hasCalculatedFormulas() {
+    return !survey.computed().isEmpty();
+  }
+
+  /** Reads every formula from now on as if it were saved with this result. */
+  public void assumeResult(String result) {
+    cells.assumedResult = result;
+  }
+
   /** Null unless a sheet with only notes was passed over. */
   public @Nullable Problem warning() {
     return warning;

@@ -1,0 +1,43 @@
+package io.parley.app.load;
+
+import io.parley.app.load.read.HashTable;
+import io.parley.app.load.read.Line;
+
+/** An id that rows share, and the number that {@code --row-ids} has given one of them, from 1. */
+record NumberedId(String shared, long number) {
+  static NumberedId of(Line line) {
+    String id = String.valueOf(line.id());
+    String shared = id.replaceFirst("#[0-9]+\\z", "");
+    return new NumberedId(
+        shared, shared.equals(id) ? 1 : Long.parseLong(id.substring(shared.length() + 1)));
+  }
+
+  /** It is equal for all numbers of the shared id. */
+  long hash() {
+    return HashTable.hash(shared);
+  }
+
+  NumberedId with(long other) {
+    return new NumberedId(shared, other);
+  }
+
+  /** The line under this id. Its hash stays, so that its file is still recognised. */
+  Line on(Line line) {
+    boolean bare = number == 1 && !shared.matches("(?s).*#[0-9]+");
+    return new Line(
+        line.place(),
+        line.text(),
+        bare ? shared : shared + "#" + number,
+        line.key(),
+        line.payload(),
+        line.value(),
+        line.hashed(),
+        line.open(),
+        line.warning());
+  }
+
+  /** A row that only asks whether the stream has this id. */
+  Row question() {
+    return Row.question(on(new Line("", "", null, null, "\"json\":{}", null, "", false, null)));
+  }
+}
