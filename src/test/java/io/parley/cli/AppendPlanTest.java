@@ -97,6 +97,24 @@ class AppendPlanTest extends ExportsFixture {
   }
 
   @Test
+  void theMissingRowIsFoundAmongRowsThatShareAnId() throws IOException {
+    defineView("Date", "Cost");
+    String append = "append s --id-field Date --row-ids --replace --missing void";
+    parley(append, costs("a.csv", "a11 b12 c24")).expect(0);
+    parley(append, costs("b.csv", "b12 c25")).expect(0, "replaced 1", "voided 1");
+    assertEquals("2 for 7", totals());
+  }
+
+  @Test
+  void oneEqualRowIsFoundAmongThousands() throws IOException {
+    String rows = numbers(1, 2500).replace("\n", ",x\n");
+    parley("append s", write("a.csv", "n,a\n" + rows)).expect(0);
+    Path file = write("b.csv", "n,a\n2501,x\n777,x\n");
+    parley("append s", file).expect(6, "line 3: ", "has 1 row");
+    assertEquals("n 3126250 3128751", total(plan(0, "--overlap=same", file)));
+  }
+
+  @Test
   void otherShopsAndLaterDaysAskNothing() throws IOException {
     defineView("Date", "Cost");
     assertEquals("", parley("append s --key n", costs("n.csv", "a11 b22")).err());

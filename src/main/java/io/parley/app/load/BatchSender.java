@@ -11,6 +11,7 @@ import io.parley.app.load.read.Line;
 import io.parley.text.TextFile;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -35,6 +36,7 @@ final class BatchSender {
   private final LoadOptions options;
   private final RowCorrections corrections;
   private final ShiftedRows shifts;
+  private final RowMatching matching;
   private final Bookmarks bookmarks;
   private final Report report;
   private final @Nullable Plan plan;
@@ -66,7 +68,8 @@ final class BatchSender {
       @Nullable Resumption resumption,
       @Nullable HashTable pretended,
       @Nullable Plan plan,
-      Report report) {
+      Report report)
+      throws IOException {
     this.target = target;
     this.resumption = resumption;
     this.options = input.options();
@@ -83,10 +86,22 @@ final class BatchSender {
         resumption == null
             ? "\"id\":\"" + UUID.randomUUID() + "#"
             : "\"source\":" + JsonText.quote(resumption.source()) + ",\"sourceSequence\":";
+    this.matching = new RowMatching(input, corrections, shifts, this::otherFiles);
+    matching.match();
+  }
+
+  private OtherFiles otherFiles() {
+    List<String> own = new ArrayList<>();
+    if (resumption != null) {
+      own.add(resumption.source());
+      own.addAll(resumption.superseding);
+    }
+    return new OtherFiles(target, bookmarks, own);
   }
 
   /** Takes a line beyond the source's bookmark. */
-  void add(Line line, Bookmark end, boolean repeated) {
+  void add(Line read, Bookmark end, boolean repeated) {
+    Line line = matching.matched(read);
     String identity =
         options.hasIds() ? "" : numbering + end.entries() + (resumption == null ? "\"," : ",");
     String request =
@@ -104,7 +119,8 @@ final class BatchSender {
    *
    * @param sequence the entry's number in the source; 0 if it is not known
    */
-  void review(Line line, long sequence, Bookmark stored, boolean repeated) {
+  void review(Line read, long sequence, Bookmark stored, boolean repeated) {
+    Line line = matching.matched(read);
     queue(
         new Row(
             line,
@@ -151,6 +167,7 @@ final class BatchSender {
               .filter(row -> !row.event.isEmpty() && row.standing != Standing.REPEATED)
               .toList());
     }
+    matching.requireClear(batch);
     if (options.numbersIds() && !options.restores()) {
       shifts.warn(batch);
     }

@@ -94,7 +94,8 @@ public final class Loader {
     }
   }
 
-  private void planVoids(Input input, Supersession change, Resumption tried, Report report) {
+  private void planVoids(Input input, Supersession change, Resumption tried, Report report)
+      throws IOException {
     change.plan(tried, report);
     // A reloaded file has all the rows that it had.
     if (input.options().has(Option.SUPERSEDE)) {
@@ -111,7 +112,8 @@ public final class Loader {
     found.resumption().superseding = change.sources();
     run(input, found, report, true);
     if (!report.hasProblems() && (report.isEmpty() || input.incomplete() != null)) {
-      throw Supersession.refusal("the file has no rows, or is still being written");
+      throw Supersession.refusal(
+          "the file has no rows, or is still being written. To void all rows of a load, use --undo");
     }
     return found;
   }
@@ -331,8 +333,9 @@ public final class Loader {
   /**
    * Voids the entries that a load has added. The result has the members {@code load}, {@code file},
    * {@code voided}, {@code removed} (erased or voided before), {@code replaced} (which stay so),
-   * {@code overlapping} (later files that may have some of its rows), {@code reused} (rows with the
-   * id of an old entry), {@code superseded} (files that it had replaced, which stay so) and {@code
+   * {@code overlapping} (files whose records do not show if they have some of its rows), {@code
+   * kept} (rows that the files in {@code keptBy} have too), {@code reused} (rows with the id of an
+   * old entry), {@code superseded} (files that it had replaced, which stay so) and {@code
    * undoneBefore}.
    *
    * @param name a load's name, or a file or a source, which stands for its latest load. That may be
@@ -358,9 +361,7 @@ public final class Loader {
     if (!found.load.undone && found.load.entries() > 0) {
       new CurrentFiles(bookmarks).requireNoneReliesOn(List.of(found.stored.source()));
     }
-    JsonObject result =
-        new Undo(target, found.stored, found.load, reason)
-            .run(bookmarks, recent().relyingOn(found.stored, found.load), dryRun);
+    JsonObject result = new Undo(target, found.stored, found.load, reason).run(bookmarks, dryRun);
     boolean allUndone = found.stored.history().loads().stream().allMatch(load -> load.undone);
     if (!dryRun && allUndone && recent().forget(found.stored.source())) {
       bookmarks.saveRecent(recent().json());

@@ -33,15 +33,14 @@ final class RecentFiles {
       return json.getString("source", "");
     }
 
-    String path() {
-      return json.getString("path", "");
-    }
-
     String ids() {
       return json.getString("ids", "");
     }
 
-    /** When it last met entries of another load, in microseconds since 1970; or 0. */
+    /**
+     * When it last met entries of another load, in microseconds since 1970; or 0. Released commands
+     * read it.
+     */
     long met() {
       return JsonText.number(json, "met");
     }
@@ -78,18 +77,6 @@ final class RecentFiles {
 
   Set<String> columns() {
     return columns;
-  }
-
-  /** The files that have skipped or replaced entries which may be those of this load. */
-  List<String> relyingOn(Bookmarks.Stored stored, Load load) {
-    return files.stream()
-        .filter(
-            file ->
-                !file.source().equals(stored.source()) && file.ids().equals(stored.history().ids()))
-        .filter(file -> file.met() >= micros(Instant.parse(load.time)))
-        .map(File::path)
-        .distinct()
-        .toList();
   }
 
   private static long micros(Instant time) {

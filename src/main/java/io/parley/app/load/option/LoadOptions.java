@@ -236,6 +236,8 @@ public final class LoadOptions {
         "void".equals(text(Option.MISSING))
             && ("separate".equals(text(Option.OVERLAP)) || supersedes()),
         "--missing void cannot be combined with --overlap separate, --supersede or --reload");
+    requireEither(Option.UNMATCHED_ROWS, "add", "replace");
+    refuse(has(Option.FORCE) && !supersedes(), "--force needs --supersede or --reload");
     var unused = encoding();
     try {
       for (Option option : List.of(SOURCE, KEY, REASON)) {
