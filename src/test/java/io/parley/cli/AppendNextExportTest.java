@@ -133,7 +133,7 @@ class AppendNextExportTest extends ExportsFixture {
   void aRowThatMovesToAnotherFileCountsInEitherOrder(String order) throws IOException {
     defineView("Date", "Cost");
     parley(BY_ID, costs("jan.csv", "a1 b10"), costs("feb.csv", "c100")).expect(0);
-    for (String month : order.split(" ")) {
+    for (String month : order.split(" ", -1)) {
       Path file = costs(month + ".csv", month.equals("jan") ? "a1" : "b10 c100");
       parley(BY_ID, file, "--supersede", month + ".csv").expect(0);
     }
