@@ -54,7 +54,10 @@ class ApiLoadIT extends ApiTest {
     assertEquals(IDS, api.get(loads).is(200).json().get("options").toString());
 
     Answer undone = api.post(loads + "/undo", JSON, "{\"load\":\"" + first + "\"}");
-    assertEquals(2, undone.is(200).json().getInt("voided"));
+    // The corrected file has both rows too, so they count until that is undone as well.
+    assertEquals(2, undone.is(200).json().getInt("kept"));
+    Answer last = api.post(loads + "/undo", JSON, "{\"load\":\"sales.csv\"}");
+    assertEquals(2, last.is(200).json().getInt("voided"));
     api.post(loads + "/undo", JSON, "{\"load\":\"unknown.csv\"}").is(409);
   }
 
