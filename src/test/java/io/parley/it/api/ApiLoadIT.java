@@ -62,6 +62,22 @@ class ApiLoadIT extends ApiTest {
   }
 
   @Test
+  void anOverlappingFileAsksOnceAndShowsItsTotals() {
+    upload(bytes("day,price\n2026-03-01,2.50\n2026-03-02,4.00\n"), "{}", "").is(200);
+    byte[] next = bytes("day,price\n2026-03-02,4.00\n2026-03-03,1.00\n");
+    JsonObject question =
+        upload(next, "{}", "&dryRun=true").is(200).json().getJsonArray("problems").getJsonObject(0);
+    assertEquals("overlap-unclear", question.getString("code"));
+    upload(next, "{}", "").is(409);
+    String answer = question.getJsonArray("choices").getJsonObject(0).get("options").toString();
+    JsonObject loaded = upload(next, answer, "").is(200).json();
+    assertEquals(List.of(1, 1, 0), counts(loaded));
+    assertEquals(
+        "[{\"column\":\"price\",\"before\":\"6.50\",\"after\":\"7.50\"}]",
+        loaded.get("totals").toString());
+  }
+
+  @Test
   void aBadFileIsRefusedAndStoresNothing() throws IOException {
     upload(bytes(SALES + "3,1,1\n"), IDS, "").is(400);
     upload(bytes(SALES), "{\"colour\":true}", "").is(400);
