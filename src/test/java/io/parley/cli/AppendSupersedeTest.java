@@ -47,10 +47,10 @@ class AppendSupersedeTest extends ExportsFixture {
   void theAdviceForARewrittenColumnCountsEachRowOnce(String ids) throws IOException {
     defineView("Date", "Tokens");
     Object files = new Path[] {small("rolling-1.csv"), small("rolling-2.csv")};
-    String advised =
-        advice(parley("append s", ids, files).expect(0, "only in Cost"), "--id-field .*? --reload");
+    Run asked = parley("append s", ids, files).expect(6, "only in \"Cost\"");
+    String advised = advice(asked, "--overlap same --missing void");
     for (int run = 0; run < 2; run++) {
-      assertEquals("", parley(advised, files).expect(0).err());
+      parley(advised, ids, files).expect(0);
       assertEquals("3 for 700", totals());
     }
   }
@@ -80,13 +80,13 @@ class AppendSupersedeTest extends ExportsFixture {
     defineView("Date", "Cost");
     Path restated = small("restated-2.csv");
     Run run = parley("append s --id-field Id --replace", small("restated-1.csv"), restated);
-    String advised = advice(run.expect(0, "lacks or changes 1 row"), "--supersede .*");
+    String advised = advice(run.expect(0, "lacks 1 row"), "--missing void");
     parley(advised + " --id-field Id --dry-run", restated).expect(0, "would void 1");
     assertEquals("3 for 48.00", totals());
     parley(advised + " --id-field Id", restated).expect(0, "voided 1");
     assertEquals("2 for 28.00", totals());
     parley("append t --id-field Id --replace", costs("a.csv", "a11 b12"), costs("b.csv", "a11 c13"))
-        .expect(0, "lacks or changes 1 row");
+        .expect(0, "lacks 1 row");
   }
 
   @Test
@@ -107,8 +107,7 @@ class AppendSupersedeTest extends ExportsFixture {
     assertEquals("", parley("append s --key x", ids, consecutive).err());
     assertEquals("", parley("append s --key x", ids, costs("b.csv", "c31 d51 e21")).err());
     assertEquals("", parley("append s --key y", ids, costs("c.csv", "f11 g31")).err());
-    parley("append s --key y", ids, costs("d.csv", "h12 i32"))
-        .expect(0, "2020-03-01 to 2020-03-03 is already loaded", "c.csv");
+    parley("append s --key y", ids, costs("d.csv", "h12 i32")).expect(0, "lacks 2 rows", "c.csv");
   }
 
   @ParameterizedTest
@@ -135,6 +134,8 @@ class AppendSupersedeTest extends ExportsFixture {
     Object files = new Path[] {costs("a.csv", "a11 b27"), costs("b.csv", "b27 c33")};
     parley("append s --id-field Id", files).expect(0);
     parley("close v 2020-03").expect(0);
+    parley("append s --id-field Id --supersede a.csv", costs("e.csv", "a11")).expect(0);
+    assertEquals("3 for 11", totals());
     parley("append s --id-field Id --supersede b.csv", costs("c.csv", "c33")).expect(0);
     parley("append s --id-field Id", files).expect(0, "left out 1 voided");
     parley("append s --supersede b.csv", costs("d.csv", "d33")).expect(6, "s:c.csv");
@@ -223,7 +224,8 @@ class AppendSupersedeTest extends ExportsFixture {
     parley("erase --key alice --reason asked").expect(0);
     Path swapped = write("b.csv", "r,who\nr1,bob\nr1,alice\n");
     parley(append + " --supersede a.csv", swapped).expect(6, "may bring them back");
-    parley(append + " --replace --dry-run", swapped).expect(0, "their order");
+    parley(append + " --replace", swapped).expect(6, "--unmatched-rows");
+    parley(append + " --replace --unmatched-rows add --dry-run", swapped).expect(0, "their order");
   }
 
   @Test
@@ -235,22 +237,23 @@ class AppendSupersedeTest extends ExportsFixture {
   }
 
   @Test
-  void theAdviceForEqualRowsOutlastsALaterRewrite() throws IOException {
+  void filesThatOverlapGetIdsByAReload() throws IOException {
     defineView("Date", "Cost");
     Object files = new Path[] {costs("a.csv", "a11 b22"), costs("b.csv", "b22 c33")};
-    String advised = advice(parley("append s", files), "--id-field .*?(?= --reload)");
+    parley("append s", files).expect(0, "skipped 1");
+    String advised = "append s --id-field Id";
     parley(advised, files, "--reload").expect(0);
     parley(advised, costs("c.csv", "c35 d41"), "--replace").expect(0);
     assertEquals("4 for 9", totals());
     parley("append t", write("d.csv", "k,n\nx,1\n"), write("e.csv", "k,n\ny,2\nx,1\n"))
-        .expect(0, "never rewrites");
+        .expect(6, "--overlap same");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"eve", "eve bob ann", "ann bob joe eve"})
   void anErasedRowThatGetsAnotherNumberIsNamed(String given) throws IOException {
     String append =
-        "append s --id-field r --row-ids --key-field who --removed-rows skip --replace --batch 1 --header-line 1";
+        "append s --id-field r --row-ids --key-field who --removed-rows skip --replace --unmatched-rows add --batch 1 --header-line 1";
     parley(append, write("a.csv", "r,who\nr1,ann\nr1,bob\nr1,eve\nr2,tom\n")).expect(0);
     parley("erase --key eve --reason asked").expect(0);
     assertEquals("", parley(append, write("b.csv", "r,who\nr2,tim\nr2,tom\n")).expect(0).err());

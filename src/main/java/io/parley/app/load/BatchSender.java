@@ -11,7 +11,9 @@ import io.parley.app.load.read.Line;
 import io.parley.text.TextFile;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
+import java.io.IOException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -34,9 +36,10 @@ final class BatchSender {
   private final LoadOptions options;
   private final RowCorrections corrections;
   private final ShiftedRows shifts;
+  private final RowMatching matching;
   private final Bookmarks bookmarks;
   private final Report report;
-  private final TimeCoverage coverage;
+  private final @Nullable Plan plan;
   private final boolean events;
 
   /** The content of each id that this dry run has found new; null unless it is one. */
@@ -46,6 +49,9 @@ final class BatchSender {
 
   /** What precedes a line's number in the member that identifies it. */
   private final String numbering;
+
+  /** The numbers of the rows that a dry run has found new. */
+  final BitSet added = new BitSet();
 
   private final List<Row> pending = new ArrayList<>();
   private long maxLines;
@@ -61,8 +67,9 @@ final class BatchSender {
       Input input,
       @Nullable Resumption resumption,
       @Nullable HashTable pretended,
-      TimeCoverage coverage,
-      Report report) {
+      @Nullable Plan plan,
+      Report report)
+      throws IOException {
     this.target = target;
     this.resumption = resumption;
     this.options = input.options();
@@ -71,7 +78,7 @@ final class BatchSender {
     this.bookmarks = new Bookmarks(target, stream);
     this.pretended = pretended;
     this.report = report;
-    this.coverage = coverage;
+    this.plan = plan;
     this.events = options.has(Option.CLOUDEVENTS);
     this.maxLines = options.number(Option.BATCH, DEFAULT_LINES);
     this.opening = "{\"op\":\"append\",\"stream\":" + JsonText.quote(stream) + ",";
@@ -79,16 +86,32 @@ final class BatchSender {
         resumption == null
             ? "\"id\":\"" + UUID.randomUUID() + "#"
             : "\"source\":" + JsonText.quote(resumption.source()) + ",\"sourceSequence\":";
+    this.matching = new RowMatching(input, corrections, shifts, this::otherFiles);
+    matching.match();
+  }
+
+  private OtherFiles otherFiles() {
+    List<String> own = new ArrayList<>();
+    if (resumption != null) {
+      own.add(resumption.source());
+      own.addAll(resumption.superseding);
+    }
+    return new OtherFiles(target, bookmarks, own);
   }
 
   /** Takes a line beyond the source's bookmark. */
-  void add(Line line, Bookmark end, boolean repeated) {
+  void add(Line read, Bookmark end, boolean repeated) {
+    Line line = matching.matched(read);
     String identity =
         options.hasIds() ? "" : numbering + end.entries() + (resumption == null ? "\"," : ",");
     String request =
         events ? TextFile.trim(line.text()) : opening + identity + line.members() + "}\n";
     Standing standing = options.hasIds() ? Standing.UNCERTAIN : Standing.NEW;
-    queue(new Row(line, event(line, 0), request, end, repeated ? Standing.REPEATED : standing));
+    Row row = new Row(line, event(line, 0), request, end, repeated ? Standing.REPEATED : standing);
+    if (plan != null && !repeated) {
+      plan.apply(row);
+    }
+    queue(row);
   }
 
   /**
@@ -96,7 +119,8 @@ final class BatchSender {
    *
    * @param sequence the entry's number in the source; 0 if it is not known
    */
-  void review(Line line, long sequence, Bookmark stored, boolean repeated) {
+  void review(Line read, long sequence, Bookmark stored, boolean repeated) {
+    Line line = matching.matched(read);
     queue(
         new Row(
             line,
@@ -143,6 +167,7 @@ final class BatchSender {
               .filter(row -> !row.event.isEmpty() && row.standing != Standing.REPEATED)
               .toList());
     }
+    matching.requireClear(batch);
     if (options.numbersIds() && !options.restores()) {
       shifts.warn(batch);
     }
@@ -232,10 +257,13 @@ final class BatchSender {
   private void count(Row row) {
     if (!row.settled) {
       row.settled = true;
-      if (row.standing == Standing.NEW) {
-        coverage.countAsNew(row.line);
+      Standing counted = report.count(row, corrections.applies(row));
+      if (plan != null) {
+        plan.count(row.line, counted);
       }
-      report.count(row, corrections.applies(row));
+      if (pretended != null && counted == Standing.NEW && row.end.lines() < Integer.MAX_VALUE) {
+        added.set((int) row.end.lines());
+      }
     }
   }
 
@@ -284,6 +312,7 @@ final class BatchSender {
   private void commit(List<Row> batch, boolean last) {
     if (resumption != null) {
       batch.forEach(resumption::hold);
+      resumption.skip(batch);
     }
     // Corrections come first, because the bookmark must not pass a row that is not stored.
     correct(batch.stream().filter(row -> !row.settled && corrections.applies(row)).toList());

@@ -1,15 +1,18 @@
 package io.parley.app.load;
 
+import io.parley.app.load.option.JsonText;
 import io.parley.app.load.read.Line;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** A line on its way to the node. */
 final class Row {
   final Line line;
 
   /** The members that name its entry in a correction. */
-  final String event;
+  String event;
 
   /** Its line in a batch, or its CloudEvent. It is empty if an earlier run has appended it. */
   final String request;
@@ -31,8 +34,17 @@ final class Row {
   /** Whether an entry that was never corrected has its id and other content. */
   boolean differsFromOriginal;
 
+  /** Whether a person has replaced its entry, and no load has done so since. */
+  boolean correctedByHand;
+
+  /** Whether it is the row that was loaded last before that person's correction. */
+  boolean unchangedSinceLoad;
+
   /** Whether it is counted already, and needs nothing more. */
   boolean settled;
+
+  /** The sources that may have its entry; null unless it is {@link #skip skipped}. */
+  @Nullable Set<String> providers;
 
   Row(Line line, String event, String request, Bookmark end, Standing standing) {
     this.line = line;
@@ -40,6 +52,19 @@ final class Row {
     this.request = request;
     this.end = end;
     this.standing = standing;
+  }
+
+  /** Keeps it from being looked up or appended, because another file has an equal row. */
+  void skip(Standing found, Set<String> sources) {
+    standing = found;
+    providers = sources;
+    event = "";
+  }
+
+  /** A row that is never stored, and only asks the node about the line's id and content. */
+  static Row question(Line line) {
+    String event = BatchSender.OWN + "\"id\":" + JsonText.quote(String.valueOf(line.id()));
+    return new Row(line, event, "?", Bookmark.START, Standing.UNCERTAIN);
   }
 
   boolean wasAppended() {

@@ -100,7 +100,7 @@ public final class AppendCommand extends NodeCommand {
   @Option(
       names = "--dry-run",
       description =
-          "Store nothing. Show the first entries, the columns, all problems, and how many rows are new, known or changed.")
+          "Store nothing. Show the first entries, the columns, all problems, how many rows are new, known, changed or missing, and the totals before and after.")
   boolean dryRun;
 
   @Option(
@@ -120,11 +120,37 @@ public final class AppendCommand extends NodeCommand {
   boolean reload;
 
   @Option(
+      names = "--force",
+      description = "Supersede even if the file looks like a failed download.")
+  boolean force;
+
+  @Option(
+      names = "--unmatched-rows",
+      paramLabel = "add|replace",
+      description =
+          "For a row that shares its id and equals none of the entries with it (default: stop if that is unclear).")
+  @Nullable String unmatchedRows;
+
+  @Option(
       names = "--removed-rows",
       paramLabel = "skip|restore",
       description =
           "For rows whose entries were erased or voided (default: leave them out, and fail).")
   @Nullable String removedRows;
+
+  @Option(
+      names = "--overlap",
+      paramLabel = "same|separate",
+      description =
+          "Whether rows that equal stored ones are the same events (default: ask if it is unclear).")
+  @Nullable String overlap;
+
+  @Option(
+      names = "--missing",
+      paramLabel = "keep|void",
+      description =
+          "For stored rows that the file lacks in the time that it covers (default: keep them, and warn).")
+  @Nullable String missing;
 
   @Option(
       names = "--undo",
@@ -208,8 +234,16 @@ public final class AppendCommand extends NodeCommand {
                     supersede == null ? null : loadName(supersede),
                     "reload",
                     reload,
+                    "force",
+                    force,
+                    "unmatchedRows",
+                    unmatchedRows,
                     "removedRows",
                     removedRows,
+                    "overlap",
+                    overlap,
+                    "missing",
+                    missing,
                     "reason",
                     reason))
             .checked();
@@ -370,7 +404,15 @@ public final class AppendCommand extends NodeCommand {
     } else {
       result.json().addProperty("appended", report.number("new"));
       result.json().addProperty("skipped", report.number("known") + report.number("repeated"));
-      Stream.of("source", "load", "erased", "voided", "superseded")
+      Stream.of(
+              "source",
+              "load",
+              "erased",
+              "voided",
+              "superseded",
+              "missing",
+              "missingRows",
+              "totals")
           .filter(report::has)
           .forEach(name -> result.json().add(name, report.json().get(name)));
       result.json().addProperty("replaced", report.number("changed"));

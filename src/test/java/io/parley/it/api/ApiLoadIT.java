@@ -54,8 +54,27 @@ class ApiLoadIT extends ApiTest {
     assertEquals(IDS, api.get(loads).is(200).json().get("options").toString());
 
     Answer undone = api.post(loads + "/undo", JSON, "{\"load\":\"" + first + "\"}");
-    assertEquals(2, undone.is(200).json().getInt("voided"));
+    // The corrected file has both rows too, so they count until that is undone as well.
+    assertEquals(2, undone.is(200).json().getInt("kept"));
+    Answer last = api.post(loads + "/undo", JSON, "{\"load\":\"sales.csv\"}");
+    assertEquals(2, last.is(200).json().getInt("voided"));
     api.post(loads + "/undo", JSON, "{\"load\":\"unknown.csv\"}").is(409);
+  }
+
+  @Test
+  void anOverlappingFileAsksOnceAndShowsItsTotals() {
+    upload(bytes("day,price\n2026-03-01,2.50\n2026-03-02,4.00\n"), "{}", "").is(200);
+    byte[] next = bytes("day,price\n2026-03-02,4.00\n2026-03-03,1.00\n");
+    JsonObject question =
+        upload(next, "{}", "&dryRun=true").is(200).json().getJsonArray("problems").getJsonObject(0);
+    assertEquals("overlap-unclear", question.getString("code"));
+    upload(next, "{}", "").is(409);
+    String answer = question.getJsonArray("choices").getJsonObject(0).get("options").toString();
+    JsonObject loaded = upload(next, answer, "").is(200).json();
+    assertEquals(List.of(1, 1, 0), counts(loaded));
+    assertEquals(
+        "[{\"column\":\"price\",\"before\":\"6.50\",\"after\":\"7.50\"}]",
+        loaded.get("totals").toString());
   }
 
   @Test
