@@ -100,7 +100,6 @@ class AppendCsvTest extends FilesFixture {
       quoteCharacter = '`',
       textBlock =
           """
-          a,b,a~1,2,3~                 # line 1: got the column "a" twice
           a,,c~1,,3~4,5,6~             # line 3: got "5" in column 2, which has no name
           ,a~x,y~                      # line 2: got "x" in column 1, which has no name
           a,b,c~1,2,3~4,5~             # line 3: got 2 cells, want 3

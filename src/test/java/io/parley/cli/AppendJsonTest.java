@@ -77,7 +77,7 @@ class AppendJsonTest extends FilesFixture {
     parley("append s", write("a", "[{\"n\":1},{\"n\":2}]")).expect(0, "1 entry", "--elements");
     parley("append s --elements --key-field n", folder.resolve("a")).expect(0, "2 entries");
     String pretty = "[\r\n  {\r\n    \"n\": 1\r\n  },\r\n  { \"n\": 2 },\r\n  {\"n\": 3}\r\n]\r\n";
-    parley("append s", write("b", pretty)).expect(2, "--elements");
+    parley("append t --dry-run", write("b", pretty)).expect(0, "{\"n\":3}");
     parley("append s --elements --key-field n", write("a", pretty)).expect(0, "skipped 2");
     assertEquals(List.of("", "1", "2", "3"), keys());
   }

@@ -7,6 +7,7 @@ import io.parley.app.load.option.Option;
 import io.parley.app.load.option.Problem;
 import io.parley.app.load.read.Input;
 import io.parley.app.load.read.Line;
+import io.parley.app.load.read.OtherReading;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,13 +37,22 @@ record EarlierReadings(Target target, Bookmarks bookmarks, Input input) {
           true,
           "this row was loaded in another form, probably because release 1.0.0 misread it");
     }
+    for (OtherReading reading :
+        bookmarks.list().isEmpty() ? List.<OtherReading>of() : OtherReading.of(input)) {
+      try (Input other = input.reopen(reading)) {
+        requireNone(other, reading.cause());
+      }
+    }
   }
 
   private void requireNone(List<String> leftOut, boolean legacy, String cause) throws IOException {
-    Line stored;
     try (Input other = input.reopen(leftOut, legacy)) {
-      stored = bookmarks.list().isEmpty() ? null : firstStored(other);
+      requireNone(other, cause);
     }
+  }
+
+  private void requireNone(Input other, String cause) throws IOException {
+    Line stored = bookmarks.list().isEmpty() ? null : firstStored(other);
     if (stored != null) {
       throw LoadException.refusal(
           Problem.at(
@@ -61,8 +71,15 @@ record EarlierReadings(Target target, Bookmarks bookmarks, Input input) {
     Bookmark read = Bookmark.START;
     Line now = input.next();
     long rows = 1;
+    long previous = 0;
     for (Line then = next(other); then != null; then = next(other)) {
       read = first == null ? read.after(then) : read;
+      // The lines of one order share its number.
+      if (now != null && now.number() == previous && then.number() == previous) {
+        now = input.next();
+        rows++;
+      }
+      previous = then.number();
       while (now != null && now.number() < then.number()) {
         now = input.next();
         rows++;

@@ -70,6 +70,12 @@ final class CsvOptions {
   @Nullable String summaryRows;
 
   @Option(
+      names = "--hidden-rows",
+      paramLabel = "skip|keep",
+      description = "For a workbook's hidden or filtered rows (default: keep them, and warn).")
+  @Nullable String hiddenRows;
+
+  @Option(
       names = "--zone",
       paramLabel = "ZONE",
       description =
@@ -79,7 +85,8 @@ final class CsvOptions {
   @Option(
       names = "--fill-down",
       paramLabel = "COLUMNS",
-      description = "Give an empty cell in these columns the value above it.")
+      description =
+          "Give an empty cell in these columns the value above it. With --lines: give these numbers of a record to each of its lines.")
   List<String> fillDown = new ArrayList<>();
 
   @Option(
@@ -125,6 +132,8 @@ final class CsvOptions {
         shortRows,
         "summaryRows",
         summaryRows,
+        "hiddenRows",
+        hiddenRows,
         "zone",
         zone,
         "fillDown",

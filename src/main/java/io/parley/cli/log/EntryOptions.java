@@ -48,8 +48,15 @@ final class EntryOptions {
       names = "--records",
       paramLabel = "FIELD",
       description =
-          "The input is a JSON object: append each element of the array in this field, such as Records or data.items.")
+          "The input is a JSON object: append each element of the array in this field, such as Records or data.items. 'projects/*' names all arrays in the object projects.")
   @Nullable String records;
+
+  @Option(
+      names = "--lines",
+      paramLabel = "FIELD",
+      description =
+          "Append each element of this array of a JSON record, such as an order's items, with the record's other members.")
+  @Nullable String lines;
 
   @Option(
       names = "--row-ids",
@@ -80,6 +87,8 @@ final class EntryOptions {
         cloudEvents,
         "records",
         records,
+        "lines",
+        lines,
         "rowIds",
         rowIds,
         "plainKeys",

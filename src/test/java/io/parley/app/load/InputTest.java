@@ -70,7 +70,7 @@ class InputTest extends InputFixture {
           t.csv  # x,1~                           # 1 #   # {'column1':'x','column2':'1'}
           t.csv  # a|n~x|1~                       # 1 #   # {'a':'x','n':'1'}
           t.txt  # a,n~x,1~                       # 1 #   # {'a':'x','n':'1'}
-          t.json # [~{'n':1}~]                    # 1 #   # {'n':1}
+          t.json # [1,~2]                         # 1 #   # 1 2
           t.json # {~'d':{'v':[~{'n':1}~]}}       # 1 #   # {'n':1}
           """)
   void theFirstChoicesOfItsProblemsSettleAFile(
@@ -125,6 +125,7 @@ class InputTest extends InputFixture {
           a,mail~x,1~        # {'leaveOut':['mial'],'csv':true} # --leave-out: got "mial"
           m,n~$1.5,2~3,$4.5~ # {'csv':true}     # --decimal-point 'm,n'
           d,n~2 listopad 2024,1~ # {'date':['d=d MMM y']} # languages disagree
+          1,2~               # {'columns':['a','a']} # got the column "a" twice
           [1]                # {'records':'R'}  # give --elements
           1                  # {'recrds':'R'}   # option "recrds": unknown
           1                  # {'date':'d=y'}   # want an array of strings

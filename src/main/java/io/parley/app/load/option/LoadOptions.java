@@ -138,7 +138,8 @@ public final class LoadOptions {
 
   /** Whether the user has said that the input is a table. */
   public boolean namesTable() {
-    return EnumSet.range(CSV, SUMMARY_ROWS).stream().anyMatch(values::containsKey);
+    return EnumSet.range(CSV, SUMMARY_ROWS).stream()
+        .anyMatch(option -> has(option) && !(option == FILL_DOWN && has(Option.LINES)));
   }
 
   /** Whether the user has said how some columns or members are written. */
@@ -207,6 +208,9 @@ public final class LoadOptions {
     refuse(has(ELEMENTS) && has(TEXT), "give either --elements or --text");
     refuse(
         has(RECORDS) && has(TEXT, ELEMENTS), "give only one of --records, --elements and --text");
+    refuse(
+        has(Option.LINES) && (namesTable() || has(TEXT, CLOUDEVENTS)),
+        "--lines cannot be combined with --text, --cloudevents, or --csv and its options");
     refuse(has(FILL_WITHIN) && !has(FILL_DOWN), "--fill-within needs --fill-down");
     refuse(
         has(NEW_FILE) && has(SOURCE, UNCHECKED),
@@ -226,6 +230,7 @@ public final class LoadOptions {
         "--header-line: got %s, want 1 or more; without a header, give only --columns"
             .formatted(number(HEADER_LINE, 1)));
     requireEither(SUMMARY_ROWS, "skip", "keep");
+    requireEither(Option.HIDDEN_ROWS, "skip", "keep");
     requireEither(REMOVED_ROWS, "skip", "restore");
     var unused = encoding();
     try {

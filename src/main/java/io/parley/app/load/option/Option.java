@@ -8,6 +8,7 @@ public enum Option {
   TEXT(Type.FLAG),
   ELEMENTS(Type.FLAG),
   RECORDS(Type.TEXT),
+  LINES(Type.TEXT),
   CLOUDEVENTS(Type.FLAG),
   ENCODING(Type.TEXT),
   KEY(Type.TEXT),
@@ -42,6 +43,7 @@ public enum Option {
   FILL_DOWN(Type.LIST),
   FILL_WITHIN(Type.TEXT),
   SHORT_ROWS(Type.FLAG),
+  HIDDEN_ROWS(Type.TEXT),
   SUMMARY_ROWS(Type.TEXT);
 
   enum Type {

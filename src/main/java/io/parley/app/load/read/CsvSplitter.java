@@ -83,8 +83,8 @@ final class CsvSplitter implements Splitter {
     return unterminated;
   }
 
-  /** See {@link CsvRecords.Item#typed}. */
-  Set<String> typed() {
+  @Override
+  public Set<String> typed() {
     return typed;
   }
 }

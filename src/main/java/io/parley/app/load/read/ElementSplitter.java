@@ -6,16 +6,29 @@ import io.parley.app.load.option.Option;
 import io.parley.app.load.option.Problem;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Gives the elements of one or more JSON arrays, of any size and layout, which may lie in objects.
  * It only finds their ends and drops the blanks between tokens, so that numbers and strings stay as
  * they are written.
+ *
+ * <p>A path such as {@code projects/*} names all arrays of an object. Each of their records then
+ * begins with a member that has the object's name, and its array's name as the value.
  */
 final class ElementSplitter implements Splitter {
   private static final String PUNCTUATION = "[]{}:,";
+
+  /** So much of another array is kept to find the names in its first record. */
+  private static final int SAMPLED_CHARS = 4000;
+
+  private static final int MAX_OTHERS = 100;
 
   private final TextReader text;
   private long number;
@@ -27,11 +40,22 @@ final class ElementSplitter implements Splitter {
   /** The paths of the objects that are open around the array, each with a dot. */
   private final Deque<String> wrappers = new ArrayDeque<>();
 
-  private boolean found;
+  /** See {@link Wrapper#parentOf}. */
+  private final @Nullable String parent;
 
-  ElementSplitter(TextReader text, @Nullable String path) {
+  private final Consumer<Problem> warnings;
+
+  /** The arrays of records in the current top-level object that were passed over. */
+  private final List<Wrapper.Array> others = new ArrayList<>();
+
+  /** The array that was opened last in that object. */
+  private Wrapper.@Nullable Array found;
+
+  ElementSplitter(TextReader text, @Nullable String path, Consumer<Problem> warnings) {
     this.path = path;
+    this.parent = path == null ? null : Wrapper.parentOf(path);
     this.text = text;
+    this.warnings = warnings;
   }
 
   @Override
@@ -44,12 +68,34 @@ final class ElementSplitter implements Splitter {
       }
       String element = text.checked(read(), this);
       if (!element.isEmpty()) {
-        return element;
+        return found == null ? element : record(element, found, first);
       }
       if (!first || inArray) {
         throw new BadLineException(place(), "got nothing beside a comma, want a JSON value");
       }
     }
+  }
+
+  private String record(String element, Wrapper.Array array, boolean first) {
+    if (first) {
+      found = Wrapper.array(array.parent(), array.name(), "[" + element).findAny().orElse(array);
+    }
+    Object value = parent == null || array.path().equals(path) ? null : JsonValues.parse(element);
+    if (value == null) {
+      return element;
+    }
+    String name =
+        array.parent().isEmpty() ? "group" : array.parent().replaceAll("^.*\\.(?=.)|\\.$", "");
+    String members = value instanceof Map ? element.substring(1) : "\"value\":" + element + "}";
+    while (value instanceof Map<?, ?> own ? own.containsKey(name) : name.equals("value")) {
+      name += "_";
+    }
+    return "{%s:%s%s%s"
+        .formatted(
+            JsonText.quote(name),
+            JsonText.quote(array.name()),
+            members.equals("}") ? "" : ",",
+            members);
   }
 
   /** Reads the bracket with which a top-level value begins. Returns false at the text's end. */
@@ -80,30 +126,45 @@ final class ElementSplitter implements Splitter {
           return false;
         }
         wrappers.push("");
-        found = false;
+        found = null;
+        others.clear();
       }
       char next = visible();
       if (next == '}') {
         wrappers.pop();
-        if (wrappers.isEmpty() && !found) {
+        if (wrappers.isEmpty() && found != null) {
+          warnOfOthers(found);
+        } else if (wrappers.isEmpty()) {
           throw new BadLineException(
               Problem.at(
                       place(), "the object has no array " + JsonText.shown(wanted) + " (--records)")
                   .settledBy(Option.RECORDS));
         }
       } else if (next != ',') {
-        String member = wrappers.element() + name(next);
+        String around = wrappers.element();
+        String name = name(next);
+        String member = around + name;
         char first = visible();
-        if (first == '[' && member.equals(wanted)) {
-          found = true;
+        if (first == '[' && (member.equals(wanted) || around.equals(parent))) {
+          found = new Wrapper.Array(around, name, Set.of());
           inArray = true;
           return true;
-        } else if (first == '{' && wanted.startsWith(member + ".")) {
+        } else if (first == '{' && (parent == null ? wanted : parent).startsWith(member + ".")) {
           wrappers.push(member + ".");
         } else {
-          skipValue(first);
+          String start = skipValue(first);
+          if (first == '[' && others.size() < MAX_OTHERS) {
+            Wrapper.array(around, name, start).forEach(others::add);
+          }
         }
       }
+    }
+  }
+
+  private void warnOfOthers(Wrapper.Array read) {
+    others.removeIf(other -> !other.parent().equals(read.parent()));
+    if (!others.isEmpty()) {
+      warnings.accept(Wrapper.leftOut(read, others));
     }
   }
 
@@ -121,12 +182,19 @@ final class ElementSplitter implements Splitter {
         "got %s, want a name in quotes and a colon".formatted(JsonText.cut(quoted.toString())));
   }
 
-  /** Leaves the comma or brace that follows the value unread. */
-  private void skipValue(char first) throws IOException {
+  /** Returns the value's beginning, and leaves the comma or brace that follows it unread. */
+  private String skipValue(char first) throws IOException {
+    StringBuilder start = new StringBuilder();
     int depth = 0;
     for (char next = first; depth > 0 || (next != ',' && next != '}'); next = visible()) {
+      boolean sampled = start.length() < SAMPLED_CHARS;
+      if (sampled) {
+        start.append(next);
+      }
       if (next == '"') {
-        readString(new StringBuilder());
+        StringBuilder string = new StringBuilder();
+        readString(string);
+        start.append(sampled ? string : "");
       } else if (next == '[' || next == '{') {
         depth++;
       } else if (next == ']' || next == '}') {
@@ -134,6 +202,7 @@ final class ElementSplitter implements Splitter {
       }
     }
     text.unread();
+    return start.toString();
   }
 
   private char visible() throws IOException {

@@ -11,7 +11,6 @@ import io.parley.app.load.table.CsvRecords;
 import io.parley.app.load.table.Lines;
 import io.parley.app.load.table.TableOptions;
 import io.parley.app.load.table.Workbook;
-import io.parley.text.TextFile;
 import io.parley.text.internal.CountingInput;
 import io.parley.text.internal.GzipInput;
 import java.io.BufferedInputStream;
@@ -24,24 +23,14 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The lines of a file or a pipe. A file stays open, so renaming it meanwhile changes nothing. */
 public final class Input implements Closeable {
-  private static final Pattern CSV_NAME = Pattern.compile("(?is).*\\.[ct]sv(\\.[0-9]+)?(\\.gz)?");
-  private static final Pattern JSON_START = Pattern.compile("[\\ufeff\\s\\[]*+\\{\\s*+(\"|$)");
   private static final byte[] ZIP = {'P', 'K', 3, 4};
-
-  /** So many JSON values make a file JSON Lines, whatever its name. */
-  private static final int JSON_LINES = 32;
 
   /** Is told how a pass over the input goes. */
   public interface Listener {
@@ -70,7 +59,7 @@ public final class Input implements Closeable {
   private @Nullable TextReader peeked;
   private Listener listener = Listener.NONE;
   private SeenIds ids = new SeenIds(false);
-  private @Nullable Supplier<String> beginning;
+  private ShapeHints shapes = ShapeHints.NONE;
   private long rows;
   private @Nullable String repeated;
   private @Nullable String incomplete;
@@ -120,6 +109,11 @@ public final class Input implements Closeable {
     } else if (options.namesTable() || (options.namesValues() ? !isJson() : isCsvByName())) {
       this.format = new LineFormat(options, new TableOptions(options, legacy));
     }
+    if (format.isTable() && options.has(Option.LINES)) {
+      throw new LoadException(
+          Problem.of("the file is a table, and has no arrays of lines. Leave out --lines")
+              .settledBy(Option.LINES));
+    }
   }
 
   /** Opens a file that is complete. */
@@ -146,47 +140,47 @@ public final class Input implements Closeable {
     return open(Objects.requireNonNull(file), name, other, limits, legacy);
   }
 
+  /** Opens the file again, to read it in another way. */
+  public Input reopen(OtherReading reading) throws IOException {
+    Input other = open(Objects.requireNonNull(file), name, reading.options(), limits);
+    if (other.workbook != null && reading.oldDurations()) {
+      other.workbook.misreadDurations();
+    }
+    return other;
+  }
+
+  @Nullable Workbook workbook() {
+    return workbook;
+  }
+
   /** Whether release 1.0.0 may have made other entries of it. */
   public boolean mayDifferFromLegacy() {
     return options.has(Option.SUMMARY_ROWS)
         || (workbook != null && (options.namesValues() || workbook.mayDifferFromLegacy()));
   }
 
-  private boolean isJson() throws IOException {
+  /** The first characters of a text. A file must be rewound afterwards. */
+  String start() throws IOException {
     TextReader text = text();
     peeked = file == null ? text : null;
-    return options.namesOtherFormat()
-        || name.matches("(?is).*\\.(nd)?jsonl?(\\.gz)?")
-        || JSON_START.matcher(text.peek()).lookingAt();
+    return text.peek();
+  }
+
+  private boolean isJson() throws IOException {
+    return options.namesOtherFormat() || options.has(Option.LINES) || Sniffer.isJson(name, start());
   }
 
   private boolean isCsvByName() throws IOException {
-    if (file == null || options.namesOtherFormat() || !CSV_NAME.matcher(name).matches()) {
+    if (file == null || options.namesOtherFormat() || !Sniffer.isCsv(name)) {
       return false;
     }
     // Released commands read such a file as JSON Lines, and it must continue as that.
-    if (beginsWithJson()) {
+    if (Sniffer.isJsonLines(text())) {
       aboutFormat =
           Problem.of("the lines are JSON values, and are appended as such; for CSV, add --csv")
               .or("The file is CSV", Option.CSV, true);
     }
     return aboutFormat == null;
-  }
-
-  /** Whether a file has lines, and the first ones are all JSON values. */
-  private boolean beginsWithJson() throws IOException {
-    Splitter lines = new LineSplitter(text());
-    int count = 0;
-    try {
-      for (String line; count < JSON_LINES && (line = lines.next()) != null; count++) {
-        if (JsonValues.parse(TextFile.trim(line)) == null) {
-          return false;
-        }
-      }
-      return count > 0;
-    } catch (BadLineException e) {
-      return false;
-    }
   }
 
   /** The name with its folders. */
@@ -248,7 +242,7 @@ public final class Input implements Closeable {
     }
     // Another fault of gzip is reported once the lines before it are appended.
     if (limited
-        || options.has(Option.LEAVE_OUT)
+        || options.has(Option.LEAVE_OUT, Option.LINES)
         || (fault == null && (format.isTable() || options.namesValues()))) {
       rewind();
       try {
@@ -256,27 +250,9 @@ public final class Input implements Closeable {
           // Reading a line checks it.
         }
       } catch (BadLineException e) {
-        throw Questions.asksFormat(e.problems().get(0)) ? withLaterQuestions(e) : e;
+        throw Questions.asksFormat(e.problems().get(0)) ? LaterQuestions.with(e, this) : e;
       }
     }
-  }
-
-  /** Reads past the faults, so that one message names all columns that need a format. */
-  private BadLineException withLaterQuestions(BadLineException first) throws IOException {
-    Map<String, Problem> questions = new LinkedHashMap<>();
-    first.problems().forEach(problem -> questions.put(problem.kind(), problem));
-    rewind(Listener.NONE, false);
-    for (boolean more = true; more; ) {
-      try {
-        more = next() != null;
-      } catch (LoadException e) {
-        e.problems().stream()
-            .filter(Questions::asksFormat)
-            .forEach(problem -> questions.putIfAbsent(problem.kind(), problem));
-        more = e instanceof BadLineException bad && bad.isSkippable();
-      }
-    }
-    return new BadLineException(Questions.grouped(List.copyOf(questions.values())));
   }
 
   public void rewind() throws IOException {
@@ -286,7 +262,8 @@ public final class Input implements Closeable {
   /**
    * Begins to read. A pipe allows this once.
    *
-   * @param cautious whether a fault in a table's first records is reported before any of them
+   * @param cautious whether a fault in a table's first records is reported before any of them. It
+   *     is false in a dry run
    */
   public void rewind(Listener listener, boolean cautious) throws IOException {
     this.listener = listener;
@@ -309,12 +286,19 @@ public final class Input implements Closeable {
       return;
     }
     TextReader text = text();
-    beginning = text::beginning;
-    boolean elements =
+    shapes = new ShapeHints(text, options, !cautious);
+    format.elements =
         options.has(Option.ELEMENTS, Option.RECORDS)
-            || (options.has(Option.CLOUDEVENTS) && text.beginsWith('['));
+            || (options.has(Option.CLOUDEVENTS)
+                ? text.beginsWith('[')
+                : !options.has(Option.TEXT) && Sniffer.isIndentedArray(text.peek()));
+    Splitter records =
+        format.elements
+            ? new ElementSplitter(text, options.text(Option.RECORDS), listener::warning)
+            : new LineSplitter(text);
+    String lines = options.text(Option.LINES);
     splitter =
-        elements ? new ElementSplitter(text, options.text(Option.RECORDS)) : new LineSplitter(text);
+        lines == null ? records : new OrderSplitter(records, lines, options, listener::warning);
   }
 
   private TextReader text() throws IOException {
@@ -347,8 +331,7 @@ public final class Input implements Closeable {
         return null;
       }
       limits.requireRows(++rows);
-      Set<String> typed = pieces instanceof CsvSplitter records ? records.typed() : Set.of();
-      Line line = format.line(pieces.place(), text, typed, pieces.isUnterminated(), ids::numbered);
+      Line line = format.line(pieces, text, ids::numbered);
       if (rows == 1 && !format.isTable() && !options.has(Option.CLOUDEVENTS)) {
         format.members.hints(line).forEach(listener::warning);
         // A pipe's first record is stored before a later one could show that a name is right.
@@ -358,22 +341,15 @@ public final class Input implements Closeable {
       }
       String id = options.has(Option.ID_FIELD) && !options.has(Option.ROW_IDS) ? line.id() : null;
       repeated = id == null ? null : ids.repeated(line, id, isFile() && format.isTable());
-      List<String> paths = wrapped();
-      if (!paths.isEmpty()) {
-        listener.warning(
-            Wrapper.problem(line.place(), "the whole object becomes one entry", paths));
-      }
+      shapes.see(line, rows == 1 && !pieces.isPart(), listener::warning);
       return line;
     } catch (BadLineException e) {
       if (pieces.isUnterminated() && isGrowing()) {
         requireMembers();
         return null;
       }
-      List<String> paths = text == null && rows > 0 ? List.of() : wrapped();
-      if (!paths.isEmpty()) {
-        throw new BadLineException(
-            Wrapper.problem(
-                pieces.place(), "got an object around records, want an entry on each line", paths));
+      if (rows == (text == null ? 0 : 1) && !pieces.isPart()) {
+        shapes.requireNoWrapper(pieces.place());
       }
       throw text == null ? e : e.skippable();
     }
@@ -383,21 +359,6 @@ public final class Input implements Closeable {
     if (!format.isTable() && rows > 0) {
       format.members.requireNames(listener::warning);
     }
-  }
-
-  /**
-   * The paths of the records, if the input's first line begins an object around records. An order
-   * with its items is no wrapper, unless it is all that the input has.
-   */
-  private List<String> wrapped() {
-    if (rows > 1 || beginning == null || options.namesOtherFormat()) {
-      return List.of();
-    }
-    String start = TextFile.trim(beginning.get());
-    List<String> lines = start.lines().limit(2).toList();
-    Object first = lines.size() < 2 ? null : JsonValues.parse(lines.get(0));
-    boolean oneOfMany = first != null && !(first instanceof Map<?, ?> map && map.size() == 1);
-    return oneOfMany ? List.of() : Wrapper.paths(start);
   }
 
   /** The place of an earlier line with the id and the content of the one that was returned last. */

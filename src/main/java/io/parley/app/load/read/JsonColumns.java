@@ -25,7 +25,7 @@ import java.util.function.Consumer;
  * through arrays, so {@code items.price} is the price of each item.
  */
 final class JsonColumns {
-  private static final int MAX_DEPTH = 200;
+  static final int MAX_DEPTH = 200;
   private static final int MAX_LISTED = 1000;
 
   private final LoadOptions options;

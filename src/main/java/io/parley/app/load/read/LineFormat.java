@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -41,6 +42,10 @@ public final class LineFormat {
   private static final int ROW_ID_CHARS = 24;
 
   final JsonColumns members;
+
+  /** Whether the pieces are the elements of arrays, and no lines of text. */
+  boolean elements;
+
   private final LoadOptions options;
   private final @Nullable TableOptions table;
 
@@ -60,12 +65,17 @@ public final class LineFormat {
   }
 
   /** {@code numbering} tells the rows apart to which {@code --row-ids} gives the same id. */
-  Line line(
+  Line line(Splitter from, String piece, UnaryOperator<String> numbering) {
+    return line(from.place(), piece, from.typed(), from.isUnterminated(), numbering, from::id);
+  }
+
+  private Line line(
       String place,
       String written,
       Set<String> typed,
       boolean unterminated,
-      UnaryOperator<String> numbering) {
+      UnaryOperator<String> numbering,
+      BiFunction<String, List<String>, String> ownId) {
     String line = written;
     boolean open = unterminated && mayContinue(line);
     if (options.has(Option.TEXT)) {
@@ -109,6 +119,8 @@ public final class LineFormat {
     String id = idField == null ? rowId : id(value, idField, place);
     if (id != null && options.has(Option.ROW_IDS)) {
       id = numbering.apply(id);
+    } else if (id != null && idField != null && options.has(Option.LINES)) {
+      id = ownId.apply(id, idFields(value, idField));
     }
     Key key = key(value, place);
     String payload = "\"json\":" + json;
@@ -209,7 +221,7 @@ public final class LineFormat {
   }
 
   private @Nullable Problem warning(String place, Object value) {
-    if (value instanceof List && !options.has(Option.ELEMENTS, Option.RECORDS)) {
+    if (value instanceof List && !elements) {
       return Problem.at(
               place,
               "the whole array becomes one entry; for an entry for each element, add --elements")
@@ -223,10 +235,13 @@ public final class LineFormat {
         : null;
   }
 
+  private List<String> idFields(Object value, String fields) {
+    return find(value, fields) == null ? List.of(fields.split(",", -1)) : List.of(fields);
+  }
+
   private String id(Object value, String fields, String place) {
     StringJoiner id = new StringJoiner("/");
-    for (String field :
-        find(value, fields) == null ? fields.split(",", -1) : new String[] {fields}) {
+    for (String field : idFields(value, fields)) {
       Object part = fieldIn(value, Option.ID_FIELD, field, place);
       id.add(part instanceof Numeral ? plain(part.toString()) : part.toString());
     }
@@ -247,7 +262,7 @@ public final class LineFormat {
     }
     try {
       return table == null || whole.startsWith("{")
-          ? line("", whole, Set.of(), false, id -> id).hashed()
+          ? line("", whole, Set.of(), false, id -> id, (id, fields) -> id).hashed()
           : "";
     } catch (LoadException e) {
       return "";
@@ -274,7 +289,7 @@ public final class LineFormat {
 
   private Problem notJson(String place, String line) {
     String start = "got %s, want one JSON value ".formatted(JsonText.cut(line));
-    if (options.has(Option.ELEMENTS, Option.RECORDS)) {
+    if (elements && !options.has(Option.CLOUDEVENTS)) {
       return Problem.at(place, start + "(check quotes and commas; NaN and Infinity are not JSON)");
     }
     if (options.has(Option.CLOUDEVENTS)) {

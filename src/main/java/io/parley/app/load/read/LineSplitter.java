@@ -16,7 +16,8 @@ final class LineSplitter implements Splitter {
 
   @Override
   public @Nullable String next() throws IOException {
-    while (!text.hasEnded()) {
+    // A look ahead may have met the end already, which can be a fault of gzip.
+    while (number == 0 || !text.hasEnded()) {
       String line = nextOrBlank();
       if (!line.isBlank()) {
         return line;

@@ -22,6 +22,10 @@ final class SeenIds {
     long hash = HashTable.hash(id);
     long count = seen.get(hash) + 1;
     seen.put(hash, count);
+    return numbered(id, count);
+  }
+
+  static String numbered(String id, long count) {
     // An id that ends as a numbered one does must not be taken for it.
     return count == 1 && !id.matches("(?s).*#[0-9]+") ? id : id + "#" + count;
   }

@@ -133,7 +133,7 @@ final class TextReader {
 
   /** The same before anything was read, which it leaves unread. */
   String peek() throws IOException {
-    return fill() ? beginning() : "";
+    return limit > 0 || (!hasEnded() && fill()) ? beginning() : "";
   }
 
   boolean hasEnded() {

@@ -3,6 +3,7 @@ package io.parley.app.load.table;
 import io.parley.app.load.option.JsonText;
 import io.parley.app.load.option.Problem;
 import java.io.IOException;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -46,15 +47,17 @@ public final class CsvRecords {
             pass.live() && options.separator() != null && options.locatesHeader()
                 ? 1
                 : SAMPLE_LINES),
+        new BitSet(),
         options,
         pass);
   }
 
   public CsvRecords(Workbook book, TableOptions options, Pass pass) throws IOException {
-    this(new SheetSample(book.rows(), options, SAMPLE_LINES), options, pass);
+    this(new SheetSample(book.rows(), options, SAMPLE_LINES), book.hiddenLines(), options, pass);
   }
 
-  private CsvRecords(Sample sample, TableOptions options, Pass pass) throws IOException {
+  private CsvRecords(Sample sample, BitSet hidden, TableOptions options, Pass pass)
+      throws IOException {
     Consumer<Problem> warnings = pass.warnings();
     Layout layout = Layout.of(sample, options, warnings);
     rows = sample.reader(layout.line(), layout.separator());
@@ -78,9 +81,12 @@ public final class CsvRecords {
       return;
     }
     if (pass.cautious()) {
-      tryOut(new Table(header, layout.separator(), options, first, warning -> {}), first, options);
+      tryOut(
+          new Table(header, layout.separator(), options, first, hidden, warning -> {}),
+          first,
+          options);
     }
-    table = new Table(header, layout.separator(), options, first, warnings);
+    table = new Table(header, layout.separator(), options, first, hidden, warnings);
   }
 
   /** An early fault often means that the whole table is misread, so no record may precede it. */

@@ -53,6 +53,10 @@ final class FillDown {
     above = kept;
   }
 
+  boolean isUsed() {
+    return !columns.isEmpty();
+  }
+
   boolean fills(String column) {
     return columns.contains(column);
   }

@@ -4,11 +4,14 @@ import io.parley.app.load.option.JsonText;
 import io.parley.app.load.option.LoadException;
 import io.parley.app.load.option.Option;
 import io.parley.app.load.option.Problem;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The names of the columns, and the shape that they ask of a record. */
@@ -17,6 +20,7 @@ final class Header {
       "Change the header, or give all names with --columns and --header-line ";
 
   final Set<String> leftOut = new HashSet<>();
+  private final List<Problem> renamed = new ArrayList<>();
   private final Row names;
   private final Row kept;
   private final @Nullable Row written;
@@ -31,10 +35,12 @@ final class Header {
   Header(@Nullable Row written, char separator, TableOptions options, List<Row> sample) {
     List<String> given =
         written == null || !options.columns.isEmpty() ? options.columns : written.cells();
+    List<String> stripped =
+        given.stream().map(name -> name.replaceAll("^[\\h\\s]+|[\\h\\s]+$", "")).toList();
     this.names =
         new Row(
             written == null ? 1 : written.line(),
-            given.stream().map(name -> name.replaceAll("^[\\h\\s]+|[\\h\\s]+$", "")).toList(),
+            options.columns.isEmpty() ? numbered(stripped) : stripped,
             written != null && written.unterminated());
     this.written = written;
     this.separator = separator;
@@ -59,6 +65,21 @@ final class Header {
         leftOut.addAll(found);
       }
     }
+    for (int column = 0; column < stripped.size(); column++) {
+      String name = names.cell(column);
+      if (leftOut.contains(stripped.get(column))) {
+        // Either column of that name may be the one that must not be stored.
+        leftOut.add(name);
+      } else if (!name.equals(stripped.get(column)) && !leftOut.contains(name)) {
+        renamed.add(
+            names
+                .problem(
+                    "the name %s is repeated, so column %s is named %s"
+                        .formatted(
+                            JsonText.shown(stripped.get(column)), column + 1, JsonText.shown(name)))
+                .in(name));
+      }
+    }
     this.kept =
         new Row(
             names.line(),
@@ -76,6 +97,29 @@ final class Header {
                 .formatted(JsonText.shown(name), RENAME + names.line()));
       }
     }
+  }
+
+  /** Gives a repeated name the first free number from 2 on. Stored entries depend on it. */
+  private static List<String> numbered(List<String> names) {
+    Set<String> used = new HashSet<>();
+    names.forEach(name -> used.add(ColumnNames.folded(name)));
+    Map<String, Integer> numbers = new HashMap<>();
+    List<String> distinct = new ArrayList<>();
+    for (String name : names) {
+      String free = name;
+      if (!name.isBlank() && numbers.putIfAbsent(name, 1) != null) {
+        do {
+          free = name + " " + numbers.merge(name, 1, Integer::sum);
+        } while (!used.add(ColumnNames.folded(free)));
+      }
+      distinct.add(free);
+    }
+    return distinct;
+  }
+
+  /** Tells which columns were renamed. */
+  void warn(Consumer<Problem> warnings) {
+    renamed.forEach(warnings);
   }
 
   /** Its names, with an empty one for each column that must stay empty. */

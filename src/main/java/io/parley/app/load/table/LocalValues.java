@@ -57,7 +57,13 @@ public final class LocalValues {
 
   private static final Pattern WORDY_DATE =
       Pattern.compile(
-          "(?:\\d\\d?\\.?[\\h-](?:de )?|(?=\\S+ \\d\\d?, \\d{4}))([\\p{L}\\p{M}]{3,})\\.?[\\h-](?:de |\\d\\d?, )?\\d{2,4}(?:,?\\h\\d.*)?");
+          "(?:\\d\\d?\\.?[\\h-](?:de )?|(?=\\S+ \\d\\d?, \\d{4}))([\\p{L}\\p{M}]{3,})\\.?[\\h-](?:de |\\d\\d?, )?\\d{2,4}(?:,?\\h(?:\\D{1,8}\\h)?\\d.*)?");
+
+  /** A time at a cell's end, with the words around it, as in "às 09:15 hs." or "9h15". */
+  private static final Pattern WORDY_TIME =
+      Pattern.compile(
+          "(?i)(?<=\\d)([^\\d'=:]{1,10})\\d\\d?([:h])\\d\\d(:\\d\\d)?( ?[AP]M)?( ?(?:h|hs|hrs?|horas?|uhr|uur)\\.?)?$");
+
   private static final String COMPACT = "yyyyMMddHHmmss";
 
   /** The patterns that are offered for a date, if they can read it. */
@@ -77,6 +83,7 @@ public final class LocalValues {
           "d MMM yyyy",
           "d. MMM yyyy",
           "d 'de' MMM 'de' yyyy",
+          "d 'de' MMM yyyy",
           "d-MMM-yyyy",
           "d-MMM-yy",
           "MMM d, yyyy");
@@ -309,7 +316,7 @@ public final class LocalValues {
 
   /** Includes other languages. Release 1.0.0 loaded those as text, so they stop no load. */
   static boolean isAnyDate(String cell) {
-    var wordy = WORDY_DATE.matcher(cell);
+    var wordy = WORDY_DATE.matcher(cell.replace('\u00a0', ' ').replace('\u202f', ' '));
     return isDate(cell) || (wordy.matches() && !MonthNames.meanings(wordy.group(1)).isEmpty());
   }
 
@@ -319,13 +326,34 @@ public final class LocalValues {
             .formatted(column.name, JsonText.shown(row.cell(column.index)), advice));
   }
 
+  /** A pattern with the cell's own words, which are no zone's name, and then the usual ones. */
+  private static List<String> timesOf(String cell) {
+    var time = WORDY_TIME.matcher(cell.replaceAll("\\h", " "));
+    if (!time.find()) {
+      return TIMES;
+    }
+    String own =
+        literal(time.group(1))
+            + (time.group(4) == null ? "H" : "h")
+            + literal(time.group(2))
+            + (time.group(3) == null ? "mm" : "mm:ss")
+            + Objects.toString(time.group(4), "").replaceFirst("\\S+", "a")
+            + literal(Objects.toString(time.group(5), ""));
+    return Stream.concat(Stream.of(own), TIMES.stream()).toList();
+  }
+
+  private static String literal(String text) {
+    return text.replaceAll("[^ ,:]+", "'$0'");
+  }
+
   /** The patterns that read this cell and the sample's dates, each with a label. */
   private Map<String, String> patternsOf(Column column, String cell) {
     List<String> others =
         sample.stream().map(row -> row.cell(column.index)).filter(LocalValues::isAnyDate).toList();
+    List<String> times = timesOf(cell);
     Map<String, String> fitting = new LinkedHashMap<>();
     for (String date : DATES) {
-      for (String time : TIMES) {
+      for (String time : times) {
         // Any zone will do, since the user is asked for it once the pattern is known.
         DatePattern pattern = new DatePattern(date + time, new ZoneNames("UTC"));
         if (pattern.reads(cell) && others.stream().allMatch(pattern::reads)) {

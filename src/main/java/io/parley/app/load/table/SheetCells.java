@@ -2,6 +2,7 @@ package io.parley.app.load.table;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.math.RoundingMode;
 import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
@@ -28,6 +29,17 @@ final class SheetCells {
 
   /** How xlsx writes a character that XML cannot hold. */
   private static final Pattern ESCAPE = Pattern.compile("_x([0-9A-Fa-f]{4})_");
+
+  private static final BigDecimal MILLIS_PER_DAY = BigDecimal.valueOf(86_400_000);
+
+  /** The day after 31 December 9999. */
+  private static final int END_OF_DAYS = 2_958_466;
+
+  /** A cell that shows only a time is a sum of hours below this, and has a date from here on. */
+  private static final int FIRST_DATE = 1000;
+
+  /** Whether to spell durations as releases up to 1.1.0 did, to recognise what they have loaded. */
+  boolean misreadsDurations;
 
   private final List<String> strings = new ArrayList<>();
   private final List<String> formats = new ArrayList<>();
@@ -96,11 +108,14 @@ final class SheetCells {
 
   /** The type, the style and the value are as the file has them. */
   Cell cell(String type, String style, String value, Cell.Role role) {
-    int index = style.isEmpty() ? formats.size() : Integer.parseInt(style);
-    String format = index < formats.size() ? formats.get(index) : "";
+    String format = formatOf(style);
     return switch (value.isEmpty() ? "str" : type) {
       case "", "n" -> {
-        String text = spelled(new BigDecimal(value.strip()), format);
+        BigDecimal number = new BigDecimal(value.strip());
+        String text =
+            !misreadsDurations && isDuration(number, format)
+                ? duration(number)
+                : spelled(number, format);
         yield new Cell(
             text, DATE.matcher(text).lookingAt() ? Cell.Type.DATE : Cell.Type.NUMBER, role);
       }
@@ -110,6 +125,42 @@ final class SheetCells {
       case "s" -> new Cell(text(strings.get(Integer.parseInt(value))), Cell.Type.TEXT, role);
       default -> new Cell(text(value), Cell.Type.TEXT, role);
     };
+  }
+
+  private String formatOf(String style) {
+    int index = style.isEmpty() ? formats.size() : Integer.parseInt(style);
+    return index < formats.size() ? formats.get(index) : "";
+  }
+
+  /** Whether {@link #misreadsDurations} makes a difference for a number with this style. */
+  boolean wasMisread(String style, String value) {
+    String format = formatOf(style);
+    if (!showsOnlyTime(format)) {
+      return false;
+    }
+    BigDecimal number = new BigDecimal(value.strip());
+    return isDuration(number, format) && !duration(number).equals(spelled(number, format));
+  }
+
+  /** Brackets mark elapsed time, as in [h]:mm or [mm]. */
+  private static boolean showsOnlyTime(String format) {
+    return (format.contains("[") || format.contains("h") || format.contains("s"))
+        && !format.contains("y")
+        && !format.contains("d");
+  }
+
+  /** A time of day is spelled as the duration since midnight. */
+  private static boolean isDuration(BigDecimal number, String format) {
+    return showsOnlyTime(format)
+        && Math.abs(number.doubleValue()) < (format.contains("[") ? END_OF_DAYS : FIRST_DATE);
+  }
+
+  /** It depends on no calendar, and its hours may exceed a day. */
+  private static String duration(BigDecimal days) {
+    long millis = days.multiply(MILLIS_PER_DAY).setScale(0, RoundingMode.HALF_UP).longValue();
+    Duration length = Duration.ofMillis(Math.abs(millis));
+    return String.format(Locale.ROOT, "%s%02d", millis < 0 ? "-" : "", length.toHours())
+        + DateTimeFormatter.ISO_LOCAL_TIME.format(LocalTime.MIDNIGHT.plus(length)).substring(2);
   }
 
   private static String text(String value) {
@@ -133,10 +184,10 @@ final class SheetCells {
     boolean hasTime = format.contains("h") || format.contains("s");
     boolean hasDate =
         format.contains("y") || format.contains("d") || (format.contains("m") && !hasTime);
-    if ((hasDate || hasTime) && number.signum() >= 0 && number.doubleValue() < 2_958_466) {
+    if ((hasDate || hasTime) && number.signum() >= 0 && number.doubleValue() < END_OF_DAYS) {
       LocalDateTime time = days.time(number);
       if (!hasDate && (format.contains("[") || number.longValue() < 2)) {
-        // It is a time of day, or a duration, whose hours may exceed a day.
+        // Only the earlier reading comes here. It loses a day after the false 29 February 1900.
         long hours = Duration.between(days.time(BigDecimal.ZERO), time).toHours();
         return String.format(Locale.ROOT, "%02d", hours)
             + DateTimeFormatter.ISO_LOCAL_TIME.format(time).substring(2);

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import javax.xml.stream.XMLStreamException;
 import org.jspecify.annotations.Nullable;
@@ -32,21 +33,57 @@ final class SheetRows implements Sample.Rows {
   private static final Pattern STATISTIC =
       Pattern.compile("(SUM|AVERAGE|COUNT|MIN|MAX|MEDIAN)\\w*\\([^()]*#:#[^()]*\\)");
 
+  private static final Set<String> HIDDEN = Set.of("1", "true");
+
+  /** The heights with which some programs hide a row. */
+  private static final Set<String> FLAT = Set.of("0", "0.0");
+
+  /** The format has no more rows. */
+  private static final int MAX_LINE = 1 << 20;
+
   /** A range of merged cells. Columns count from 0. */
   record Merge(int top, int bottom, int left, int right) {}
 
-  /** {@code computed} has the columns in which a formula has a result other than 0. */
-  record Survey(List<Merge> merges, BitSet computed, boolean recalculates) {
-    static final Survey NONE = new Survey(List.of(), new BitSet(), false);
+  /**
+   * What a first pass over the sheet has found.
+   *
+   * @param computed the columns in which a formula has a result other than 0
+   * @param hidden the lines that have a value and are not shown
+   * @param misread the columns with a duration that releases up to 1.1.0 misread
+   */
+  record Survey(
+      List<Merge> merges, BitSet computed, boolean recalculates, BitSet hidden, BitSet misread) {
+    static final Survey NONE =
+        new Survey(List.of(), new BitSet(), false, new BitSet(), new BitSet());
 
-    static Survey of(XmlPart xml, boolean recalculates) throws XMLStreamException {
-      Survey survey = new Survey(new ArrayList<>(), new BitSet(), recalculates);
+    static Survey of(XmlPart xml, boolean recalculates, SheetCells spelling)
+        throws XMLStreamException {
+      Survey survey =
+          new Survey(new ArrayList<>(), new BitSet(), recalculates, new BitSet(), new BitSet());
+      int line = 0;
       int column = -1;
+      boolean hidden = false;
+      String numberStyle = "";
       for (boolean formula = false; xml.nextIn("worksheet"); formula = xml.is("f")) {
-        if (xml.is("row") || xml.is("c")) {
-          column = xml.is("row") ? -1 : column(xml.attribute("r"), column + 1);
-        } else if (formula && xml.is("v") && !isPlaceholder(xml.text())) {
-          survey.computed.set(column);
+        if (xml.is("row")) {
+          line = xml.attribute("r").isEmpty() ? line + 1 : Integer.parseInt(xml.attribute("r"));
+          column = -1;
+          hidden = HIDDEN.contains(xml.attribute("hidden")) || FLAT.contains(xml.attribute("ht"));
+        } else if (xml.is("c")) {
+          column = column(xml.attribute("r"), column + 1);
+          String type = xml.attribute("t");
+          numberStyle = type.isEmpty() || type.equals("n") ? xml.attribute("s") : "";
+        } else if (xml.is("v") || xml.is("is")) {
+          String value = xml.is("v") ? xml.text() : xml.richText();
+          if (formula && xml.is("v") && !isPlaceholder(value)) {
+            survey.computed.set(column);
+          }
+          if (hidden && !value.isBlank() && line <= MAX_LINE) {
+            survey.hidden.set(line);
+          }
+          if (!value.isEmpty() && spelling.wasMisread(numberStyle, value)) {
+            survey.misread.set(column);
+          }
         } else if (xml.is("mergeCell") && xml.attribute("ref").matches("\\w+\\d:\\w+\\d")) {
           String[] ends = xml.attribute("ref").split(":", -1);
           survey.merges.add(

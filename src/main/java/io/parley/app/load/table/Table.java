@@ -4,6 +4,7 @@ import io.parley.app.load.option.JsonText;
 import io.parley.app.load.option.Option;
 import io.parley.app.load.option.Problem;
 import io.parley.app.load.option.Questions;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,6 +19,7 @@ final class Table {
   private final LocalValues localValues;
   private final FillDown fillDown;
   private final TypedCells cells;
+  private final HiddenRows hidden;
   private final Consumer<Problem> warnings;
 
   /** The line of a total above the records, or 0. */
@@ -28,8 +30,11 @@ final class Table {
       char separator,
       TableOptions options,
       List<Row> sample,
+      BitSet hiddenLines,
       Consumer<Problem> warnings) {
     this.header = header;
+    header.warn(warnings);
+    this.hidden = new HiddenRows(hiddenLines, options.given, warnings);
     this.summaryRows = options.given.text(Option.SUMMARY_ROWS);
     this.summaries = new SummaryRows(header.names(), options.legacy);
     this.localValues =
@@ -53,6 +58,15 @@ final class Table {
       warnings.accept(
           Problem.of(
               row.line(), "line %s repeats the header, and is skipped".formatted(row.line())));
+      return null;
+    }
+    if (row.width() > 0 && hidden.skips(row)) {
+      // A total below still includes the row, and an empty cell below may stand for its value.
+      if (!summaries.test(row) && header.names().covers(row) && fillDown.isUsed()) {
+        Map<String, String> record = header.record(row);
+        cells.apply(row, record, fillDown);
+        fillDown.apply(record);
+      }
       return null;
     }
     // A record whose formulas have no results may look like a note.

@@ -11,6 +11,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -63,6 +64,7 @@ public final class Workbook implements Closeable {
         }
       }
       this.cells = new SheetCells(from1904);
+      cells.misreadsDurations = legacy;
       String strings = parts.getOrDefault("sharedStrings", "/xl/sharedStrings.xml");
       if (find(strings).isPresent()) {
         cells.readStrings(open(strings));
@@ -71,7 +73,9 @@ public final class Workbook implements Closeable {
       this.misreadFormats = find(styles).isPresent() && cells.readStyles(open(styles), legacy);
       this.sheet = choose(sheetName, sheets);
       this.survey =
-          legacy ? SheetRows.Survey.NONE : SheetRows.Survey.of(open(sheet.part), recalculates);
+          legacy
+              ? SheetRows.Survey.NONE
+              : SheetRows.Survey.of(open(sheet.part), recalculates, cells);
     } catch (IOException | XMLStreamException | RuntimeException e) {
       zip.close();
       throw e instanceof LoadException known ? known : unreadable(e);
@@ -197,6 +201,24 @@ public final class Workbook implements Closeable {
   public boolean mayDifferFromLegacy() {
     return misreadFormats
         || survey.merges().stream().anyMatch(merge -> merge.bottom() > merge.top());
+  }
+
+  /** Whether releases up to 1.1.0 read another value from one of its durations. */
+  public boolean hasMisreadDurations() {
+    return !survey.misread().isEmpty();
+  }
+
+  /** From now on, reads durations as those releases did. */
+  public void misreadDurations() {
+    cells.misreadsDurations = true;
+  }
+
+  public boolean hasHiddenRows() {
+    return !survey.hidden().isEmpty();
+  }
+
+  BitSet hiddenLines() {
+    return survey.hidden();
   }
 
   /** Null unless a sheet with only notes was passed over. */

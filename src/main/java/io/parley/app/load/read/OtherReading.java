@@ -1,0 +1,88 @@
+package io.parley.app.load.read;
+
+import io.parley.app.load.option.LoadException;
+import io.parley.app.load.option.LoadOptions;
+import io.parley.app.load.option.Option;
+import io.parley.app.load.table.Workbook;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Another way in which a file may have been loaded, and which gives its rows other identities.
+ *
+ * @param oldDurations whether durations are read as they were up to release 1.1.0
+ * @param cause what to say of a row that the stream has in this reading
+ */
+public record OtherReading(LoadOptions options, boolean oldDurations, String cause) {
+  /** The readings that fit this file. Most files have none. */
+  public static List<OtherReading> of(Input input) throws IOException {
+    List<OtherReading> all = new ArrayList<>();
+    LoadOptions options = input.options();
+    Workbook book = input.workbook();
+    if (book != null && book.hasMisreadDurations()) {
+      all.add(
+          new OtherReading(
+              options.with(Option.HIDDEN_ROWS, null),
+              true,
+              "this row was loaded in another form, because releases up to 1.1.0 misread its duration"));
+    }
+    // A row's id does not depend on which other rows are loaded.
+    if (book != null && book.hasHiddenRows() && !options.hasIds()) {
+      boolean skips = "skip".equals(options.text(Option.HIDDEN_ROWS));
+      all.add(
+          new OtherReading(
+              options.with(Option.HIDDEN_ROWS, skips ? "keep" : "skip"),
+              false,
+              "the file was loaded %s its hidden rows".formatted(skips ? "with" : "without")));
+    }
+    if (options.has(Option.LINES)) {
+      LoadOptions whole = without(options, Option.LINES, Option.FILL_DOWN);
+      // A key or an id that names a member of the lines cannot have served that load.
+      LoadOptions keyless = without(whole, Option.KEY_FIELD, Option.MISSING_KEY, Option.PLAIN_KEYS);
+      Stream.of(whole, keyless, without(keyless, Option.ID_FIELD, Option.ROW_IDS, Option.REPLACE))
+          .distinct()
+          .forEach(
+              one -> all.add(new OtherReading(one, false, "this record was loaded as one entry")));
+    } else if (!input.format().isTable() && !options.has(Option.ID_FIELD)) {
+      for (String path : arraysOfFirstRecord(input)) {
+        all.add(
+            new OtherReading(
+                options.with(Option.LINES, path),
+                false,
+                "this record was loaded with an entry for each of its lines"));
+      }
+    }
+    String records = options.text(Option.RECORDS);
+    if (records != null) {
+      for (String path : Wrapper.overlapping(input.start(), records)) {
+        all.add(
+            new OtherReading(
+                options.with(Option.RECORDS, path),
+                false,
+                "this record was loaded with the records in " + path));
+      }
+    }
+    return all;
+  }
+
+  private static LoadOptions without(LoadOptions options, Option... removed) {
+    LoadOptions rest = options;
+    for (Option option : removed) {
+      rest = rest.with(option, null);
+    }
+    return rest;
+  }
+
+  private static List<String> arraysOfFirstRecord(Input input) throws IOException {
+    input.rewind();
+    try {
+      Line first = input.next();
+      return first == null ? List.of() : OrderSplitter.arrays(first.fields());
+    } catch (LoadException e) {
+      // The load itself reports the fault.
+      return List.of();
+    }
+  }
+}
