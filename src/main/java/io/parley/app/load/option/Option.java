@@ -8,6 +8,7 @@ public enum Option {
   TEXT(Type.FLAG),
   ELEMENTS(Type.FLAG),
   RECORDS(Type.TEXT),
+  LINES(Type.TEXT),
   CLOUDEVENTS(Type.FLAG),
   ENCODING(Type.TEXT),
   KEY(Type.TEXT),
@@ -22,7 +23,11 @@ public enum Option {
   REPLACE(Type.FLAG),
   SUPERSEDE(Type.TEXT),
   RELOAD(Type.FLAG),
+  FORCE(Type.FLAG),
+  UNMATCHED_ROWS(Type.TEXT),
   REMOVED_ROWS(Type.TEXT),
+  OVERLAP(Type.TEXT),
+  MISSING(Type.TEXT),
   REASON(Type.TEXT),
   GROWING(Type.FLAG),
   BATCH(Type.NUMBER),
@@ -42,6 +47,7 @@ public enum Option {
   FILL_DOWN(Type.LIST),
   FILL_WITHIN(Type.TEXT),
   SHORT_ROWS(Type.FLAG),
+  HIDDEN_ROWS(Type.TEXT),
   SUMMARY_ROWS(Type.TEXT);
 
   enum Type {
