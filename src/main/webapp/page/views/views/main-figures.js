@@ -10,6 +10,7 @@ import {el} from '../../dom.js';
 import {badge} from '../../ui.js';
 import {messageOf} from '../../view.js';
 import {figure, headOf, numericValues} from './figures.js';
+import {labelOf} from './labels.js';
 import {readSoFar} from './requests.js';
 
 /** @import {View} from '../../view.js' */
@@ -124,5 +125,5 @@ function cell(status, outcome) {
     return '–';
   }
   const shown = outcome?.remarks ? [markOf(outcome.remarks), ' ', el('strong', {}, figure(outcome.exact, how))] : outcome ? badge('neutral', 'Unavailable', outcome.problem) : '…';
-  return [el('div', {}, shown), el('small', {}, headOf(name, how))];
+  return [el('div', {}, shown), el('small', {}, headOf(labelOf(status.definition, name), how))];
 }

@@ -21,6 +21,8 @@ final class Choices {
           Option.NEW_FILE,
           Option.OVERLAP,
           Option.MISSING,
+          Option.UNMATCHED_ROWS,
+          Option.FORCE,
           Option.SOURCE,
           Option.UNCHECKED);
 
