@@ -175,7 +175,8 @@ class PageCustomerIT extends ApiTest {
     page.find("[name=keys]").sendKeys("acme\nbolt\nacne\n\t");
     page.see(".link-preview", "no entry with the key \"acne\"");
     page.browser().switchTo().frame(page.find("iframe"));
-    page.seeMatch("body", "(?!.*Entries)Northwind.*Your orders.*For Acme Ltd.*January 2020.*107.00 EUR.*");
+    page.seeMatch(
+        "body", "(?!.*Entries)Northwind.*Your orders.*For Acme Ltd.*January 2020.*107.00 EUR.*");
     page.browser().switchTo().defaultContent();
     page.press("dialog", "Create");
     String url = page.text(keyed("/link"));

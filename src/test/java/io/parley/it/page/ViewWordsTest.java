@@ -7,17 +7,20 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.parley.app.view.FormulaWarnings;
 import io.parley.app.view.TimeRules;
 import io.parley.app.view.ViewDefinition;
+import io.parley.it.Tier;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The labels, units and marks with which the owner and the customer see a view's figures. */
 @NullMarked
+@Tag(Tier.FULL)
 class ViewWordsTest {
   private static final String FIGURES = keyed("/figures");
   private static final String STATE = keyed("/state");
@@ -33,7 +36,9 @@ class ViewWordsTest {
 
   ViewWordsTest() throws IOException {
     // Only the WAR has the chart library.
-    respond("uPlot.esm.js", "export default class { setSize() {} setData() {} destroy() {} cursor = {} }");
+    respond(
+        "uPlot.esm.js",
+        "export default class { setSize() {} setData() {} destroy() {} cursor = {} }");
     respond("v1", "{'node':'n1','playground':[],'caller':{'roles':['parley-reader']}}");
     respond("totals", TOTALS.formatted(false));
     view("ready");
@@ -83,8 +88,17 @@ class ViewWordsTest {
         """;
     assertEquals(
         List.of(
-            "6:30 h", "-1:30:15 h", "0:00:00.25 h", "1,720:00 h", "0:01 h", "33.60 USD", "0.125 USD",
-            "1,200 JPY", "7.00 €", "13 cup", "007 seconds"),
+            "6:30 h",
+            "-1:30:15 h",
+            "0:00:00.25 h",
+            "1,720:00 h",
+            "0:01 h",
+            "33.60 USD",
+            "0.125 USD",
+            "1,200 JPY",
+            "7.00 €",
+            "13 cup",
+            "007 seconds"),
         evaluate(
             "figures",
             "JSON.parse(given).map(([exact, how]) => it.withUnit(it.rounded(exact, how), how))",
@@ -115,7 +129,10 @@ class ViewWordsTest {
 
   @Test
   void aLinkCarriesItsTitleAndLabelsInItsAddress() {
-    respond("tokens", "{'id':'1','token':'any','expires':'2099-01-01T00:00:00Z','url':'%s','warnings':['it shows (amount, cups, value)'],'warningCodes':['link-shows-values']}".formatted(address("page/customer.html#token=any")));
+    respond(
+        "tokens",
+        "{'id':'1','token':'any','expires':'2099-01-01T00:00:00Z','url':'%s','warnings':['it shows (amount, cups, value)'],'warningCodes':['link-shows-values']}"
+            .formatted(address("page/customer.html#token=any")));
     logIn("&key=acme");
     page.press("Create link");
     page.fill("dialog", "Page title", "Часы & деньги");
@@ -123,8 +140,12 @@ class ViewWordsTest {
     String url = page.text(keyed("/link"));
     page.see("It shows (Сумма, cups, Категория).");
 
-    respond("v1", "{'caller':{'scope':{'views':['export_1'],'keys':['acme'],'sites':['a'],'shows':'totals','expires':'2099-01-01T00:00:00Z'}}}");
-    respond("export_1", "{'definition':{'zone':'UTC','fields':{'value':'value'},'values':{'amount':{'sum':'amount','unit':'USD'},'Duration':{'sum':'Duration','unit':'seconds'}}}}");
+    respond(
+        "v1",
+        "{'caller':{'scope':{'views':['export_1'],'keys':['acme'],'sites':['a'],'shows':'totals','expires':'2099-01-01T00:00:00Z'}}}");
+    respond(
+        "export_1",
+        "{'definition':{'zone':'UTC','fields':{'value':'value'},'values':{'amount':{'sum':'amount','unit':'USD'},'Duration':{'sum':'Duration','unit':'seconds'}}}}");
     page.browser().get(url);
     page.seeMatch(FIGURES, "Сумма\\s+33.60 USD\\s+Duration\\s+6:30 h\\s*");
     page.browser().navigate().refresh();
@@ -140,12 +161,19 @@ class ViewWordsTest {
     logIn("&window=all");
     page.seeMatch(FIGURES, ".*33.60 USD\\s+Partial.*6:30 h\\s+Partial.*");
 
-    // The totals stay as they were read, because the node no longer gives any.
-    node.responses.remove("totals");
+    // The node calls the view ready, but refuses whole totals because it is behind.
+    for (String request : node.requests) {
+      for (int i = 0; request.endsWith("&partial=true") && i < 1000; i++) {
+        node.replyOnce(
+            request.replace("&partial=true", ""), 503, "{\"type\":\"urn:parley:problem:behind\"}");
+      }
+    }
     view("ready");
     page.see(STATE, "Updating");
     page.see(FIGURES, "Partial");
 
+    node.reset();
+    view("ready");
     respond("totals", TOTALS.formatted(false));
     page.see(STATE, "Ready");
     assertFalse(page.text("main").contains("Partial"));
