@@ -927,6 +927,8 @@
               <includeArtifactIds>uplot,marked</includeArtifactIds>
               <includes>**/uPlot.esm.js,**/uPlot.min.css,**/marked.esm.js,**/LICENSE*</includes>
               <outputDirectory>${project.build.directory}/webjars</outputDirectory>
+              <!-- The marker of an earlier build does not say where it has unpacked them. -->
+              <overWriteReleases>true</overWriteReleases>
               <silent>true</silent>
             </configuration>
           </execution>
