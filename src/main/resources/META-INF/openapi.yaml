@@ -9417,7 +9417,7 @@ components:
         repeated: {type: integer, format: int64, description: Rows with the id and content of an earlier row}
         erased: {type: integer, format: int64, description: Rows that are left out because their entry was erased}
         voided: {type: integer, format: int64, description: Rows that are left out because their entry was voided}
-        superseded: {type: integer, format: int64, description: Entries of an earlier load that the option `supersede`, `reload` or `missing` voids}
+        superseded: {type: integer, format: int64, description: 'Entries of an earlier load that the option `supersede`, `reload` or `missing` voids'}
         missing: {type: integer, format: int64, description: Rows of the stream's files that this file lacks in the time that it covers}
         missingRows:
           type: array
