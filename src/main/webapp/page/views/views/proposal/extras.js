@@ -10,7 +10,7 @@ import {amountOf, codesOf, currencyName, inUnits, tickedRows} from './answers.js
 import {ranked} from './columns.js';
 import {DURATION, durationText} from './durations.js';
 import {usesAny} from './lines.js';
-import {currencyIn, decimalsOf, hasFractions, isMoney, isQuantity, likeness, unitIn, whyNoSum} from './meanings.js';
+import {currencyIn, decimalsOf, floatsOf, hasFractions, isMoney, isQuantity, likeness, unitIn, whyNoSum} from './meanings.js';
 
 /** @import {Answers} from './answers.js' */
 /** @import {Amount, Column, Sheet} from './columns.js' */
@@ -61,6 +61,12 @@ function currencyOf({currencies, amounts}, column) {
   return best && (fit(best) > 0 || (isOnly && (best.values.length === 1 || !amounts.some(one => CONVERTED.test(one.name))))) ? best : undefined;
 }
 
+/** @type {(column: Amount, sign: Amount) => boolean} whether the rows that the main amount subtracts, such as refunds, look like the others in this column */
+function lacksSign(column, sign) {
+  const [cells, factors] = [column, sign].map(floatsOf);
+  return [1, -1].some(own => [1, -1].every(factor => cells.some((cell, row) => Math.sign(cell) === own && factors[row] === factor)));
+}
+
 /** @type {(sheet: Sheet, orders: Orders) => (answers: Answers) => Extra[]} the most useful first */
 export function extrasAmong(sheet, {repeated, once}) {
   const numeric = sheet.amounts.filter(one => !one.isDuration);
@@ -84,8 +90,9 @@ export function extrasAmong(sheet, {repeated, once}) {
     const main = amountOf(answers);
     const isMainMoney = Boolean(main && (answers.currency || isMoney(main)));
     const isByOrder = usesAny(once, answers);
+    const [unsigned, sign] = answers.amount && 'takesSign' in answers.amount ? answers.operands : [];
     return ordered.flatMap(({column, term, doubt, hasFractions, currency}) => {
-      if (!term || column === answers.amount || (answers.amount && 'takesSign' in answers.amount && column === answers.operands[0])) {
+      if (!term || column === answers.amount || column === unsigned) {
         return [];
       }
       const isPart = isMainMoney && usesAny([column], answers);
@@ -98,7 +105,9 @@ export function extrasAmong(sheet, {repeated, once}) {
       const typed = isOwn && sheet.currencies.length === 0 && /^(\p{Sc}|[A-Z]{3})$/u.test(answers.unit.trim()) && isMainMoney ? answers.unit.trim() : '';
       const unit = column.isDuration ? 'seconds' : (answers.units.get(column) ?? (unitIn(column) || typed));
       const ofOrder = once.includes(column) && !isByOrder ? 'Is for the whole order, and would count for the product of its first line' : undefined;
-      return [{column, amount: isPriced && answers.inCents && !hasFractions ? inUnits(amount) : amount, doubt: doubt || ofOrder || (mixes ? 'May mix currencies' : undefined), currency: byCurrency, unit}];
+      // The sign of a refund holds for its tax, but not for its fee, and the names do not tell which is which.
+      const noSign = sign && lacksSign(column, sign) ? `Has no sign, so rows where ${sign.name} would be added, not subtracted` : undefined;
+      return [{column, amount: isPriced && answers.inCents && !hasFractions ? inUnits(amount) : amount, doubt: doubt || noSign || ofOrder || (mixes ? 'May mix currencies' : undefined), currency: byCurrency, unit}];
     });
   };
 }

@@ -28,6 +28,9 @@ const MONEY = anyWord(
 );
 const QUANTITY = anyWord('qty|quantity|count|number of|units|items|pieces|pcs|orders|visits|clicks|requests|calls|tokens|credits|points|[kmgt]?i?bytes|[kmgt]i?b|kwh|kg|grams|weight|km|miles|distance|hours|minutes|seconds|ms|days|nights|duration|usage amount|menge|anzahl|stunden|quantité|cantidad|quantidade|unidades|количество|数量');
 
+/** No till or meter counts this high, so such a cell is an id even under a name like Payment. */
+const LONG_DIGITS = /^\d{16,}$/;
+
 const CODES = new Set(Intl.supportedValuesOf('currency'));
 
 /** @param {{name: string}} column */
@@ -52,7 +55,7 @@ export const hasFractions = ({numbers}) => numbers.some(number => number?.scale 
 const isWhole = ({numbers}) => numbers.every(number => !number || number.units % 10n ** BigInt(number.scale) === 0n);
 
 /** @param {Amount} amount NaN stands for what is no number */
-const floatsOf = ({numbers}) => numbers.map(number => (number ? Number(number.units) / 10 ** number.scale : NaN));
+export const floatsOf = ({numbers}) => numbers.map(number => (number ? Number(number.units) / 10 ** number.scale : NaN));
 
 /** @type {(column: Amount, other: Amount) => boolean} whether the column changes by the other's amount from row to row, in either order of rows */
 function isBalanceOf(column, other) {
@@ -76,7 +79,7 @@ function looksLikeId(column) {
 export function whyNoSum(column, all) {
   const words = wordsOf(column);
   const isNamed = isMoney(column) || isQuantity(column);
-  if (isId(column) || (!isNamed && isWhole(column) && (LABEL.test(words.split(' ').at(-1) ?? '') || looksLikeId(column))) || /(^| )(at|created|updated)$/.test(words)) {
+  if (isId(column) || column.values.some(text => LONG_DIGITS.test(text.trim())) || (!isNamed && isWhole(column) && (LABEL.test(words.split(' ').at(-1) ?? '') || looksLikeId(column))) || /(^| )(at|created|updated)$/.test(words)) {
     return 'Looks like an id, a code or a date';
   }
   if (LEVEL.test(words) || all.some(other => other !== column && isBalanceOf(column, other))) {
