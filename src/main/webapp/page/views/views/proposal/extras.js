@@ -112,6 +112,12 @@ export function extrasAmong(sheet, {repeated, once}) {
   };
 }
 
+/** @type {(extras: Extra[]) => Extra[]} only the columns of money change places, because the sizes of other units cannot be compared */
+export function largestFirst(extras) {
+  const money = ranked(extras.filter(one => isMoney(one.column)), one => floatsOf(one.amount).reduce((all, cell) => all + Math.abs(cell || 0), 0));
+  return extras.map(one => (isMoney(one.column) && money.shift()) || one);
+}
+
 /** @type {(extra: Extra, answers: Answers) => boolean} */
 export const isTicked = ({column, doubt}, {extras}) => extras.get(column) ?? !doubt;
 

@@ -62,7 +62,8 @@ function isBalanceOf(column, other) {
   const [levels, amounts] = [column, other].map(({numbers}) => floatsOf({...column, numbers: numbers.slice(0, 100)}));
   const steps = levels.slice(1).map((level, i) => Math.abs(level - levels[i]));
   return [0, 1].some(shift => {
-    const fitting = steps.map((step, i) => (step > 0 && Math.abs(step - Math.abs(amounts[i + shift])) < 0.005 ? step : 0)).filter(Boolean);
+    // Among fractions of a cent, any two numbers are less than half a cent apart.
+    const fitting = steps.map((step, i) => (Math.abs(step - Math.abs(amounts[i + shift])) < Math.min(0.005, step / 1000) ? step : 0)).filter(Boolean);
     return new Set(fitting).size >= 3 && 2 * fitting.length > steps.length;
   });
 }

@@ -14,7 +14,7 @@ import {COMBINATIONS, adder, amountOf, canCombine, daysOf, signsOf, tickedRows, 
 import {mostly, ranked, readColumns} from './columns.js';
 import {definitionOf} from './definition.js';
 import {hoursFormula} from './durations.js';
-import {extrasAmong, isTicked, totalOf} from './extras.js';
+import {extrasAmong, isTicked, largestFirst, totalOf} from './extras.js';
 import {linesOf, ordersOf, usesAny} from './lines.js';
 import {hasFractions, isMoney, isQuantity, likeness, unitIn, whyNoSum} from './meanings.js';
 import {timesAmong} from './times.js';
@@ -167,7 +167,11 @@ function ask(tab, head, stream, sheet) {
   }
 
   /** @param {Extra[]} extras */
-  const defined = (extras = extrasFor(answers)) => definitionOf(stream, sheet, answers, extras.filter(one => isTicked(one, answers)), orders);
+  function defined(extras = extrasFor(answers)) {
+    const ticked = extras.filter(one => isTicked(one, answers));
+    const inFileOrder = definitionOf(stream, sheet, answers, ticked, orders);
+    return inFileOrder.leftOut.length > 0 ? definitionOf(stream, sheet, answers, largestFirst(ticked), orders) : inFileOrder;
+  }
 
   function otherTotals() {
     const extras = extrasFor(answers);
