@@ -17,10 +17,17 @@ const SUBJECT = anyWord(
   'sku|stock code|product|item|article|category|project|task|client|merchant|payee|vendor|supplier|counterparty|description|store|shop|country|model|service|channel|billable|' +
     'artikel|produkt|kategorie|projekt|empfänger|produit|catégorie|producto|produto|categoria|categoría|товар|категория|магазин|описание',
 );
+
+/** If the lines of an order differ in such a column, it names their product. */
+const PRODUCT = anyWord('sku|product|item|article|name|title');
+const PERSONAL = /(^| )((first|last|given|family) ?name|surname|e ?mail|\S*phone|address|street|post ?code|postal code|zip|user agent)( \d)?$/;
 const NUMBER_OR_TIME = /^[-+\d.,:/ TZ]+$/;
 
 /** Formulas know only the zones of places, and no offsets or abbreviations. */
 const PLACE = /^(UTC|GMT|.+\/.+)$/i;
+
+/** @param {Column} column */
+const isPersonal = column => PERSONAL.test(wordsOf(column));
 
 /** @param {Column} column 0 if it would give a group for each row */
 function usefulness(column) {
@@ -32,6 +39,9 @@ function usefulness(column) {
     return 0;
   }
   const repeats = values.length > 1 && 2 * values.length <= filled;
+  if (isPersonal(column)) {
+    return repeats ? 0.5 : 0;
+  }
   if (isSubject) {
     return values.length > 1 ? 4 : 1;
   }
@@ -42,11 +52,12 @@ function usefulness(column) {
 export function fieldsOf({columns, currencies, states}, answers, orders) {
   const {unticked, currency, customer, amount} = answers;
   const labels = ranked(columns.filter(usefulness), usefulness);
-  const fewValues = states.filter(one => !one.values.includes(FILLED) && !isId(one) && !mostly(one, text => NUMBER_OR_TIME.test(text)));
+  const products = orders.ofLines.filter(one => PRODUCT.test(wordsOf(one)) && !isPersonal(one) && (usefulness(one) > 0 || !mostly(one, text => NUMBER_OR_TIME.test(text))));
+  const fewValues = states.filter(one => !one.values.includes(FILLED) && !isId(one) && !isPersonal(one) && !mostly(one, text => NUMBER_OR_TIME.test(text)));
   // The whole order would count for the product of one of its lines.
   const ofLines = usesAny([...orders.once, ...orders.repeated], answers) ? orders.ofLines : [];
   const unwanted = [customer, ...ofLines, ...(amount && 'path' in amount ? [amount] : [])].map(one => one?.path);
-  const all = [...unticked.keys(), ...currencies, ...fewValues.slice(0, 2), ...labels].filter(one => !one.isElement && !unwanted.includes(one.path));
+  const all = [...unticked.keys(), ...currencies, ...products, ...fewValues.slice(0, 2), ...labels].filter(one => !one.isElement && !unwanted.includes(one.path));
   const paths = [...new Set(all.map(one => one.path ?? ''))].slice(0, MAX_FIELDS);
   // A customer's page opens with the first field, where a single currency says nothing, and another amount's would mislead.
   return ranked(paths, path => !currencies.some(one => (one !== currency || one.values.length === 1) && one.path === path));

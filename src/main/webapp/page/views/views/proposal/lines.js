@@ -16,6 +16,10 @@ import {anyWord, isId, isQuantity, wordsOf} from './meanings.js';
  */
 
 const ORDER = anyWord('order|orderid|invoice|receipt|transaction|ticket|check|sale|pedido|venda|commande|bestell*|rechnung*|beleg*|заказ*|чек*');
+const ITEMS = anyWord('lines?|items?|products?|articles?|positions?');
+
+/** An order has arrays of these too, and they name no product. */
+const NO_ITEMS = anyWord('tax|taxes|shipping|fees?|discounts?|coupons?|refunds?|payments?|tenders?|modifiers?|meta|metadata');
 
 /** @type {(id: Column) => number[][]} each later line of an order, with the first */
 function laterLines({texts}) {
@@ -50,5 +54,8 @@ export function ordersOf({columns, amounts}, times) {
 /** @type {(amounts: Amount[], answers: Answers) => boolean} whether the main amount is one of these, or adds some of them up */
 export const usesAny = (amounts, {amount, operands}) => amounts.some(one => one === amount || (amount && 'operator' in amount && (amount.operator !== '*' || amount.takesSign) && operands.includes(one)));
 
-/** @type {(sheet: Sheet) => string | undefined} the array of lines that has both amounts and texts, such as a product's name */
-export const linesOf = ({amounts, arraysWithTexts}) => amounts.find(one => one.array && arraysWithTexts.includes(one.array.term))?.array?.name;
+/** @type {(sheet: Sheet) => string | undefined} the array of the products, which has both amounts and texts. A load cannot split an array within an array. */
+export function linesOf({amounts, arraysWithTexts}) {
+  const members = amounts.filter(({array}) => array && arraysWithTexts.includes(array.term) && !array.name.includes('*') && !NO_ITEMS.test(wordsOf(array)));
+  return (members.find(({array}) => array && isQuantity({name: array.member})) ?? members.find(({array}) => array && ITEMS.test(wordsOf(array))))?.array?.name;
+}

@@ -2,6 +2,7 @@
 
 import {path, send} from '../../../client.js';
 import {el} from '../../../dom.js';
+import {OPTIONS} from '../../../load/options.js';
 import {zoneOf} from '../../../statement/time.js';
 import {count, number} from '../../../text.js';
 import {badge, button, checkbox, empty, field, filter, footer, heading, hint, input, keyed, notice, panel, select, toolbar} from '../../../ui.js';
@@ -219,14 +220,14 @@ function ask(tab, head, stream, sheet) {
     const open = Object.entries(given).flatMap(([title, answer]) => (answer === undefined ? [title] : []));
     const scope = sheet.isSample ? `only the latest ${count(keys.texts.length, 'row')}` : `all ${count(keys.texts.length, 'row')}`;
     const zoneInput = input('zone', {value: zone, list: 'zones', onchange: (/** @type {{target: HTMLInputElement}} */ event) => change(answers, {zone: event.target.value.trim()})});
-    const lines = linesOf(sheet);
+    const lines = !orders.id && linesOf(sheet);
     const isNumber = amount && !given.amount?.isDuration;
     const unitInput = input('unit', {value: answers.unit, required: false, maxlength: 16, oninput: (/** @type {{target: HTMLInputElement}} */ event) => change(answers, {unit: event.target.value})});
     const edit = () => (location.hash = addressOf({show: 'editor', name, definition: JSON.stringify(JSON.parse(defined().json))}));
     tab.show(
       head(),
       sheet.isSample && notice('warning', `These totals and values come from a sample: ${scope}. The view will count the whole stream.`),
-      lines && keyed('/lines', notice('info', `This view counts whole rows, so it cannot group by what is in ${lines}. For totals by product, load the file into a new stream with the option “One entry for each line of” set to ${lines}.`)),
+      lines && keyed('/lines', notice('info', `This view counts whole rows, so it cannot group by what is in ${lines}. For totals by product, load the file into a new stream with the option “${OPTIONS.lines.label}” set to ${lines}.`)),
       question('Amount', 'Which column do you want to add up?', amounts, one => choice(withAmount(one), one.name, examples(one.values)), [
         COMBINATIONS.filter(one => (one.takesSign ? numeric.length > 0 && signs.length > 0 : numeric.length > 1)).map(one => [
           choice({amount: one, ...aboutAmount}, one.name, '', it => one === amount && given.amount && figures(total(it))),
