@@ -16,10 +16,22 @@ import {totalAfter} from './totals.js';
 export const isQuestion = ({choices, option = ''}) => choices.length > 0 || option in OPTIONS;
 
 /**
- * It only tells that rows were recognised, which needs no attention.
+ * It only tells that rows were recognised.
  * @param {Problem} warning
  */
-export const isRemark = ({code}) => code === 'overlap-known';
+const isKnown = ({code}) => code === 'overlap-known';
+
+/** @param {Problem} warning */
+const isOnFirstLine = ({message}) => message.includes(': only the first line of a record gets it');
+
+/** @param {Problem} warning */
+const newNameIn = ({message}) => /is a member of both a record and a line\..* is named (.+)$/.exec(message)?.[1];
+
+/**
+ * It tells how the file was read, and is no sign of a wrong total.
+ * @param {Problem} warning
+ */
+export const isRemark = warning => isKnown(warning) || isOnFirstLine(warning) || Boolean(newNameIn(warning));
 
 /** @param {Choice} choice */
 const corrects = ({options}) => Boolean(options.replace || options.supersede || options.reload) || options.missing === 'void';
@@ -56,6 +68,21 @@ function note(tone, title, problem, context, ...more) {
 }
 
 /**
+ * The node warns once for each member that it treats specially when it splits a record into lines, and an order has a dozen of them.
+ * @type {(warnings: Problem[], context: Context) => HTMLElement[]}
+ */
+function linesNote(warnings, {options, change}) {
+  const [once, renamed] = [warnings.filter(isOnFirstLine), warnings.flatMap(one => newNameIn(one) ?? [])];
+  const buttons = once.flatMap(({column, choices}) => choices.map(choice => button(`Give ${column} to each line`, () => change(patched(options, choice.options)))));
+  const content = [
+    once.length > 0 && el('p', {}, `Only the first line of a record gets the record’s own amounts, so that they count once: ${once.map(one => one.column).join(', ')}.`),
+    buttons.length > 0 && el('details', {}, el('summary', {}, 'If one of these is no amount'), el('div', {class: 'load-answers'}, buttons)),
+    renamed.length > 0 && el('p', {}, `Where a record and its line have a member of the same name, the line’s is renamed: ${renamed.join(', ')}.`),
+  ].filter(Boolean);
+  return content.length > 0 ? [keyed('/lines', notice('info', el('div', {class: 'load-note'}, el('strong', {}, 'Each line becomes an entry'), content)))] : [];
+}
+
+/**
  * The first question alone, because its answer often settles the other problems and changes the warnings. Without a question, the
  * faults that stop the load, and the warnings.
  * @type {(report: Report, context: Context) => HTMLElement[]}
@@ -66,8 +93,9 @@ export function notes({problems, warnings}, context) {
     return [note('info', 'Question', question, context, problems.length > 1 && hint(`${count(problems.length - 1, 'more problem')} may remain after this answer.`))];
   }
   return [
-    ...warnings.filter(isRemark).map(({message, text = message}) => hint(context.words.of({message: text}))),
+    ...warnings.filter(isKnown).map(({message, text = message}) => hint(context.words.of({message: text}))),
     ...problems.map(one => note('bad', 'Cannot be loaded', one, context)),
     ...warnings.filter(one => !isRemark(one)).map(one => note('warning', 'Worth a look', one, context)),
+    ...linesNote(warnings, context),
   ];
 }

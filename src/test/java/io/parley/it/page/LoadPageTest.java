@@ -164,6 +164,33 @@ class LoadPageTest {
   }
 
   @Test
+  void theWarningsAboutTheMembersOfLinesAreOneNote() throws IOException {
+    String once =
+        """
+        {'count':1,'column':'%1$s','message':'line 1: %1$s: only the first line of a record gets it',
+         'choices':[{'label':'Give it to each line','options':{'fillDown':['%1$s']}}]}
+        """;
+    String renamed =
+        """
+        {'count':1,'column':'id','choices':[],
+         'message':'id is a member of both a record and a line. The other is named items.id'}
+        """;
+    String total = once.formatted("total");
+    reply("{}", true, "'warnings':[%s,%s,%s]".formatted(total, renamed, once.formatted("floor")));
+    reply("{'fillDown':['floor']}", true, "'warnings':[%s]".formatted(total));
+    open("'parley-writer'");
+
+    page.seeMatch(PLAN + " .notice.info", ".*count once: total, floor\\..*renamed: items.id\\.");
+    page.see(PLAN, "Ready to load into hours.");
+    assertEquals(1, page.browser().findElements(By.cssSelector("main .notice")).size());
+    assertFalse(page.text(PLAN).contains("Give total"));
+    page.click(PLAN + " summary");
+    assertEquals(List.of(), page.accessibilityViolations("main"));
+    page.press("Give floor to each line");
+    page.see(PLAN, "count once: total.");
+  }
+
+  @Test
   void messagesKeepTheirNextStepAndTheFilesOwnText() {
     page.browser().get("http://127.0.0.1:" + node.port() + "/blank.html");
     """
