@@ -305,7 +305,9 @@ class PageIT extends ClusterTest {
         wrong,
         "lock",
         () -> {
-          wrong.client().call("PUT", "/registers/locked", NodeClient.JSON, "{}").expect(503);
+          // A small write needs only H2's redo log until a failure is known.
+          String lines = "{}\n".repeat(512);
+          wrong.client().call("POST", "/log/entries", "application/x-ndjson", lines).expect(503);
           page.see(wrong.name() + " is not ready: the store: ");
           cluster.client(0).append("{\"for\":\"all but one\"}");
           eventually(
