@@ -121,13 +121,10 @@ final class BatchSender {
    */
   void review(Line read, long sequence, Bookmark stored, boolean repeated) {
     Line line = matching.matched(read);
-    queue(
-        new Row(
-            line,
-            event(line, sequence),
-            "",
-            stored,
-            repeated ? Standing.REPEATED : Standing.KNOWN));
+    // The entry of a skipped row is another file's, even if a withdrawn one has the row's id.
+    boolean skipped = line.id() != null && resumption != null && resumption.hasSkipped(sequence);
+    String event = skipped ? "" : event(line, sequence);
+    queue(new Row(line, event, "", stored, repeated ? Standing.REPEATED : Standing.KNOWN));
   }
 
   /** Empty if the line's entry cannot be named. */
@@ -167,6 +164,9 @@ final class BatchSender {
               .filter(row -> !row.event.isEmpty() && row.standing != Standing.REPEATED)
               .toList());
     }
+    if (plan != null) {
+      batch.forEach(plan::review);
+    }
     matching.requireClear(batch);
     if (options.numbersIds() && !options.restores()) {
       shifts.warn(batch);
@@ -189,7 +189,7 @@ final class BatchSender {
       send(batch.subList(0, end), last && end == batch.size());
     }
     if (end < batch.size()) {
-      throw LoadException.refusal(changed(batch.get(end)));
+      throw LoadException.refusal(batch.get(end).changed());
     }
     if (last && unawaited && target.awaitsReplication()) {
       if (options.has(Option.UNCHECKED) || !bookmarks.touch()) {
@@ -202,27 +202,6 @@ final class BatchSender {
   private boolean isUnwanted(Row row) {
     return row.standing == Standing.CHANGED
         && (!corrections.applies(row) || !row.obstacle.isEmpty());
-  }
-
-  private static Problem changed(Row row) {
-    if (!row.obstacle.isEmpty()) {
-      return Problem.at(
-          row.line.place(),
-          "the stream has the id %s with other content. That entry cannot be replaced: %s"
-              .formatted(JsonText.shown(String.valueOf(row.line.id())), row.obstacle));
-    }
-    return Problem.at(
-            row.line.place(),
-            "the stream has the id %s with other content. If this row corrects that entry, add --replace"
-                .formatted(JsonText.shown(String.valueOf(row.line.id()))))
-        .or("Replace the entries of changed rows", Option.REPLACE, true);
-  }
-
-  private static Problem reused(Row row) {
-    return Problem.at(
-        row.line.place(),
-        "an old entry has the id %s with other content, and this row is stored beside it. If the row corrects that entry, first void the new entry and then replace the old one, both with parley correct --entry. Next time, add --replace"
-            .formatted(JsonText.shown(String.valueOf(row.line.id()))));
   }
 
   private void pretend(Row row, HashTable earlier) {
@@ -247,7 +226,7 @@ final class BatchSender {
     if (row.standing == Standing.UNCERTAIN && !corrections.isAvailable()) {
       report.notCompared();
     } else if (isUnwanted(row)) {
-      report.problem(changed(row));
+      report.problem(row.changed());
     } else if (!row.obstacle.isEmpty() && (row.needsAppending() || corrections.applies(row))) {
       report.warning(Problem.at(row.line.place(), row.obstacle));
     }
@@ -288,7 +267,7 @@ final class BatchSender {
           && e.status == 409
           && batch.get(0).differsFromOriginal
           && batch.get(0).needsAppending()) {
-        throw LoadException.refusal(changed(batch.get(0)));
+        throw LoadException.refusal(batch.get(0).changed());
       }
       if (batch.size() == 1) {
         throw e.saying(batch.get(0).line.place() + ": " + e.reason() + advice(batch.get(0), e));
@@ -372,7 +351,7 @@ final class BatchSender {
       } else if (result.getBoolean("duplicate", false) && attempts.get() == 1) {
         rows.get(i).standing = Standing.KNOWN;
       } else if (rows.get(i).differsFromOriginal) {
-        report.warning(reused(rows.get(i)));
+        report.warning(rows.get(i).reused());
         if (resumption != null) {
           resumption.load().reused++;
         }

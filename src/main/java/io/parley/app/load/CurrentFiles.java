@@ -5,6 +5,7 @@ import io.parley.app.load.option.LoadException;
 import io.parley.app.load.option.Problem;
 import jakarta.json.JsonObject;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -14,11 +15,18 @@ import org.jspecify.annotations.Nullable;
 /** Tells which files the entries of a stream belong to. It reads a register only when it must. */
 final class CurrentFiles {
   private final Bookmarks bookmarks;
+  private final List<String> leaving;
   private @Nullable List<Stored> withIds;
   private @Nullable Stored latest;
 
   CurrentFiles(Bookmarks bookmarks) {
+    this(bookmarks, List.of());
+  }
+
+  /** An entry belongs to one of the {@code leaving} sources only if no other file has it. */
+  CurrentFiles(Bookmarks bookmarks, List<String> leaving) {
     this.bookmarks = bookmarks;
+    this.leaving = leaving;
   }
 
   /** Empty for an entry that a pipe or a program has appended. */
@@ -32,12 +40,15 @@ final class CurrentFiles {
       withIds =
           bookmarks
               .all()
-              .filter(one -> one.history().successor() == null && one.bookmark().lines() > 0)
+              .filter(one -> one.history().successor() == null)
+              // An undo rewinds the bookmark of a file with ids, whose other loads still count.
+              .filter(one -> one.bookmark().lines() > 0 || one.history().isCurrent())
               .filter(one -> !"".equals(one.history().ids()))
+              .sorted(Comparator.comparing(one -> leaving.contains(one.source())))
               .toList();
     }
     // A file's entries mostly lie together.
-    if (latest == null || !has(latest, event)) {
+    if (latest == null || leaving.contains(latest.source()) || !has(latest, event)) {
       latest = withIds.stream().filter(one -> has(one, event)).findFirst().orElse(null);
     }
     return Optional.ofNullable(latest);

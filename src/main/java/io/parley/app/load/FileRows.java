@@ -42,6 +42,7 @@ final class FileRows {
   private final Map<String, String> folded = new HashMap<>();
   private final List<String> columns = new ArrayList<>();
   private final List<String> shopColumns = new ArrayList<>();
+  private Map<?, ?> lastLoaded = Map.of();
   private long size;
   private boolean whole = true;
 
@@ -57,8 +58,14 @@ final class FileRows {
           if (compared.test(row) && !line.fields().isEmpty()) {
             idColumns.see(line);
             add(line);
+          } else if (size == 0) {
+            lastLoaded = line.fields();
           }
         });
+    // A file that has grown also covers the time between its old rows and its new ones.
+    if (!time.isEmpty() && time.of(lastLoaded).orElse(Long.MAX_VALUE) < time.from()) {
+      time.see(lastLoaded);
+    }
     zero = sums.zero();
     IdColumns.Proposal proposal = idColumns.propose(Set.of(), null);
     String first = proposal == null ? null : proposal.columns().get(0);

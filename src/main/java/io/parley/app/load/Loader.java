@@ -259,7 +259,8 @@ public final class Loader {
       return null;
     }
     long loaded = found.copied() > 0 ? found.copied() : resumption.start().lines();
-    Plan plan = new Plan(target, input, resumption, loaded, new CurrentFiles(bookmarks), report);
+    CurrentFiles files = new CurrentFiles(bookmarks, resumption.superseding);
+    Plan plan = new Plan(target, input, resumption, loaded, files, report);
     plan.compare(stored, rehearsals, dryRun);
     Problem question = plan.decide(recent());
     if (question != null) {
@@ -274,22 +275,28 @@ public final class Loader {
     return plan;
   }
 
-  /** A file that grows meets nothing new, unless it has met others or they came in between. */
+  /** A file that grows meets nothing new, unless other files have its rows or its time. */
   private boolean mayOverlap(Input input, Recognition.Result found) throws IOException {
     Resumption resumption = found.resumption();
     long loaded = resumption.start().lines();
-    if (found.copied() > 0 || "separate".equals(input.options().text(Option.OVERLAP))) {
+    LoadOptions options = input.options();
+    if ("separate".equals(options.text(Option.OVERLAP))) {
       return false;
     }
-    if (loaded == 0) {
+    if (loaded == 0 || options.supersedes()) {
       return true;
     }
     boolean undisturbed =
-        recent().isLatest(resumption.source())
+        recent().isAlone(resumption.source())
             && resumption.history().live().allMatch(load -> load.skipped.size() == 0);
-    return !undisturbed
-        && !input.options().has(Option.GROWING, Option.SOURCE)
-        && Bookmark.readWhile(input, read -> read.lines() <= loaded).lines() > loaded;
+    if (options.has(Option.GROWING, Option.SOURCE)) {
+      return false;
+    }
+    // Only the plan can compare a row with a corrected entry whose columns have another order.
+    return (options.hasIds() && (options.replaces() || !undisturbed) && !target.isUntouched())
+        || (!undisturbed
+            && found.copied() == 0
+            && Bookmark.readWhile(input, read -> read.lines() <= loaded).lines() > loaded);
   }
 
   /** Whether to ask if the entries of skipped lines still count. A live log would ask forever. */

@@ -93,6 +93,15 @@ final class Overlap {
   /** Rows that share an id may take another's number, so only the load tells what is left over. */
   private final Map<String, Event> unclaimed = new LinkedHashMap<>();
 
+  /** How many of the file's rows with each hash have found their entry by id. */
+  private final HashTable foundById = new HashTable();
+
+  /** The {@link #cells} of the entries whose id the file has, as they were loaded. */
+  private final HashTable cellsById = new HashTable();
+
+  /** Events that may take an equal row only if no event with that row's id turns up. */
+  private final List<Event> waiting = new ArrayList<>();
+
   private long searched;
   private boolean hasFoundIds;
 
@@ -133,9 +142,16 @@ final class Overlap {
         && !take(foundNumbered, row)) {
       unclaimed.put(id, event);
     }
-    if (id != null && (mayMove || file.hasId(id))) {
+    // Another file may have brought the row of a withdrawn entry back without its id.
+    boolean withdrawn = event.fields().isEmpty() && row.isEmpty() && !event.isErased();
+    if (id != null && (mayMove || (file.hasId(id) && !withdrawn))) {
       foundIds.put(HashTable.hash(id), 1);
       hasFoundIds = true;
+      if (!mayMove) {
+        long hash = file.hash(row);
+        foundById.put(hash, foundById.get(hash) + 1);
+        cellsById.put(HashTable.hash(id), cells(event.key(), row));
+      }
       if (replaced.size() < Plan.MAX_READ) {
         replaced.put(id, file.zero.plus(event.fields()));
       }
@@ -145,10 +161,41 @@ final class Overlap {
     if (event.fields().isEmpty() && event.original().isEmpty()) {
       return;
     }
-    if (superseded.isEmpty()
-        || files.of(event).filter(one -> superseded.contains(one.source())).isEmpty()) {
+    if (!superseded.isEmpty()
+        && files.of(event).filter(one -> superseded.contains(one.source())).isPresent()) {
+      return;
+    }
+    if (input.options().hasIds()
+        && waiting.size() < MAX_SEARCHED
+        && file.count(file.hash(row)) > 0) {
+      waiting.add(event);
+    } else {
       match(event, () -> files.of(event).orElse(null));
     }
+  }
+
+  /** Runs after the last event. */
+  void matchWaiting() {
+    waiting.forEach(event -> match(event, () -> files.of(event).orElse(null)));
+    waiting.clear();
+  }
+
+  /** Whether the entry with the row's id was loaded with the same key and cells, in any order. */
+  boolean hasSameCells(Line line) {
+    String id = line.id();
+    return id != null
+        && !line.fields().isEmpty()
+        && cellsById.get(HashTable.hash(id)) == cells(line.key(), line.fields());
+  }
+
+  /** Unlike {@link FileRows#hash}, it tells every spelling apart. It is never 0. */
+  private static long cells(@Nullable String key, Map<?, ?> row) {
+    long sum = key == null ? 0 : HashTable.hash(key);
+    for (var cell : row.entrySet()) {
+      Object value = cell.getValue();
+      sum += HashTable.hash(cell.getKey() + "\n" + (value == null ? "" : JsonValues.write(value)));
+    }
+    return sum | 1;
   }
 
   /** Takes a row that an earlier file of the same dry run would have appended. */
@@ -217,7 +264,7 @@ final class Overlap {
   private boolean take(HashTable taken, Map<?, ?> row) {
     long hash = file.hash(row);
     long count = taken.get(hash);
-    if (count == file.count(hash)) {
+    if (count + foundById.get(hash) >= file.count(hash)) {
       return false;
     }
     taken.put(hash, count + 1);

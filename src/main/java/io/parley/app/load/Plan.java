@@ -57,6 +57,7 @@ final class Plan {
   private boolean asks;
   private boolean voids;
   private Totals after;
+  private EntrySet restored = new EntrySet();
 
   /** {@code loaded} is the number of the file's rows that earlier runs have dealt with. */
   Plan(
@@ -98,6 +99,8 @@ final class Plan {
       }
       overlap.see(event);
     }
+    overlap.matchWaiting();
+    restored = stored.restored;
     if (!passed && file.size() > 0) {
       gap = event == null ? stored.gap() : "it has more than " + Plural.entries(limit);
     }
@@ -188,6 +191,10 @@ final class Plan {
     if (question == null && !answered && overlap.equalRows() > 0) {
       report.warning(messages.known());
     }
+    // The repeat of a load that has failed after its last batch would not compare again.
+    if (!asks && !options.has(Option.MISSING) && !options.numbersIds() && hasMissingRows()) {
+      report.warning(messages.missing(null));
+    }
     return question;
   }
 
@@ -267,6 +274,25 @@ final class Plan {
     }
   }
 
+  /** Adds to the node's answer about a row what only the stream's entries tell. */
+  void review(Row row) {
+    // A run may have brought the entry back, and failed before it could record that for an undo.
+    if (row.standing == Standing.KNOWN && !row.wasAppended() && restored.contains(row.entry)) {
+      resumption.load().spared.add(row.entry);
+    }
+    // The node compares bytes, so it takes a row for changed whose columns have only moved.
+    boolean differs = row.standing == Standing.CHANGED || row.standing == Standing.CORRECTED;
+    if (!differs || !overlap.hasSameCells(row.line)) {
+      return;
+    }
+    if (row.correctedByHand) {
+      row.unchangedSinceLoad = true;
+    } else {
+      row.standing = Standing.KNOWN;
+      row.differsFromOriginal = false;
+    }
+  }
+
   /** Adds a row to the totals, once the node has told what becomes of it. */
   void count(Line line, Standing counted) {
     overlap.claim(line.id());
@@ -306,7 +332,7 @@ final class Plan {
     }
     if (lacksRows && !asks && !options.has(Option.MISSING)) {
       boolean known = hasTotals && !options.supersedes();
-      report.warning(new PlanMessages(overlap, known).missing(known ? after : null));
+      report.revise(new PlanMessages(overlap, known).missing(known ? after : null));
     }
     report.totals = hasTotals && !options.supersedes() ? overlap.before.json(after) : null;
   }

@@ -92,9 +92,18 @@ final class RecentFiles {
         .orElse(JsonValue.EMPTY_JSON_OBJECT);
   }
 
-  /** Whether no other file has been loaded since this one. */
-  boolean isLatest(String source) {
-    return !files.isEmpty() && files.get(files.size() - 1).source().equals(source);
+  /**
+   * Whether a file can grow without meeting another one's rows. With ids, it is enough that the
+   * others were loaded before it, and end where it begins.
+   */
+  boolean isAlone(String source) {
+    File last = files.isEmpty() ? null : files.get(files.size() - 1);
+    if (last == null || !last.source().equals(source)) {
+      return false;
+    }
+    long begin = JsonText.number(last.coverage(), "from");
+    return files.subList(0, files.size() - 1).stream()
+        .allMatch(one -> !last.ids().isEmpty() && JsonText.number(one.coverage(), "to") <= begin);
   }
 
   /** Whether another file without ids has a row in this time, as far as their ranges tell. */

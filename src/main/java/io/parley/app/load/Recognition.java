@@ -94,7 +94,13 @@ final class Recognition {
     if (continued.isPresent()) {
       String alias = continued.get().alias();
       if (!alias.replaceFirst("#[0-9]+$", "").equals(source(stream, name, 1))) {
-        report.note("begins with the lines of source \"%s\", and continues it".formatted(alias));
+        String text = "begins with the lines of source \"%s\", and continues it".formatted(alias);
+        // Only rows without ids, in a file that is new by its name, may be equal by chance.
+        if (options.hasIds() || continued.get().history().path().equals(input.path())) {
+          report.listener.note(text);
+        } else {
+          report.note(text);
+        }
       }
       warnOfOtherFile(continued.get(), continued.get().bookmark().lines(), report);
       requireNoneComesBack(continued.get().history(), options);
@@ -113,7 +119,8 @@ final class Recognition {
           .changeOf(earlier.bookmark())
           .ifPresent(change -> refuse(earlier, change, longer, report));
       if (!sharesIds(earlier) && !supersedes) {
-        report.note(
+        // This is no warning, because the plan reports the rows that the two files share.
+        report.listener.note(
             "differs from the earlier file with this name, so it is loaded as source \"%s\""
                 .formatted(alias));
       }
@@ -266,11 +273,15 @@ final class Recognition {
         same
             ? "To give its entries the new options, add --reload, or first take it back with --undo"
             : advice;
-    throw new LoadException(
+    boolean planned = !same && !options.has(Option.TEXT, Option.CLOUDEVENTS);
+    String skip = planned ? ". To add only the rows that are new, add --overlap same" : "";
+    Problem question =
         Problem.of(
-                "%sNothing was appended. %s. If it is another file, add --new-file, which appends all of it"
-                    .formatted(start, way))
+                "%sNothing was appended. %s. If it is another file, add --new-file, which appends all of it%s"
+                    .formatted(start, way, skip))
             .or(same ? "Replace the earlier load" : label, Option.SUPERSEDE, similar.alias())
-            .or("It is another file, and both count", Option.NEW_FILE, true));
+            .or("It is another file, and both count", Option.NEW_FILE, true);
+    throw new LoadException(
+        planned ? question.or("Add only its new rows", Option.OVERLAP, "same") : question);
   }
 }

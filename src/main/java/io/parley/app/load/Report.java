@@ -191,6 +191,15 @@ public final class Report {
     }
   }
 
+  /** Gives a warning that may have been given before, in a fuller form. */
+  void revise(Problem warning) {
+    if (warnings.remove(warning.kind()) == null) {
+      warning(warning);
+    } else {
+      var unused = add(warnings, warning);
+    }
+  }
+
   void note(String text) {
     if (add(warnings, Problem.of("the file " + text))) {
       listener.note(text);

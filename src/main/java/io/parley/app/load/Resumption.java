@@ -163,6 +163,11 @@ final class Resumption {
     return history.sequenceOf(row, start);
   }
 
+  /** Whether a load that is not undone has skipped the row with this number. */
+  boolean hasSkipped(long sequence) {
+    return history.live().anyMatch(one -> one.skipped.contains(sequence));
+  }
+
   /** Notes the rows of a batch that other files have. It is saved with that batch. */
   void skip(List<Row> batch) {
     skipping = batch;

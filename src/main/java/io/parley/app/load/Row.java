@@ -1,6 +1,8 @@
 package io.parley.app.load;
 
 import io.parley.app.load.option.JsonText;
+import io.parley.app.load.option.Option;
+import io.parley.app.load.option.Problem;
 import io.parley.app.load.read.Line;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
@@ -65,6 +67,29 @@ final class Row {
   static Row question(Line line) {
     String event = BatchSender.OWN + "\"id\":" + JsonText.quote(String.valueOf(line.id()));
     return new Row(line, event, "?", Bookmark.START, Standing.UNCERTAIN);
+  }
+
+  /** Why it is not stored, if the stream has its id with other content. */
+  Problem changed() {
+    if (!obstacle.isEmpty()) {
+      return Problem.at(
+          line.place(),
+          "the stream has the id %s with other content. That entry cannot be replaced: %s"
+              .formatted(JsonText.shown(String.valueOf(line.id())), obstacle));
+    }
+    return Problem.at(
+            line.place(),
+            "the stream has the id %s with other content. If this row corrects that entry, add --replace"
+                .formatted(JsonText.shown(String.valueOf(line.id()))))
+        .or("Replace the entries of changed rows", Option.REPLACE, true);
+  }
+
+  /** The warning for a row that is stored beside an old entry with its id. */
+  Problem reused() {
+    return Problem.at(
+        line.place(),
+        "an old entry has the id %s with other content, and this row is stored beside it. If the row corrects that entry, first void the new entry and then replace the old one, both with parley correct --entry. Next time, add --replace"
+            .formatted(JsonText.shown(String.valueOf(line.id()))));
   }
 
   boolean wasAppended() {

@@ -22,7 +22,7 @@ final class StoredRows {
    * @param entry its own entry, as the API shows it
    * @param current the place of the entry that counts for it: its own, or its last correction
    * @param fields empty if it is voided, or is no JSON object
-   * @param original what it had before a person replaced or voided it; otherwise empty
+   * @param original what was loaded last before a person replaced or voided it; otherwise empty
    */
   record Event(
       JsonObject entry,
@@ -47,8 +47,15 @@ final class StoredRows {
 
   private record Correction(JsonObject place, @Nullable String key, String text, boolean byLoad) {}
 
+  /** The events read so far that one load has voided and another has brought back. */
+  final EntrySet restored = new EntrySet();
+
   private final Target target;
   private final Map<String, Correction> corrections = new HashMap<>();
+
+  /** The text of the latest replacement by a load, for events that a person has corrected since. */
+  private final Map<String, String> reloaded = new HashMap<>();
+
   private final HashTable identities = new HashTable();
   private List<JsonObject> page = List.of();
   private int position;
@@ -109,13 +116,24 @@ final class StoredRows {
       exact &= !entry.containsKey("from");
       JsonObject about = JsonText.member(entry, "correction");
       String text = JsonText.member(entry, "json").getString("text", "");
-      corrections.putIfAbsent(
-          name(JsonText.member(about, "corrects")),
-          new Correction(place(entry), key, text, RowCorrections.isByALoad(about)));
+      String event = name(JsonText.member(about, "corrects"));
+      boolean byLoad = RowCorrections.isByALoad(about);
+      Correction later =
+          corrections.putIfAbsent(event, new Correction(place(entry), key, text, byLoad));
+      if (later != null && !later.byLoad && byLoad && !text.isEmpty()) {
+        reloaded.putIfAbsent(event, text);
+      } else if (later != null
+          && later.byLoad
+          && !later.text.isEmpty()
+          && byLoad
+          && text.isEmpty()) {
+        restored.add(JsonText.member(about, "corrects"));
+      }
       return null;
     }
     exact &= !entry.containsKey("expired") && !entry.containsKey("lost");
     Correction last = corrections.remove(name(entry));
+    String loaded = reloaded.remove(name(entry));
     String json = String.valueOf(entry.get("json"));
     if (isCopy(entry, json)) {
       exact &= last == null;
@@ -128,7 +146,7 @@ final class StoredRows {
             last.place,
             last.text.isEmpty() ? key : last.key,
             fields(last.text),
-            last.byLoad ? Map.of() : fields(json));
+            last.byLoad ? Map.of() : fields(loaded == null ? json : loaded));
   }
 
   /** Two nodes may each have stored an event before they heard of the other's entry. */

@@ -82,6 +82,14 @@ final class Supersession {
     String name = given.replaceFirst("@[0-9]+$", "");
     List<Stored> named = nearest(one -> one.isCalled(name, one.history().path()));
     if (named.isEmpty()) {
+      // An interrupted run of this file may have continued the named one, and taken over its path.
+      named =
+          nearest(
+              one ->
+                  one.history().path().equals(input.path())
+                      && one.history().live().anyMatch(load -> one.isCalled(name, load.file)));
+    }
+    if (named.isEmpty()) {
       throw refusal("the stream remembers no load of %s; --loads lists them".formatted(given));
     }
     Stored last = named.get(named.size() - 1);

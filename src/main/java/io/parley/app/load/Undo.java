@@ -99,7 +99,7 @@ final class Undo {
         "replaced",
         load.replaced,
         "overlapping",
-        voided == 0 || isNumbered() ? List.of() : others.uncertain(),
+        voided == 0 || isNumbered() ? List.of() : overlapping(others),
         "kept",
         kept.size(),
         "keptBy",
@@ -110,6 +110,15 @@ final class Undo {
         superseded(bookmarks),
         "undoneBefore",
         repeated);
+  }
+
+  /** A later load that has continued a file has all of its rows too, but holds none of them. */
+  private List<String> overlapping(OtherFiles others) {
+    boolean isFile = !stored.bookmark().marks().isEmpty();
+    var later = stored.history().live().filter(one -> isFile && one.number > load.number);
+    return Stream.concat(others.uncertain().stream(), later.map(one -> one.file))
+        .distinct()
+        .toList();
   }
 
   /** The files whose rows were voided in favour of a source that now has none either. */

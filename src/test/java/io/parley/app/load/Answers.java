@@ -2,6 +2,7 @@ package io.parley.app.load;
 
 import io.parley.app.load.Books.Entry;
 import io.parley.app.load.option.JsonText;
+import io.parley.app.load.option.LoadOptions;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
@@ -16,14 +17,33 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 record Answers(Books books, Export export, boolean repeated) {
-  boolean isTrue(JsonObject choice) {
+  /** The first true choice of each question, if it adds something to the options. */
+  List<JsonObject> to(List<JsonObject> questions, LoadOptions given) {
+    return questions.stream()
+        .flatMap(
+            question ->
+                JsonText.objects(question, "choices").stream()
+                    .filter(this::isTrue)
+                    .filter(one -> !given.with(JsonText.member(one, "options")).equals(given))
+                    .limit(1))
+        .distinct()
+        .toList();
+  }
+
+  boolean hasOnlyFalseChoices(JsonObject question) {
+    List<JsonObject> choices = JsonText.objects(question, "choices");
+    return !choices.isEmpty() && choices.stream().noneMatch(this::isTrue);
+  }
+
+  private boolean isTrue(JsonObject choice) {
     return JsonText.member(choice, "options").entrySet().stream()
         .allMatch(option -> isTrue(option.getKey(), option.getValue()));
   }
 
   private boolean isTrue(String option, JsonValue value) {
     String text = value instanceof JsonString string ? string.getString() : value.toString();
-    boolean shares = repeated || !books.where(entry -> entry.isIn(export)).isEmpty();
+    boolean shares =
+        repeated || !books.where(one -> export.rows().containsKey(one.sale())).isEmpty();
     return switch (option) {
       case "overlap" -> text.equals("same") ? books.lookalikes(export).isEmpty() : !shares;
       case "newFile" -> !shares;
@@ -32,7 +52,7 @@ record Answers(Books books, Export export, boolean repeated) {
       case "replace" -> !repeated && !overwritesPerson();
       case "supersede" ->
           !repeated && named(text).filter(file -> books.isReplacedBy(file, export)).isPresent();
-      case "removedRows" -> text.equals("skip");
+      case "removedRows" -> text.equals("skip") && books.lookalikes(export).isEmpty();
       case "idField" -> text.equals("Order ID");
       case "rowIds", "reload" -> true;
       // The other options say how to read a file, and no reading mends a broken one.

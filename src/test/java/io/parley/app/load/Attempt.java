@@ -44,7 +44,9 @@ record Attempt(End end, JsonObject report, List<JsonObject> messages) {
     log.accept("The user loads %s with %s. %s".formatted(file.getFileName(), options, real));
     if (real.end == End.STOPPED) {
       Broken.unless(
-          Books.same(before, after), "a load that stops has changed nothing", Sale.total(after));
+          Books.same(before, after) || (real.stopsAtLine() && Books.keeps(before, after)),
+          "a load that stops has changed nothing",
+          Sale.total(after));
       Broken.unless(dry.hasProblems(), "the dry run foretells a stop", dry);
     } else if (real.end == End.FINISHED) {
       Broken.unless(
@@ -98,15 +100,21 @@ record Attempt(End end, JsonObject report, List<JsonObject> messages) {
     JsonObject json = report.json();
     messages.addAll(JsonText.objects(json, "problems"));
     messages.addAll(JsonText.objects(json, "warnings"));
-    return new Attempt(node.reconnect() ? End.CRASHED : end, json, messages);
+    return new Attempt(
+        node.reconnect() ? End.CRASHED : end, json, messages.stream().distinct().toList());
+  }
+
+  /** Released loads keep the rows before a bad line of JSON, and before a changed row. */
+  private boolean stopsAtLine() {
+    return end == End.STOPPED
+        && messages
+            .get(0)
+            .getString("message")
+            .matches("line [0-9]+: (got .*want one JSON value|the stream has the id ).*");
   }
 
   private boolean hasProblems() {
     return end == End.STOPPED || !JsonText.objects(report, "problems").isEmpty();
-  }
-
-  List<JsonObject> choices() {
-    return messages.stream().flatMap(one -> JsonText.objects(one, "choices").stream()).toList();
   }
 
   @Override

@@ -146,6 +146,13 @@ final class Books {
     return rest;
   }
 
+  /** Whether each row still counts, perhaps in another version under its id. */
+  static boolean keeps(List<Sale> before, List<Sale> after) {
+    List<String> ids = minus(after, before).stream().map(Sale::id).toList();
+    return minus(before, after).stream()
+        .allMatch(row -> !row.id().isEmpty() && ids.contains(row.id()));
+  }
+
   static boolean same(List<Sale> first, List<Sale> second) {
     return first.size() == second.size() && minus(first, second).isEmpty();
   }

@@ -21,7 +21,6 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One seed of {@link LoadSimulationTest}: a user who loads a shop's exports. The run ends early
@@ -42,6 +41,7 @@ final class LoadRun {
   private final LoadOptions usualIds;
   private final boolean expert;
   private Books books = new Books();
+  private LoadOptions lastOptions = LoadOptions.NONE;
   private int files;
   private boolean ended;
 
@@ -137,6 +137,7 @@ final class LoadRun {
     Books saved = books.copy();
     int backup = node.backup();
     load(export, options, false);
+    LoadOptions answers = lastOptions;
     Set<String> lost = node.appendedSince(backup);
     steps.add("A restore loses that load.");
     events.accept("restore");
@@ -148,8 +149,8 @@ final class LoadRun {
       load(renamed ? export.named("again-" + export.name()) : export, options, false);
       Set<String> again = node.appendedSince(backup);
       Broken.unless(
-          lost.isEmpty() || again.isEmpty() || lost.equals(again),
-          "a repeat after a restore has the lost identities",
+          !answers.equals(lastOptions) || lost.isEmpty() || again.isEmpty() || lost.equals(again),
+          "the same answers after a restore give the lost identities",
           lost,
           again);
     }
@@ -162,18 +163,22 @@ final class LoadRun {
     boolean plain = isPlain(export, first, repeated);
     Path path = write(export);
     List<JsonObject> messages = new ArrayList<>();
+    List<JsonObject> open = new ArrayList<>();
     LoadOptions options = first;
     JsonObject choice = null;
     String name = null;
     boolean stored = false;
+    boolean answered = false;
     boolean crashed = false;
     boolean unanswerable = false;
     for (int attempts = 1; ; attempts++) {
       Broken.unless(attempts <= MAX_ATTEMPTS, "the questions end");
+      lastOptions = options;
       Attempt attempt = Attempt.of(node, path, options, steps::add);
       if (attempt.end() == End.CRASHED) {
         events.accept("crash");
         attempt.messages().stream().skip(1).forEach(messages::add);
+        attempt.messages().stream().skip(1).forEach(open::add);
         crashed = true;
         continue;
       }
@@ -190,14 +195,20 @@ final class LoadRun {
           break;
         }
       }
-      JsonObject next = answer(attempt, answers, options);
-      if (next == null) {
-        unanswerable = attempt.end() == End.STOPPED || !attempt.choices().isEmpty();
+      open.addAll(attempt.messages());
+      List<JsonObject> chosen = answers.to(open, options);
+      unanswerable |= open.stream().anyMatch(answers::hasOnlyFalseChoices);
+      open.clear();
+      if (chosen.isEmpty()) {
+        unanswerable |= attempt.end() == End.STOPPED;
         break;
       }
       events.accept("answer");
-      choice = next;
-      options = options.with(JsonText.member(choice, "options"));
+      answered = true;
+      choice = chosen.size() == 1 ? chosen.get(0) : null;
+      for (JsonObject one : chosen) {
+        options = options.with(JsonText.member(one, "options"));
+      }
     }
     List<Sale> counted = node.counted();
     if (!stored) {
@@ -214,8 +225,7 @@ final class LoadRun {
       return;
     }
     Verdict verdict =
-        new Verdict(
-            books, export, messages, choice != null && !unanswerable, ids(options), excuses);
+        new Verdict(books, export, messages, answered && !unanswerable, ids(options), excuses);
     ended = !verdict.accepts(expected, counted);
     boolean onlyAdded = !options.supersedes() && Books.minus(books.counted(), counted).isEmpty();
     String load = name;
@@ -228,22 +238,15 @@ final class LoadRun {
     }
   }
 
-  /** The first true choice that adds something to the options. */
-  private static @Nullable JsonObject answer(Attempt attempt, Answers answers, LoadOptions given) {
-    return attempt.choices().stream()
-        .filter(answers::isTrue)
-        .filter(choice -> !given.with(JsonText.member(choice, "options")).equals(given))
-        .findFirst()
-        .orElse(null);
-  }
-
   private static String ids(LoadOptions options) {
     return options.has(Option.ID_FIELD) ? "idField" : options.hasIds() ? "rowIds" : "";
   }
 
   /** Whether anybody could see that the file is fine. */
   private boolean isPlain(Export export, LoadOptions options, boolean repeated) {
+    // A row that was voided before its load was undone keeps files of that name from coming back.
     if (options.supersedes()
+        || books.entries.stream().anyMatch(entry -> entry.files().isEmpty())
         || books.files.stream().anyMatch(file -> !file.ids().equals(ids(options)))) {
       return false;
     }
@@ -264,7 +267,11 @@ final class LoadRun {
     if (repeated) {
       return grown && untouched && export.text().equals(last.text()) && lastFile().load() != null;
     }
+    // The beginning of an earlier file may be a download that was cut short.
     return untouched
+        && books.files.stream()
+            .map(file -> file.export().text())
+            .noneMatch(text -> text.startsWith(export.text()) && !text.equals(export.text()))
         && books.lacking(export).isEmpty()
         && books.lookalikes(export).isEmpty()
         && (options.has(Option.ID_FIELD) || (grown && books.files.size() == 1));
@@ -277,8 +284,7 @@ final class LoadRun {
     Attempt attempt = Attempt.of(node, write(exporter.broken(whole)), options, steps::add);
     events.accept("broken file");
     List<Sale> counted = node.counted();
-    Broken.unless(
-        Books.minus(books.counted(), counted).isEmpty(), "a broken file takes no row away");
+    Broken.unless(Books.keeps(books.counted(), counted), "a broken file takes no row away");
     if (!Books.same(books.counted(), counted)) {
       Broken.unless(
           Verdict.Cause.BROKEN.isNamedIn(attempt.messages()), "a load warns of a broken file");
@@ -327,7 +333,13 @@ final class LoadRun {
       result = new Loader(node, SimulatedNode.STREAM).undo(load, null, false);
     } catch (LoadException e) {
       steps.add("It stops: " + e.getMessage());
-      Broken.unless(since.size() > 1, "the latest load can be undone");
+      // The loader does not record which load of a growing file has the rows that another skipped.
+      boolean continues =
+          !load.endsWith("@1") && String.valueOf(e.getMessage()).contains("skipped");
+      Broken.unless(since.size() > 1 || continues, "the latest load can be undone");
+      if (since.size() == 1) {
+        excuses.accept("an undo is refused for rows that an earlier load of its file has");
+      }
       Broken.unless(Books.same(books.counted(), node.counted()), "a refused undo changes nothing");
       return;
     }

@@ -43,6 +43,9 @@ final class SimulatedNode implements Target {
   private boolean storesLastWrite;
   private boolean crashed;
 
+  /** Is kept until the next write, because asking the view takes most of a seed's time. */
+  private @Nullable List<Sale> counted;
+
   private static DirectNode start() {
     DirectNode node = new DirectNode(START);
     String view =
@@ -77,6 +80,7 @@ final class SimulatedNode implements Target {
   void restore(int backup) {
     writes.subList(backup, writes.size()).clear();
     node = start();
+    counted = null;
     writes.forEach(this::send);
   }
 
@@ -92,13 +96,16 @@ final class SimulatedNode implements Target {
 
   /** The rows that the view counts. */
   List<Sale> counted() {
-    return entries().stream().map(SimulatedNode::sale).toList();
+    if (counted == null) {
+      counted = viewEntries().stream().map(SimulatedNode::sale).toList();
+    }
+    return counted;
   }
 
   /** Replaces or voids an entry as a person does. */
-  void correct(Sale counted, @Nullable Sale replacement) {
+  void correct(Sale row, @Nullable Sale replacement) {
     JsonObject entry =
-        entries().stream().filter(one -> sale(one).equals(counted)).findFirst().orElseThrow();
+        viewEntries().stream().filter(one -> sale(one).equals(row)).findFirst().orElseThrow();
     JsonObject correction =
         JsonText.object(
             "op",
@@ -119,7 +126,7 @@ final class SimulatedNode implements Target {
     var unused = corrections(correction + "\n", false);
   }
 
-  private List<JsonObject> entries() {
+  private List<JsonObject> viewEntries() {
     node.advanceViews();
     return JsonText.objects(get("/views/v/entries?limit=1000"), "items");
   }
@@ -153,6 +160,12 @@ final class SimulatedNode implements Target {
   }
 
   @Override
+  public JsonObject entries(@Nullable String after) {
+    String path = "/log/entries?order=desc&corrections=true&limit=1000&stream=" + STREAM;
+    return get(after == null ? path : path + "&after=" + encode(after));
+  }
+
+  @Override
   public JsonObject batch(String lines) {
     return write(new Write("/batch?atomic=true", lines));
   }
@@ -182,6 +195,7 @@ final class SimulatedNode implements Target {
   }
 
   private DirectNode.Response send(Write write) {
+    counted = null;
     node.tick();
     return node.call("POST", write.path, LINES, write.body);
   }

@@ -27,10 +27,14 @@ record Verdict(
 
   /** Why a total is wrong, and the words that name it. */
   enum Cause {
-    DOUBLED("rows that count twice", "count twice|both files will count|both versions will"),
+    DOUBLED(
+        "rows that count twice",
+        "count twice|count again|Both versions count|both files will count|both versions will"),
     OUTDATED("an outdated row", "lacks|missing|beside its old entry|both versions will count"),
     CORRECTED("a lost correction or void", "had corrected|been corrected|erased or voided"),
-    LOOKALIKE("a row taken for an equal one", "only equal|is a copy of|and continues it"),
+    LOOKALIKE(
+        "a row taken for an equal one",
+        "only equal|only look the same|is a copy of|and continues it"),
     LOST("a lost row", "voids the rows"),
     BROKEN("a broken file", "line [0-9]+|incomplete|still being written|none of the columns");
 
@@ -78,13 +82,21 @@ record Verdict(
       List<Entry> touched = before.where(one -> one.isTouched() && isVersionOf(one, row));
       if (touched.isEmpty()) {
         require(Cause.DOUBLED, row);
-      } else if (row.id().isEmpty() && touched.stream().noneMatch(one -> one.isIn(export))) {
+      } else if (!hasStableIds() && touched.stream().noneMatch(one -> one.isIn(export))) {
         excuses.accept("a voided row without an id has come back with other values");
       } else {
         require(Cause.CORRECTED, row);
       }
     }
     return surplus.isEmpty() && deficit.isEmpty();
+  }
+
+  private boolean isSaid(String words) {
+    return messages.stream().anyMatch(one -> one.getString("message").contains(words));
+  }
+
+  private boolean hasStableIds() {
+    return ids.equals("idField") && before.files.stream().allMatch(file -> file.ids().equals(ids));
   }
 
   private boolean isVersionOf(Entry entry, Sale row) {
@@ -96,13 +108,32 @@ record Verdict(
       excuses.accept("an outdated row lies outside the file's time");
       return entry;
     }
+    if (isOnlyPassedBy(entry)) {
+      excuses.accept("an outdated row lies in the time of a file that has only new sales");
+      return entry;
+    }
     if (answered || !entry.reported()) {
-      require(Cause.OUTDATED, entry.exported());
+      boolean contested = entry.isTouched() && export.rows().containsKey(entry.sale());
+      boolean kept = contested && hasStableIds();
+      require(kept ? Cause.CORRECTED : Cause.OUTDATED, entry.exported());
     }
     return entry.asReported();
   }
 
+  /** Such a file lacks true rows as well, or would, because it only touches their time. */
+  private boolean isOnlyPassedBy(Entry entry) {
+    String time = entry.exported().time();
+    return before.where(one -> export.rows().containsKey(one.sale())).isEmpty()
+        && (time.equals(export.from())
+            || time.equals(export.to())
+            || before.lacking(export).stream().anyMatch(one -> !one.isOutdatedBy(export)));
+  }
+
   private void require(Cause cause, Sale row) {
+    if (cause == Cause.CORRECTED && !hasStableIds() && isSaid("that somebody had corrected")) {
+      excuses.accept("a supersession without ids has voided a correction, and warned");
+      return;
+    }
     Broken.unless(!answered, "a truthful answer prevents " + cause.what, row);
     Broken.unless(cause.isNamedIn(messages), "a load warns of " + cause.what, row);
   }

@@ -239,8 +239,8 @@ public final class LoadOptions {
         "--overlap and --missing cannot be combined with --unchecked, --text or --cloudevents");
     refuse(
         "void".equals(text(Option.MISSING))
-            && ("separate".equals(text(Option.OVERLAP)) || supersedes()),
-        "--missing void cannot be combined with --overlap separate, --supersede or --reload");
+            && ("separate".equals(text(Option.OVERLAP)) || has(Option.RELOAD)),
+        "--missing void cannot be combined with --overlap separate or --reload");
     requireEither(Option.UNMATCHED_ROWS, "add", "replace");
     refuse(has(Option.FORCE) && !supersedes(), "--force needs --supersede or --reload");
     var unused = encoding();

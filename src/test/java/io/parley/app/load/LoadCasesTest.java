@@ -1,0 +1,190 @@
+package io.parley.app.load;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.parley.app.load.Attempt.End;
+import io.parley.app.load.option.JsonText;
+import io.parley.app.load.option.LoadOptions;
+import io.parley.app.load.option.Option;
+import jakarta.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The faults that {@link LoadSimulationTest} has found. Each load also checks its dry run. */
+@NullMarked
+class LoadCasesTest {
+  private static final LoadOptions PLAIN = LoadOptions.NONE;
+  private static final LoadOptions IDS = PLAIN.with(Option.ID_FIELD, "Order ID");
+  private static final LoadOptions REPLACE = IDS.with(Option.REPLACE, true);
+  private static final String HEADER = "Order ID,Date,Item,Total\n";
+  private static final String MOVED = "Order ID,Item,Date,Total\n";
+  private static final String A1 = "A1,2026-03-01,tea,1.00\n";
+  private static final String A2 = "A2,2026-03-02,tea,10.00\n";
+  private static final String A3 = "A3,2026-03-03,tea,100.00\n";
+
+  private final SimulatedNode node = new SimulatedNode();
+  private final Path folder;
+
+  LoadCasesTest(@TempDir Path folder) {
+    this.folder = folder;
+  }
+
+  private Attempt load(String name, String text, LoadOptions options) throws IOException {
+    return Attempt.of(node, Files.writeString(folder.resolve(name), text), options, step -> {});
+  }
+
+  private JsonObject undo(Attempt load) {
+    return new Loader(node, SimulatedNode.STREAM)
+        .undo(load.report().getString("load"), null, false);
+  }
+
+  private void assertTotal(String total) {
+    assertEquals(total, Sale.total(node.counted()));
+  }
+
+  private static void assertQuiet(Attempt attempt) {
+    assertEquals(List.of(), attempt.messages());
+  }
+
+  private static void assertSays(String words, Attempt attempt) {
+    assertTrue(attempt.toString().contains(words), attempt::toString);
+  }
+
+  @Test
+  void aRowWhoseColumnsHaveMovedIsKnown() throws IOException {
+    load("a.csv", HEADER + A1, IDS);
+    assertQuiet(load("b.csv", MOVED + "A1,tea,2026-03-01,1.00\nA2,tea,2026-03-02,10.00\n", IDS));
+    assertTotal("11.00");
+  }
+
+  @Test
+  void movedColumnsDoNotOverwriteACorrection() throws IOException {
+    load("a.csv", HEADER + A1, IDS);
+    load("b.csv", HEADER + "A1,2026-03-01,tea,2.00\n", REPLACE);
+    Sale sale = node.counted().get(0);
+    node.correct(sale, sale.costing(500));
+    for (int run = 0; run < 2; run++) {
+      load("c.csv", MOVED + "A1,tea,2026-03-01,2.00\n", REPLACE);
+      assertTotal("5.00");
+    }
+  }
+
+  @Test
+  void oneOfTwoEqualRowsIsMissedWithRowIds() throws IOException {
+    LoadOptions ids = PLAIN.with(Option.ROW_IDS, true);
+    load("a.csv", HEADER + A2 + A2, ids);
+    assertSays("lacks 1 row", load("b.csv", HEADER + A1 + A2 + A3, ids));
+  }
+
+  @Test
+  void aFileThatGrowsIntoTheTimeOfAnotherIsComparedWithIt() throws IOException {
+    load("old.csv", HEADER + A1 + A2, PLAIN);
+    load("all.csv", HEADER + A3, PLAIN);
+    load("all.csv", HEADER + A3 + A2 + A1, PLAIN);
+    assertTotal("111.00");
+  }
+
+  @Test
+  void theNextExportUnderTheSameNameGetsNoWarning() throws IOException {
+    load("a.csv", HEADER + A1, PLAIN);
+    assertQuiet(load("a.csv", HEADER + A2, PLAIN));
+  }
+
+  @Test
+  void aGrownFileWithIdsGetsNoWarningUnderANewName() throws IOException {
+    load("a.csv", HEADER + A1, IDS);
+    assertQuiet(load("b.csv", HEADER + A1 + A2, IDS));
+  }
+
+  @Test
+  void aSupersessionCanVoidTheMissingRowsOfOtherFiles() throws IOException {
+    load("a.csv", HEADER + A1, IDS);
+    load("b.csv", HEADER + A2, IDS);
+    LoadOptions options = IDS.with(Option.SUPERSEDE, "a.csv").with(Option.MISSING, "void");
+    load("c.csv", HEADER + A3 + A1, options);
+    assertTotal("101.00");
+  }
+
+  @Test
+  void aLoadWarnsOfMissingRowsBeforeItCanFail() throws IOException {
+    load("a.csv", HEADER + A1 + A2, PLAIN);
+    node.crashAfter(0, true);
+    Attempt attempt = load("b.csv", HEADER + A3 + A1, PLAIN.with(Option.OVERLAP, "same"));
+    assertEquals(End.CRASHED, attempt.end());
+    assertSays("lacks 1 row", attempt);
+  }
+
+  @Test
+  void anInterruptedSupersessionByAGrownFileCanBeRepeated() throws IOException {
+    load("a.csv", HEADER + A1, IDS);
+    LoadOptions options = IDS.with(Option.SUPERSEDE, "a.csv").with(Option.BATCH, 1);
+    node.crashAfter(2, false);
+    assertEquals(End.CRASHED, load("b.csv", HEADER + A1 + A2 + A3, options).end());
+    load("b.csv", HEADER + A1 + A2 + A3, options);
+    assertTotal("111.00");
+  }
+
+  @Test
+  void anUndoNamesTheLaterFileThatContinuedTheLoad() throws IOException {
+    Attempt first = load("a.csv", HEADER + A1, IDS);
+    load("b.csv", HEADER + A1 + A2, IDS);
+    assertEquals(List.of("b.csv"), JsonText.texts(undo(first), "overlapping"));
+  }
+
+  @Test
+  void anUndoneRowThatCameBackWithoutItsIdCountsOnce() throws IOException {
+    undo(load("a.csv", HEADER + A1, IDS));
+    load("b.csv", HEADER + A2 + A1, PLAIN);
+    for (int run = 0; run < 2; run++) {
+      load("c.csv", HEADER + A1 + A2 + A3, IDS);
+      assertTotal("111.00");
+    }
+  }
+
+  @Test
+  void aGrownFileThatSupersedesAnotherDoesWhatItsDryRunSays() throws IOException {
+    load("a.csv", HEADER + A1, IDS);
+    load("b.csv", MOVED + "A2,tea,2026-03-02,10.00\n", IDS);
+    Attempt attempt = load("c.csv", HEADER + A1 + A2, IDS.with(Option.SUPERSEDE, "b.csv"));
+    assertEquals(2, attempt.report().getInt("known"));
+  }
+
+  @Test
+  void anUndoVoidsTheRowsThatAFailedRunHadBroughtBack() throws IOException {
+    undo(load("a.csv", HEADER + A1, IDS));
+    node.crashAfter(1, false);
+    assertEquals(End.CRASHED, load("b.csv", HEADER + A2 + A1, IDS).end());
+    assertTotal("1.00");
+    undo(load("b.csv", HEADER + A2 + A1, IDS));
+    assertTotal("0.00");
+  }
+
+  @Test
+  void aRowIsMissedAfterALaterLoadOfItsFileWasUndone() throws IOException {
+    load("a.csv", HEADER + A1 + A2, IDS);
+    undo(load("a.csv", HEADER + A1 + A2 + A3, IDS));
+    assertSays("lacks 1 row", load("b.csv", HEADER + A3 + A1, IDS));
+  }
+
+  @Test
+  void aGrownFileMissesARowBetweenItsOldRowsAndItsNewOnes() throws IOException {
+    load("a.csv", HEADER + A1, PLAIN);
+    load("b.csv", HEADER + A2 + A3, PLAIN);
+    assertSays("lacks 1 row", load("a.csv", HEADER + A1 + A3, PLAIN.with(Option.OVERLAP, "same")));
+  }
+
+  @Test
+  void aFilteredExportUnderTheSameNameHasAnAnswer() throws IOException {
+    String a4 = "A4,2026-03-04,tea,1000.00\n";
+    load("a.csv", HEADER + A1 + A2 + A3 + a4, PLAIN);
+    assertSays("{\"overlap\":\"same\"}", load("a.csv", HEADER + A1 + A2 + a4, PLAIN));
+    load("a.csv", HEADER + A1 + A2 + a4, PLAIN.with(Option.OVERLAP, "same"));
+    assertTotal("1111.00");
+  }
+}
