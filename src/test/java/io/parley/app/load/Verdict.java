@@ -69,6 +69,8 @@ record Verdict(
       if (lookalikes.remove(row)) {
         if (ids.contains("rowIds")) {
           excuses.accept("row ids take equal rows of two files for one");
+        } else if (answered && isSaid("They are skipped")) {
+          excuses.accept("a load has warned of an equal row, and asked only about something else");
         } else {
           require(Cause.LOOKALIKE, row);
         }
