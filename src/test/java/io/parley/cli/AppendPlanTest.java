@@ -207,6 +207,29 @@ class AppendPlanTest extends ExportsFixture {
   }
 
   @Test
+  void anEmptyPageIsNotTakenForAnEmptyStream() throws IOException {
+    parley("append s", costs("a.csv", "a11 b22 c33")).expect(0);
+    cluster.next("/log/entries", json(200, "{'items':[]}"));
+    assertEquals(List.of(), plan(0, costs("b.csv", "d44")).objects("totals"));
+    cluster.next("/log/entries", json(200, "{'items':[]}"));
+    parley("append s", costs("b.csv", "b22 c33")).expect(0, "you may not read it", "twice");
+    cluster.next("/log/entries", json(200, "{'items':[]}"));
+    parley("append s", write("c.csv", "Item,Cost\nb,2\n")).expect(0, "you may not read it");
+  }
+
+  @Test
+  void totalsDoNotMixCurrencies() throws IOException {
+    String header = "Date,Currency,Gross\n";
+    Path dollars = write("a.csv", header + "2020-03-01,USD,1.00\n2020-03-02,usd,2.00\n");
+    assertEquals("Gross 0.00 3.00", total(plan(0, dollars)));
+    Path both = write("b.csv", header + "2020-03-01,USD,1.00\n2020-03-02,EUR,2.00\n");
+    assertEquals(List.of(), plan(0, both).objects("totals"));
+    parley("append s", dollars).expect(0);
+    Path euros = write("c.csv", header + "2020-04-01,EUR,4.00\n");
+    assertEquals(List.of(), plan(0, euros).objects("totals"));
+  }
+
+  @Test
   void pipedJsonWithoutIdsIsWarnedOf() {
     piped("{\"n\":1}\n{\"n\":10}\n", "append s").expect(0, "count twice");
     assertEquals("", piped("{\"n\":1}\n{\"n\":10}\n", "append s --id-field n").expect(0).err());

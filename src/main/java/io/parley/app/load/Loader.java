@@ -253,9 +253,7 @@ public final class Loader {
       return null;
     }
     StoredRows stored = new StoredRows(target);
-    if (stored.isEmpty()
-        && !dryRun
-        && !recent().covers(Long.MIN_VALUE, Long.MAX_VALUE, resumption.source())) {
+    if (stored.isEmpty() && !dryRun && !recent().hasOtherThan(resumption.source())) {
       return null;
     }
     long loaded = found.copied() > 0 ? found.copied() : resumption.start().lines();

@@ -36,6 +36,9 @@ final class Plan {
   /** Allows for zones, and for rows that have the date of the next day. */
   private static final int LEAD = 2 * TimeCoverage.DAY;
 
+  private static final String HIDDEN =
+      "you may not read it, or the entries of its earlier files have expired";
+
   /** A file of a dry run, with the numbers of the rows that it would append. */
   record Rehearsal(Input input, Stored file, BitSet added) {}
 
@@ -50,6 +53,9 @@ final class Plan {
 
   /** Why rows may be stored that it has not seen; null if it has seen all that matter. */
   private @Nullable String gap;
+
+  /** The node gives a user who may not read the stream an empty page, and no error. */
+  private boolean showsNothing;
 
   private boolean hasTotals;
   private boolean skips;
@@ -85,6 +91,7 @@ final class Plan {
 
   /** Reads the stream, and adds the files that a dry run has pretended to load. */
   void compare(StoredRows stored, List<Rehearsal> rehearsals, boolean dryRun) throws IOException {
+    showsNothing = stored.isEmpty();
     long enough = dryRun ? MAX_READ : SMALL_STREAM;
     long limit = Math.max(MAX_READ, 3 * file.size());
     boolean foretells = file.time.isEmpty();
@@ -132,6 +139,11 @@ final class Plan {
    */
   @Nullable Problem decide(RecentFiles recent) {
     String source = resumption.source();
+    boolean hidden = showsNothing && recent.hasOtherThan(source);
+    hasTotals &= !hidden;
+    if (hidden && file.time.isEmpty() && file.size() > loaded) {
+      gap = HIDDEN;
+    }
     // The ends are left out, because consecutive files may touch.
     if (gap == null
         && loaded == 0
@@ -140,7 +152,7 @@ final class Plan {
         && !file.time.isEmpty()
         && recent.covers(
             file.time.from() + 1, Math.min(file.time.to(), overlap.earliest) - 1, source)) {
-      gap = "the entries of an earlier file with this time have expired";
+      gap = hidden ? HIDDEN : "the entries of an earlier file with this time have expired";
     }
     boolean loadedTime =
         recent.covers(overlap.unmatchedTime.getMin(), overlap.unmatchedTime.getMax(), source);

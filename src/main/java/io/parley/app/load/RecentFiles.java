@@ -119,6 +119,10 @@ final class RecentFiles {
                         && JsonText.number(other, "to") >= from);
   }
 
+  boolean hasOtherThan(String source) {
+    return files.stream().anyMatch(file -> !file.source().equals(source));
+  }
+
   /** Returns whether it knew the source. */
   boolean forget(String source) {
     return files.removeIf(file -> file.source().equals(source));

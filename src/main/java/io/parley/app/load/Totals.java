@@ -5,13 +5,16 @@ import jakarta.json.JsonObject;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The exact sums of a few columns. It is immutable. */
+/** The exact sums of a few columns. Amounts in several currencies have none. It is immutable. */
 final class Totals {
   private static final int MAX_COLUMNS = 3;
   private static final Pattern NUMBER =
@@ -24,6 +27,33 @@ final class Totals {
   private static final Pattern NO_SUM =
       Pattern.compile(
           "\\b(id|no|nr|n|nº|number|ref|code|sku|zip|postcode|phone|invoice|order|receipt|line|year|month|week|day|hour|date|time|timestamp|rate|percent|balance|latitude|longitude|unit price)$|^n º|%");
+
+  private static final Pattern CURRENCY =
+      Pattern.compile("currenc|w[aä]hrung|devise|moneda|moeda|valuta|валют|币种|通貨");
+
+  /** The first code in each column that names a currency, and whether any row has another. */
+  private record Currencies(Map<String, String> first, boolean mixed) {
+    static final Currencies NONE = new Currencies(Map.of(), false);
+
+    Currencies with(String column, String code) {
+      if (first.containsKey(column)) {
+        return mixed || code.equalsIgnoreCase(first.get(column))
+            ? this
+            : new Currencies(first, true);
+      }
+      Map<String, String> more = new HashMap<>(first);
+      more.put(column, code);
+      return new Currencies(more, mixed);
+    }
+
+    Currencies with(Currencies other) {
+      Currencies all = new Currencies(first, mixed || other.mixed);
+      for (var one : other.first.entrySet()) {
+        all = all.with(one.getKey(), one.getValue());
+      }
+      return all;
+    }
+  }
 
   private record Column(String name, boolean duration) {
     /** Null unless the row has such a value. */
@@ -55,6 +85,7 @@ final class Totals {
     }
 
     private final Map<Column, Values> candidates = new LinkedHashMap<>();
+    private final Set<String> currencyColumns = new HashSet<>();
 
     void see(Map<?, ?> row) {
       if (candidates.isEmpty()) {
@@ -75,6 +106,9 @@ final class Totals {
 
     private void consider(String name) {
       String words = IdColumns.words(name);
+      if (CURRENCY.matcher(words).find()) {
+        currencyColumns.add(name);
+      }
       if (LENGTH.matcher(words).find()) {
         candidates.put(new Column(name, true), new Values());
       }
@@ -102,7 +136,11 @@ final class Totals {
               .limit(MAX_COLUMNS)
               .map(Map.Entry::getKey)
               .toList();
-      return new Totals(best, best.stream().map(column -> BigDecimal.ZERO).toList());
+      return new Totals(
+          best,
+          best.stream().map(column -> BigDecimal.ZERO).toList(),
+          Set.copyOf(currencyColumns),
+          Currencies.NONE);
     }
 
     private static boolean isMoney(Column column) {
@@ -112,8 +150,16 @@ final class Totals {
 
   private final List<Column> columns;
   private final List<BigDecimal> sums;
+  private final Set<String> currencyColumns;
+  private final Currencies currencies;
 
-  private Totals(List<Column> columns, List<BigDecimal> sums) {
+  private Totals(
+      List<Column> columns,
+      List<BigDecimal> sums,
+      Set<String> currencyColumns,
+      Currencies currencies) {
+    this.currencyColumns = currencyColumns;
+    this.currencies = currencies;
     this.columns = columns;
     this.sums = sums;
   }
@@ -124,7 +170,15 @@ final class Totals {
       BigDecimal value = columns.get(i).in(row);
       next.set(i, value == null ? next.get(i) : next.get(i).add(value));
     }
-    return new Totals(columns, next);
+    Currencies seen = currencies;
+    for (String name : currencyColumns) {
+      if (row.get(name) instanceof String code
+          && !code.isBlank()
+          && !NUMBER.matcher(code).matches()) {
+        seen = seen.with(name, code);
+      }
+    }
+    return new Totals(columns, next, currencyColumns, seen);
   }
 
   Totals plus(Totals other) {
@@ -132,17 +186,21 @@ final class Totals {
     for (int i = 0; i < sums.size(); i++) {
       next.add(sums.get(i).add(other.sums.get(i)));
     }
-    return new Totals(columns, next);
+    return new Totals(columns, next, currencyColumns, currencies.with(other.currencies));
   }
 
   Totals minus(Totals other) {
-    return plus(new Totals(columns, other.sums.stream().map(BigDecimal::negate).toList()));
+    List<BigDecimal> negated = other.sums.stream().map(BigDecimal::negate).toList();
+    return plus(new Totals(columns, negated, currencyColumns, other.currencies));
   }
 
   /** The report's form, with these sums as those before a load. */
   List<JsonObject> json(Totals after) {
     List<JsonObject> all = new ArrayList<>();
     for (int i = 0; i < sums.size(); i++) {
+      if (!columns.get(i).duration && currencies.with(after.currencies).mixed) {
+        continue;
+      }
       int scale = Math.max(sums.get(i).scale(), after.sums.get(i).scale());
       all.add(
           JsonText.object(
