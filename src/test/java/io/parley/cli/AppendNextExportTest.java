@@ -45,6 +45,26 @@ class AppendNextExportTest extends ExportsFixture {
   }
 
   @Test
+  void aSecondJobOfOneDayReplacesNoOther() throws IOException {
+    String header = "Client,Start date,Start time,Duration,Fee\n";
+    Path first =
+        write(
+            "a.csv",
+            header + "Acme,2020-03-04,09:00:00,03:00:00,3\nBirch,2020-03-04,13:00:00,01:00:00,1\n");
+    Path second = write("b.csv", header + "Acme,2020-03-04,15:00:00,02:00:00,2\n");
+    parley("append s --dry-run", first).expect(0, "--id-field \"Start date,Start time\"");
+
+    defineView("Start date", "Fee");
+    String append = "append s --row-ids --id-field";
+    parley(append, "Start date,Client", first).expect(0);
+    parley(append, "Start date,Client", second).expect(6, "--replace", "--unmatched-rows add");
+    for (int run = 0; run < 2; run++) {
+      parley(append, "Start date,Client", "--unmatched-rows", "add", second).expect(0);
+      assertEquals("3 for 6", totals());
+    }
+  }
+
+  @Test
   void aFilteredExportOverwritesNoSaleUnderEitherId() {
     defineView("Data da venda", "Total");
     Path all = SMALL.resolve("sales-all.csv");

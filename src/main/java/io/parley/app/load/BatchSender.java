@@ -189,7 +189,7 @@ final class BatchSender {
       send(batch.subList(0, end), last && end == batch.size());
     }
     if (end < batch.size()) {
-      throw LoadException.refusal(batch.get(end).changed());
+      throw LoadException.refusal(batch.get(end).changed(options));
     }
     if (last && unawaited && target.awaitsReplication()) {
       if (options.has(Option.UNCHECKED) || !bookmarks.touch()) {
@@ -226,7 +226,7 @@ final class BatchSender {
     if (row.standing == Standing.UNCERTAIN && !corrections.isAvailable()) {
       report.notCompared();
     } else if (isUnwanted(row)) {
-      report.problem(row.changed());
+      report.problem(row.changed(options));
     } else if (!row.obstacle.isEmpty() && (row.needsAppending() || corrections.applies(row))) {
       report.warning(Problem.at(row.line.place(), row.obstacle));
     }
@@ -267,7 +267,7 @@ final class BatchSender {
           && e.status == 409
           && batch.get(0).differsFromOriginal
           && batch.get(0).needsAppending()) {
-        throw LoadException.refusal(batch.get(0).changed());
+        throw LoadException.refusal(batch.get(0).changed(options));
       }
       if (batch.size() == 1) {
         throw e.saying(batch.get(0).line.place() + ": " + e.reason() + advice(batch.get(0), e));

@@ -41,6 +41,8 @@ final class IdColumns {
   private static final Pattern UNSTABLE =
       Pattern.compile(
           "(?U)\\b(amount|cost|price|total|fee|status|state|updated?|modified|export(ed)?|generated|estado|statut|stato|situação|zustand|статус)\\b");
+  private static final Pattern CLOCK =
+      Pattern.compile("(?i)([01]?\\d|2[0-3]):[0-5]\\d(:[0-5]\\d)?(\\h?[ap]m)?");
   private static final Pattern AMOUNT =
       Pattern.compile("([A-Z]{3} )?[-+(\\p{Sc} ]*\\d[\\d.,' ]*([-)%\\p{Sc}]| [A-Z]{3})*");
 
@@ -117,9 +119,12 @@ final class IdColumns {
       return null;
     }
     List<String> chosen = new ArrayList<>(List.of(first));
+    if (number.isEmpty() && values(first).noneMatch(value -> value.contains(":"))) {
+      usable.stream().filter(this::isTimeOfDay).findFirst().ifPresent(chosen::add);
+    }
     boolean precise =
         number.isEmpty()
-            && values(first).allMatch(value -> value.contains(":"))
+            && values(chosen.get(chosen.size() - 1)).allMatch(value -> value.contains(":"))
             && 2 * distinct(chosen) > sample.size();
     // Another shop's file may have the same numbers, and another customer's the same times.
     usable.stream()
@@ -143,6 +148,10 @@ final class IdColumns {
     boolean vague =
         (coarse && chosen.size() == 1) || (number.isEmpty() && distinct(chosen) < sample.size());
     return new Proposal(chosen, number.isEmpty() || distinct(chosen) < rows, coarse, vague);
+  }
+
+  private boolean isTimeOfDay(String name) {
+    return !Totals.isLength(name) && values(name).allMatch(CLOCK.asMatchPredicate());
   }
 
   /** The first column that has the exporter's own number, whatever its name. */

@@ -134,7 +134,7 @@ final class Overlap {
     if (event.entry().containsKey("from") || source.equals(event.entry().getString("source", ""))) {
       return;
     }
-    boolean mayMove = id != null && input.options().numbersIds() && input.options().replaces();
+    boolean mayMove = id != null && input.options().matchesByContent();
     if (id != null
         && mayMove
         && !event.fields().isEmpty()

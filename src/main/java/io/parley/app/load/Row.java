@@ -1,6 +1,7 @@
 package io.parley.app.load;
 
 import io.parley.app.load.option.JsonText;
+import io.parley.app.load.option.LoadOptions;
 import io.parley.app.load.option.Option;
 import io.parley.app.load.option.Problem;
 import io.parley.app.load.read.Line;
@@ -70,18 +71,24 @@ final class Row {
   }
 
   /** Why it is not stored, if the stream has its id with other content. */
-  Problem changed() {
+  Problem changed(LoadOptions options) {
     if (!obstacle.isEmpty()) {
       return Problem.at(
           line.place(),
           "the stream has the id %s with other content. That entry cannot be replaced: %s"
               .formatted(JsonText.shown(String.valueOf(line.id())), obstacle));
     }
-    return Problem.at(
-            line.place(),
-            "the stream has the id %s with other content. If this row corrects that entry, add --replace"
-                .formatted(JsonText.shown(String.valueOf(line.id()))))
-        .or("Replace the entries of changed rows", Option.REPLACE, true);
+    String text =
+        "the stream has the id %s with other content. If this row corrects that entry, add --replace"
+            .formatted(JsonText.shown(String.valueOf(line.id())));
+    // Rows may share a numbered id, so this may also be another event.
+    boolean mayBeNew = options.numbersIds();
+    Problem problem =
+        Problem.at(
+                line.place(),
+                text + (mayBeNew ? ". If it is another event, add --unmatched-rows add" : ""))
+            .or("Replace the entries of changed rows", Option.REPLACE, true);
+    return mayBeNew ? problem.or("Such rows are new", Option.UNMATCHED_ROWS, "add") : problem;
   }
 
   /** The warning for a row that is stored beside an old entry with its id. */

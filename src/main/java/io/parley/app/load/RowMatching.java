@@ -41,6 +41,8 @@ import org.jspecify.annotations.Nullable;
  *       A superseding file needs no answer unless another file has a leftover entry, because those
  *       entries go either way.
  * </ol>
+ *
+ * <p>A load that replaces nothing takes every unmatched row for a new one.
  */
 final class RowMatching {
   /** Comparing each row of a group with each entry is quadratic, so it ends after so many. */
@@ -79,7 +81,7 @@ final class RowMatching {
     this.corrections = corrections;
     this.shifts = shifts;
     this.otherFiles = otherFiles;
-    this.active = options.numbersIds() && options.replaces();
+    this.active = options.matchesByContent();
   }
 
   /** Reads a file up to twice, and refuses it if a row's entry is unclear. */
@@ -107,7 +109,8 @@ final class RowMatching {
           NumberedId id = NumberedId.of(line);
           long hash = id.hash();
           // If the file and the stream each have one row with the id, it is the same row.
-          if (differing.get(hash) != 0 && (sizes.get(hash) > 1 || crowded.get(hash) != 0)) {
+          boolean same = options.replaces() && sizes.get(hash) == 1 && crowded.get(hash) == 0;
+          if (differing.get(hash) != 0 && !same) {
             List<Line> group = groups.computeIfAbsent(id.shared(), none -> new ArrayList<>());
             group.add(line);
             if (id.number() == sizes.get(hash)) {
@@ -211,7 +214,7 @@ final class RowMatching {
       }
     }
     boolean inPlace = unmatched.size() == open.size() && unmatched.size() >= leftover.size();
-    if (search.comparisons >= MAX_COMPARISONS && !inPlace) {
+    if (search.comparisons >= MAX_COMPARISONS && !(inPlace && options.replaces())) {
       throw LoadException.refusal(
           Problem.at(
                   group.get(0).place(),
@@ -220,7 +223,7 @@ final class RowMatching {
     }
     if (!unmatched.isEmpty()
         && !leftover.isEmpty()
-        && !inPlace
+        && !(inPlace && options.replaces())
         && !replaces(unmatched.get(0), leftover, slots)) {
       leftover.clear();
     }

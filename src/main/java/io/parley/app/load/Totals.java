@@ -109,7 +109,7 @@ final class Totals {
       if (CURRENCY.matcher(words).find()) {
         currencyColumns.add(name);
       }
-      if (LENGTH.matcher(words).find()) {
+      if (isLength(name)) {
         candidates.put(new Column(name, true), new Values());
       }
       if (words.equals("n") || !NO_SUM.matcher(words).find()) {
@@ -162,6 +162,11 @@ final class Totals {
     this.currencies = currencies;
     this.columns = columns;
     this.sums = sums;
+  }
+
+  /** Only its name tells a column of durations from one of times of day. */
+  static boolean isLength(String name) {
+    return LENGTH.matcher(IdColumns.words(name)).find();
   }
 
   Totals plus(Map<?, ?> row) {

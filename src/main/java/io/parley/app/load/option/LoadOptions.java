@@ -163,6 +163,11 @@ public final class LoadOptions {
     return has(ID_FIELD) && has(ROW_IDS);
   }
 
+  /** Whether a row that shares its id can get another number than that of its position. */
+  public boolean matchesByContent() {
+    return numbersIds() && (replaces() || "add".equals(text(Option.UNMATCHED_ROWS)));
+  }
+
   /** Whether the file takes the place of an earlier one. */
   public boolean supersedes() {
     return has(Option.SUPERSEDE, Option.RELOAD);
