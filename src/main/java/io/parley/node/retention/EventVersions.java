@@ -47,6 +47,8 @@ public record EventVersions(List<Version> all, boolean complete, boolean cutOffF
   }
 
   /**
+   * An original or a correction.
+   *
    * @param key null if it has none, or has lost its body
    * @param fromSite whether a site has sent it
    */
