@@ -67,6 +67,14 @@ class ReleasedStreamsApiIT extends ApiTest {
     shapes.get("/log/lag?stream=@.a&after={cursor}");
     shapes.events("/log/events?stream=@.a&after={cursor}", 2);
     shapes.call("POST", "/streams/@.b/entries#many", LINES, "{}\n".repeat(300));
+    shapes.let(
+        "many",
+        shapes
+            .peek("/log/latest?stream=@.b&limit=1")
+            .json()
+            .getJsonArray("items")
+            .getJsonObject(0)
+            .getInt("sequence"));
     shapes.events("/log/events?stream=@.unknown&after={cursor}", 1);
   }
 
@@ -92,6 +100,10 @@ class ReleasedStreamsApiIT extends ApiTest {
     shapes.get("/tlog/keys");
     shapes.get("/tlog/policy");
     shapes.get("/tlog/evidence");
+    // Otherwise the last tile can begin with an entry that another test has erased.
+    eventually(
+        "the many entries are signed",
+        () -> shapes.peek("/log/entries/{origin}/{many}/receipt").is(200));
     long last =
         Long.parseLong(shapes.get("/tlog/{origin}/checkpoint").text().split("\n", -1)[1]) - 1;
     Tile tile = new Tile(0, last / Tile.WIDTH, (int) (last % Tile.WIDTH) + 1);
