@@ -83,6 +83,17 @@ final class CurrentFiles {
     }
   }
 
+  /** Whether a file that the successor replaces, or has replaced, skipped rows of these sources. */
+  boolean predecessorReliesOn(String successor, Collection<String> sources) {
+    return bookmarks
+        .all()
+        .filter(file -> leaving.contains(file.source()) || leadsTo(file.source(), List.of(successor)))
+        .filter(file -> !file.source().equals(successor))
+        .flatMap(file -> file.history().live())
+        .flatMap(load -> load.skipped.providers.stream())
+        .anyMatch(provider -> leadsTo(provider, sources));
+  }
+
   /** A reload hands a file's rows on to its successor. */
   private boolean leadsTo(String provider, Collection<String> sources) {
     Set<String> seen = new HashSet<>();

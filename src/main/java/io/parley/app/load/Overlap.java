@@ -363,6 +363,12 @@ final class Overlap {
     return sameId > 0 || equalTime.getCount() > 0 || equalRows() > 0;
   }
 
+  /** Whether it lacks rows of a file that has rows in common with one that it supersedes. */
+  boolean inheritsOverlap() {
+    return (!superseded.isEmpty() || input.options().has(Option.MISSING))
+        && files.predecessorReliesOn(source, lacking.keySet());
+  }
+
   /** Whether the file and the stream cover more common time than the instant where they touch. */
   boolean sharesTime() {
     return Math.max(file.time.from(), storedTime.getMin())

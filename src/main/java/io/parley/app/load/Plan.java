@@ -261,6 +261,9 @@ final class Plan {
     if (missing == 0 || options.has(Option.RELOAD)) {
       return false;
     }
+    if (overlap.inheritsOverlap()) {
+      return true;
+    }
     if (options.has(Option.MISSING)) {
       return overlap.sharesRows()
           || overlap.sharesTime()

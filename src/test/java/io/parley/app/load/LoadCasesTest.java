@@ -187,4 +187,13 @@ class LoadCasesTest {
     load("a.csv", HEADER + A1 + A2 + a4, PLAIN.with(Option.OVERLAP, "same"));
     assertTotal("1111.00");
   }
+
+  @Test
+  void aSupersessionMissesARowThatItsPredecessorHadSkipped() throws IOException {
+    load("a.csv", HEADER + A2, PLAIN);
+    load("b.csv", HEADER + A1 + A2, PLAIN);
+    assertSays("lacks 1 row", load("c.csv", HEADER + A3 + A1, PLAIN.with(Option.SUPERSEDE, "b.csv")));
+    load("c.csv", HEADER + A3 + A1, PLAIN.with(Option.MISSING, "void"));
+    assertTotal("101.00");
+  }
 }
