@@ -284,12 +284,12 @@ public final class Loader {
     if (loaded == 0 || options.supersedes()) {
       return true;
     }
-    boolean undisturbed =
-        recent().isAlone(resumption.source())
-            && resumption.history().live().allMatch(load -> load.skipped.size() == 0);
     if (options.has(Option.GROWING, Option.SOURCE)) {
       return false;
     }
+    boolean undisturbed =
+        resumption.history().live().allMatch(load -> load.skipped.size() == 0)
+            && recent().isAlone(resumption.source(), input);
     // Only the plan can compare a row with a corrected entry whose columns have another order.
     return (options.hasIds() && (options.replaces() || !undisturbed) && !target.isUntouched())
         || (!undisturbed

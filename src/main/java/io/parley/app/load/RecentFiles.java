@@ -10,6 +10,7 @@ import io.parley.app.load.table.ColumnNames;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;
+import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -94,16 +95,25 @@ final class RecentFiles {
 
   /**
    * Whether a file can grow without meeting another one's rows. With ids, it is enough that the
-   * others were loaded before it, and end where it begins.
+   * others were loaded before it, and end before it begins. Those with the same ids may touch it.
    */
-  boolean isAlone(String source) {
+  boolean isAlone(String source, Input input) throws IOException {
     File last = files.isEmpty() ? null : files.get(files.size() - 1);
     if (last == null || !last.source().equals(source)) {
       return false;
     }
-    long begin = JsonText.number(last.coverage(), "from");
-    return files.subList(0, files.size() - 1).stream()
-        .allMatch(one -> !last.ids().isEmpty() && JsonText.number(one.coverage(), "to") <= begin);
+    List<File> others = files.subList(0, files.size() - 1);
+    if (others.isEmpty() || last.ids().isEmpty()) {
+      return others.isEmpty();
+    }
+    // The new rows may be earlier than the old ones.
+    long begin = Math.min(JsonText.number(last.coverage(), "from"), TimeCoverage.read(input).from());
+    return others.stream()
+        .allMatch(
+            one -> {
+              long end = JsonText.number(one.coverage(), "to");
+              return end < begin || (end == begin && one.ids().equals(last.ids()));
+            });
   }
 
   /** Whether another file without ids has a row in this time, as far as their ranges tell. */

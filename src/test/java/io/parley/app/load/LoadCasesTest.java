@@ -196,4 +196,21 @@ class LoadCasesTest {
     load("c.csv", HEADER + A3 + A1, PLAIN.with(Option.MISSING, "void"));
     assertTotal("101.00");
   }
+
+  @Test
+  void aFileWithIdsThatGrowsBackwardsIsComparedWithEarlierFiles() throws IOException {
+    load("old.csv", HEADER + A1, PLAIN);
+    load("all.csv", HEADER + A3, IDS);
+    load("all.csv", HEADER + A3 + A2 + A1, IDS);
+    assertTotal("111.00");
+  }
+
+  @Test
+  void aFileWithIdsThatGrowsWhereItTouchesOneWithoutIsComparedWithIt() throws IOException {
+    String b2 = "B2,2026-03-02,soap,1000.00\n";
+    load("old.csv", HEADER + A1 + A2, PLAIN);
+    load("all.csv", HEADER + b2, IDS);
+    load("all.csv", HEADER + b2 + A2, IDS);
+    assertTotal("1011.00");
+  }
 }
