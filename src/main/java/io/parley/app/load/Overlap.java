@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * that no other event has taken. An event that finds neither, in the time that the file covers, is
  * <b>missing</b>. {@link #classify} then reads the file again, and marks the rows that were taken.
  * A row that was not, and that differs from a missing one in a single cell, is <b>restated</b>.
+ * If it has a transaction's number and differs only in its time, it has <b>moved</b>.
  */
 final class Overlap {
   private static final int SHOWN = 5;
@@ -74,6 +75,7 @@ final class Overlap {
   /** The unmatched rows in the time that the stream covers. */
   long inserted;
 
+  boolean hasMovedRows;
   long restated;
   String restatedColumn = "";
   String firstEqual = "";
@@ -88,6 +90,7 @@ final class Overlap {
   private final HashTable found = new HashTable();
   private final HashTable foundVoided = new HashTable();
   private final HashTable similar = new HashTable();
+  private final HashTable timeless = new HashTable();
   private final HashTable foundNumbered = new HashTable();
 
   /** Rows that share an id may take another's number, so only the load tells what is left over. */
@@ -291,6 +294,11 @@ final class Overlap {
     if ((event.id() == null || !input.options().has(Option.ID_FIELD))
         && searched++ < MAX_SEARCHED) {
       file.hashesWithoutOneCell(row).values().forEach(hash -> similar.put(hash, 1));
+      // Numbers may begin anew each day, so the ends are left out, where consecutive files touch.
+      long time = file.time.of(row).orElse(Long.MIN_VALUE);
+      if (file.identifier != null && time > file.time.from() && time < file.time.to()) {
+        timeless.put(file.hashWithoutTime(row), 1);
+      }
     }
   }
 
@@ -322,8 +330,11 @@ final class Overlap {
               ofEqual = ofEqual.plus(line.fields());
               firstEqual = firstEqual.isEmpty() ? line.place() : firstEqual;
             }
-          } else if (row > loaded) {
-            noteUnmatched(line);
+          } else {
+            hasMovedRows |= searched > 0 && timeless.get(file.hashWithoutTime(line.fields())) != 0;
+            if (row > loaded) {
+              noteUnmatched(line);
+            }
           }
         });
   }

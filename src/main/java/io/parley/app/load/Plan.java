@@ -261,7 +261,7 @@ final class Plan {
     if (missing == 0 || options.has(Option.RELOAD)) {
       return false;
     }
-    if (overlap.inheritsOverlap()) {
+    if (overlap.hasMovedRows || overlap.inheritsOverlap()) {
       return true;
     }
     if (options.has(Option.MISSING)) {

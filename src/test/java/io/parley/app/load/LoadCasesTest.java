@@ -213,4 +213,13 @@ class LoadCasesTest {
     load("all.csv", HEADER + b2 + A2, IDS);
     assertTotal("1011.00");
   }
+
+  @Test
+  void aRowThatHasMovedToAnotherDayIsMissed() throws IOException {
+    load("a.csv", HEADER + A2, PLAIN);
+    String moved = HEADER + A1 + A2.replace("03-02", "03-03");
+    assertSays("lacks 1 row", load("b.csv", moved, PLAIN));
+    load("b.csv", moved, PLAIN.with(Option.MISSING, "void"));
+    assertTotal("11.00");
+  }
 }
