@@ -291,7 +291,9 @@ public final class Loader {
         resumption.history().live().allMatch(load -> load.skipped.size() == 0)
             && recent().isAlone(resumption.source(), input);
     // Only the plan can compare a row with a corrected entry whose columns have another order.
-    return (options.hasIds() && (options.replaces() || !undisturbed) && !target.isUntouched())
+    boolean mayDiffer =
+        options.replaces() || !undisturbed || recent().hasMetOthers(resumption.source());
+    return (options.hasIds() && mayDiffer && !target.isUntouched())
         || (!undisturbed
             && found.copied() == 0
             && Bookmark.readWhile(input, read -> read.lines() <= loaded).lines() > loaded);

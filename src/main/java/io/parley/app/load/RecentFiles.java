@@ -129,6 +129,11 @@ final class RecentFiles {
                         && JsonText.number(other, "to") >= from);
   }
 
+  /** Whether rows of this source have found entries that another load had stored. */
+  boolean hasMetOthers(String source) {
+    return files.stream().anyMatch(file -> file.source().equals(source) && file.met() > 0);
+  }
+
   boolean hasOtherThan(String source) {
     return files.stream().anyMatch(file -> !file.source().equals(source));
   }

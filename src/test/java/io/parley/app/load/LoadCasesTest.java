@@ -222,4 +222,13 @@ class LoadCasesTest {
     load("b.csv", moved, PLAIN.with(Option.MISSING, "void"));
     assertTotal("11.00");
   }
+
+  @Test
+  void aRepeatedFileWithMovedColumnsIsNotTakenForCorrected() throws IOException {
+    load("a.csv", HEADER + A1, IDS);
+    load("b.csv", MOVED + "A1,tea,2026-03-01,2.00\n", REPLACE);
+    for (int run = 0; run < 2; run++) {
+      assertQuiet(load("c.csv", HEADER + "A1,2026-03-01,tea,2.00\n" + A2, IDS));
+    }
+  }
 }
