@@ -79,9 +79,7 @@ final class Recognition {
     Optional<Stored> including = newFile ? Optional.empty() : comparison.including();
     if (including.isPresent() && !comparison.isUnchanged()) {
       warnOfOtherFile(including.get(), comparison.lines(), report);
-      report.note(
-          "is a copy of the beginning of source \"%s\"; if it is a new file that will not grow, add --new-file"
-              .formatted(including.get().alias()));
+      report.note(describeCopy(including.get(), comparison.lines()));
       return new Result(
           resumption(including.get().source(), including.get().alias()), comparison.lines());
     }
@@ -133,6 +131,18 @@ final class Recognition {
       report.warning(Problem.of(text).coded("name-after-restore", text));
     }
     return new Result(resumption(source, alias), 0);
+  }
+
+  /** An export also becomes shorter if the exporter deletes its last rows. */
+  private String describeCopy(Stored longer, long lines) {
+    String text =
+        "is a copy of the beginning of source \"%s\"; if it is a new file that will not grow, add --new-file"
+            .formatted(longer.alias());
+    if (options.has(Option.TEXT, Option.CLOUDEVENTS) || longer.history().successor() != null) {
+      return text;
+    }
+    return "%s. It lacks %s at the end of that source, and voids nothing. If it replaces that file, add --supersede %s"
+        .formatted(text, Plural.rows(longer.bookmark().lines() - lines), JsonText.quote(longer.alias()));
   }
 
   /** Files of one name in two folders may be those of two shops, which begin alike by chance. */

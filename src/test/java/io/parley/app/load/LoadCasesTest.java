@@ -231,4 +231,14 @@ class LoadCasesTest {
       assertQuiet(load("c.csv", HEADER + "A1,2026-03-01,tea,2.00\n" + A2, IDS));
     }
   }
+
+  @Test
+  void aFileThatHasLostItsLastRowSaysSo() throws IOException {
+    load("a.csv", HEADER + A1 + A2 + A3, IDS);
+    Attempt attempt = load("a.csv", HEADER + A1 + A2, IDS);
+    assertSays("lacks 1 row", attempt);
+    assertSays("--supersede \"s:a.csv\"", attempt);
+    load("a.csv", HEADER + A1 + A2, IDS.with(Option.SUPERSEDE, "s:a.csv"));
+    assertTotal("11.00");
+  }
 }
