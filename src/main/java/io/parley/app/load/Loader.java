@@ -185,7 +185,11 @@ public final class Loader {
       throws IOException {
     Resumption resumption = found == null ? null : found.resumption();
     String successor = resumption == null ? null : resumption.history().successor();
-    if (successor != null && input.options().replaces() && !input.options().supersedes()) {
+    if (resumption != null
+        && successor != null
+        && input.options().replaces()
+        && !input.options().supersedes()
+        && !new RowCorrections(target, input).areKnown(input, resumption.start().lines())) {
       throw Supersession.refusal(
           "this file has been superseded, and --replace would bring its old rows back. Leave it out, or go back to it with --supersede "
               + JsonText.quote(successor));

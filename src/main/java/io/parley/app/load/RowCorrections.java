@@ -4,8 +4,11 @@ import io.parley.app.load.option.JsonText;
 import io.parley.app.load.option.LoadOptions;
 import io.parley.app.load.option.Option;
 import io.parley.app.load.read.Input;
+import io.parley.app.load.read.Line;
 import io.parley.replica.EntryAttributes;
 import jakarta.json.JsonObject;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -84,6 +87,30 @@ final class RowCorrections {
         unavailable = e;
       }
     }
+  }
+
+  /** Whether the first rows of a file all count as they are. False if that cannot be told. */
+  boolean areKnown(Input input, long count) throws IOException {
+    if (!input.isFile() || count == 0) {
+      return false;
+    }
+    input.rewind(Input.Listener.NONE, false);
+    List<Row> batch = new ArrayList<>();
+    for (long number = 1; number <= count; number++) {
+      Line line = input.next();
+      if (line == null || line.id() == null) {
+        return false;
+      }
+      batch.add(Row.question(line));
+      if (batch.size() == MAX_LINES || number == count) {
+        lookUp(batch);
+        if (batch.stream().anyMatch(row -> row.standing != Standing.KNOWN)) {
+          return false;
+        }
+        batch.clear();
+      }
+    }
+    return true;
   }
 
   private void lookUpHalves(List<Row> rows) {

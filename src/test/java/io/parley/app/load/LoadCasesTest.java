@@ -241,4 +241,14 @@ class LoadCasesTest {
     load("a.csv", HEADER + A1 + A2, IDS.with(Option.SUPERSEDE, "s:a.csv"));
     assertTotal("11.00");
   }
+
+  @Test
+  void aSupersededFileIsRefusedOnlyIfItsRowsHaveChanged() throws IOException {
+    load("a.csv", HEADER + A1 + A2, IDS);
+    load("b.csv", HEADER + A2 + A1, IDS.with(Option.SUPERSEDE, "a.csv"));
+    assertQuiet(load("a.csv", HEADER + A1 + A2, REPLACE));
+    load("c.csv", HEADER + A2.replace("10.00", "20.00"), REPLACE);
+    assertSays("has been superseded", load("a.csv", HEADER + A1 + A2 + A3, REPLACE));
+    assertTotal("21.00");
+  }
 }
