@@ -59,13 +59,17 @@ record Verdict(
   boolean accepts(Books expected, List<Sale> counted) {
     List<Sale> surplus = Books.minus(counted, expected.counted());
     List<Sale> deficit = Books.minus(expected.counted(), counted);
+    List<Sale> keptOut = new ArrayList<>();
     for (Entry entry : before.where(one -> one.isOutdatedBy(export))) {
       if (entry.counted() != null && surplus.remove(entry.counted())) {
         expected.entries.add(stillCounting(entry));
+        if (staysCorrected(entry)) {
+          keptOut.add(export.rows().get(entry.sale()));
+        }
       }
     }
     List<Sale> lookalikes = new ArrayList<>(before.lookalikes(export));
-    for (Sale row : deficit) {
+    for (Sale row : Books.minus(deficit, keptOut)) {
       if (lookalikes.remove(row)) {
         if (ids.contains("rowIds")) {
           excuses.accept("row ids take equal rows of two files for one");
@@ -114,12 +118,22 @@ record Verdict(
       excuses.accept("an outdated row lies in the time of a file that has only new sales");
       return entry;
     }
-    if (answered || !entry.reported()) {
+    if (staysCorrected(entry)) {
+      excuses.accept("a correction stays without --replace, and the load has said so");
+    } else if (answered || !entry.reported()) {
       boolean contested = entry.isTouched() && export.rows().containsKey(entry.sale());
       boolean kept = contested && hasStableIds();
       require(kept ? Cause.CORRECTED : Cause.OUTDATED, entry.exported());
     }
     return entry.asReported();
+  }
+
+  /** Only --replace lets a changed row take the place of a correction, and no question offers it. */
+  private boolean staysCorrected(Entry entry) {
+    return entry.isTouched()
+        && export.rows().containsKey(entry.sale())
+        && ids.equals("idField")
+        && isSaid("corrected since, and stays so");
   }
 
   /** Such a file lacks true rows as well, or would, because it only touches their time. */
