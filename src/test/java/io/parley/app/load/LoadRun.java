@@ -32,6 +32,10 @@ final class LoadRun {
   private static final int MAX_ATTEMPTS = 6;
 
   private final List<String> steps = new ArrayList<>();
+
+  /** The loads of repeated files that have skipped rows. The books do not have them. */
+  private final List<String> skippingRepeats = new ArrayList<>();
+
   private final SimulatedNode node = new SimulatedNode();
   private final Random random;
   private final Path folder;
@@ -222,6 +226,9 @@ final class LoadRun {
     if (repeated) {
       Broken.unless(
           Books.same(books.counted(), counted), "a repeat changes nothing", Sale.total(counted));
+      if (name != null && messages.toString().contains("They are skipped")) {
+        skippingRepeats.add(name);
+      }
       return;
     }
     Verdict verdict =
@@ -336,8 +343,11 @@ final class LoadRun {
       // The loader does not record which load of a growing file has the rows that another skipped.
       boolean continues =
           !load.endsWith("@1") && String.valueOf(e.getMessage()).contains("skipped");
-      Broken.unless(since.size() > 1 || continues, "the latest load can be undone");
-      if (since.size() == 1) {
+      boolean needed =
+          skippingRepeats.stream()
+              .anyMatch(one -> String.valueOf(e.getMessage()).endsWith("--undo " + one));
+      Broken.unless(since.size() > 1 || continues || needed, "the latest load can be undone");
+      if (since.size() == 1 && !needed) {
         excuses.accept("an undo is refused for rows that an earlier load of its file has");
       }
       Broken.unless(Books.same(books.counted(), node.counted()), "a refused undo changes nothing");
