@@ -87,7 +87,8 @@ final class CurrentFiles {
   boolean predecessorReliesOn(String successor, Collection<String> sources) {
     return bookmarks
         .all()
-        .filter(file -> leaving.contains(file.source()) || leadsTo(file.source(), List.of(successor)))
+        .filter(
+            file -> leaving.contains(file.source()) || leadsTo(file.source(), List.of(successor)))
         .filter(file -> !file.source().equals(successor))
         .flatMap(file -> file.history().live())
         .flatMap(load -> load.skipped.providers.stream())

@@ -174,7 +174,10 @@ final class FileRows {
   /** The hash of the row without its time. */
   long hashWithoutTime(Map<?, ?> row) {
     return hash(row)
-        - columns.stream().filter(time::isTimeColumn).mapToLong(name -> cell(name, row.get(name))).sum();
+        - columns.stream()
+            .filter(time::isTimeColumn)
+            .mapToLong(name -> cell(name, row.get(name)))
+            .sum();
   }
 
   /** An empty cell counts as none, and 1.50 as 1.5, because exports differ in both. */

@@ -28,7 +28,6 @@ import org.jspecify.annotations.Nullable;
  * that no other event has taken. An event that finds neither, in the time that the file covers, is
  * <b>missing</b>. {@link #classify} then reads the file again, and marks the rows that were taken.
  * A row that was not, and that differs from a missing one in a single cell, is <b>restated</b>.
- * If it has a transaction's number and differs only in its time, it has <b>moved</b>.
  */
 final class Overlap {
   private static final int SHOWN = 5;
@@ -45,6 +44,7 @@ final class Overlap {
   final Map<String, String> providers = new LinkedHashMap<>();
 
   final Map<String, String> lacking = new LinkedHashMap<>();
+  final ChangedSales changed;
   final EntrySet missing = new EntrySet();
   final List<JsonObject> examples = new ArrayList<>();
 
@@ -75,7 +75,6 @@ final class Overlap {
   /** The unmatched rows in the time that the stream covers. */
   long inserted;
 
-  boolean hasMovedRows;
   long restated;
   String restatedColumn = "";
   String firstEqual = "";
@@ -90,7 +89,6 @@ final class Overlap {
   private final HashTable found = new HashTable();
   private final HashTable foundVoided = new HashTable();
   private final HashTable similar = new HashTable();
-  private final HashTable timeless = new HashTable();
   private final HashTable foundNumbered = new HashTable();
 
   /** Rows that share an id may take another's number, so only the load tells what is left over. */
@@ -115,6 +113,7 @@ final class Overlap {
     Instant last = lastLoad(resumption.history());
     this.repeatOf = repeated && last.isAfter(Instant.MIN) ? last : Instant.MAX;
     this.file = file;
+    this.changed = new ChangedSales(file);
     this.input = input;
     this.files = files;
     this.source = resumption.source();
@@ -239,6 +238,8 @@ final class Overlap {
       remember(event, row);
     } else if (counts && isCovered(row) && miss(event, owner.get())) {
       remember(event, row);
+    } else if (!counts && !taken && isCovered(row)) {
+      changed.seeVoided(row);
     }
   }
 
@@ -294,11 +295,7 @@ final class Overlap {
     if ((event.id() == null || !input.options().has(Option.ID_FIELD))
         && searched++ < MAX_SEARCHED) {
       file.hashesWithoutOneCell(row).values().forEach(hash -> similar.put(hash, 1));
-      // Numbers may begin anew each day, so the ends are left out, where consecutive files touch.
-      long time = file.time.of(row).orElse(Long.MIN_VALUE);
-      if (file.identifier != null && time > file.time.from() && time < file.time.to()) {
-        timeless.put(file.hashWithoutTime(row), 1);
-      }
+      changed.seeMissing(row);
     }
   }
 
@@ -331,7 +328,7 @@ final class Overlap {
               firstEqual = firstEqual.isEmpty() ? line.place() : firstEqual;
             }
           } else {
-            hasMovedRows |= searched > 0 && timeless.get(file.hashWithoutTime(line.fields())) != 0;
+            changed.seeUnmatched(line, row > loaded);
             if (row > loaded) {
               noteUnmatched(line);
             }

@@ -192,6 +192,9 @@ final class Plan {
     if (restates && file.time.isEmpty() && file.identifier != null) {
       report.warning(messages.restatedWithoutTime());
     }
+    if (overlap.changed.firstReturned != null && !options.restores()) {
+      report.warning(PlanMessages.returned(overlap.changed.firstReturned, file.identifier));
+    }
     if (onlyWarns) {
       if (overlap.equalRows() > 0) {
         report.warning(messages.countedTwice());
@@ -261,7 +264,7 @@ final class Plan {
     if (missing == 0 || options.has(Option.RELOAD)) {
       return false;
     }
-    if (overlap.hasMovedRows || overlap.inheritsOverlap()) {
+    if (overlap.changed.anyMoved || overlap.inheritsOverlap()) {
       return true;
     }
     if (options.has(Option.MISSING)) {

@@ -162,6 +162,15 @@ final class PlanMessages {
         "");
   }
 
+  static Problem returned(String place, @Nullable String column) {
+    return of(
+        "rows-returned",
+        place,
+        "somebody has voided an entry with the same %s and other values. If this row is a new version of it, the voided row counts again"
+            .formatted(JsonText.shown(String.valueOf(column))),
+        "If it must stay out, void the new entry with parley correct");
+  }
+
   static Problem notCompared(String why) {
     return of(
         "not-compared",

@@ -107,7 +107,8 @@ final class RecentFiles {
       return others.isEmpty();
     }
     // The new rows may be earlier than the old ones.
-    long begin = Math.min(JsonText.number(last.coverage(), "from"), TimeCoverage.read(input).from());
+    long begin =
+        Math.min(JsonText.number(last.coverage(), "from"), TimeCoverage.read(input).from());
     return others.stream()
         .allMatch(
             one -> {

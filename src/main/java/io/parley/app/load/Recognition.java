@@ -142,7 +142,8 @@ final class Recognition {
       return text;
     }
     return "%s. It lacks %s at the end of that source, and voids nothing. If it replaces that file, add --supersede %s"
-        .formatted(text, Plural.rows(longer.bookmark().lines() - lines), JsonText.quote(longer.alias()));
+        .formatted(
+            text, Plural.rows(longer.bookmark().lines() - lines), JsonText.quote(longer.alias()));
   }
 
   /** Files of one name in two folders may be those of two shops, which begin alike by chance. */

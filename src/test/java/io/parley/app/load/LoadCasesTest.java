@@ -192,7 +192,8 @@ class LoadCasesTest {
   void aSupersessionMissesARowThatItsPredecessorHadSkipped() throws IOException {
     load("a.csv", HEADER + A2, PLAIN);
     load("b.csv", HEADER + A1 + A2, PLAIN);
-    assertSays("lacks 1 row", load("c.csv", HEADER + A3 + A1, PLAIN.with(Option.SUPERSEDE, "b.csv")));
+    assertSays(
+        "lacks 1 row", load("c.csv", HEADER + A3 + A1, PLAIN.with(Option.SUPERSEDE, "b.csv")));
     load("c.csv", HEADER + A3 + A1, PLAIN.with(Option.MISSING, "void"));
     assertTotal("101.00");
   }
@@ -250,5 +251,13 @@ class LoadCasesTest {
     load("c.csv", HEADER + A2.replace("10.00", "20.00"), REPLACE);
     assertSays("has been superseded", load("a.csv", HEADER + A1 + A2 + A3, REPLACE));
     assertTotal("21.00");
+  }
+
+  @Test
+  void aVoidedRowThatComesBackChangedIsKnownByItsNumber() throws IOException {
+    load("a.csv", HEADER + A2, PLAIN);
+    node.correct(node.counted().get(0), null);
+    Attempt attempt = load("b.csv", HEADER + A1 + A2.replace("10.00", "20.00"), PLAIN);
+    assertSays("line 3: somebody has voided an entry with the same \"Order ID\"", attempt);
   }
 }

@@ -89,7 +89,19 @@ record Verdict(
       if (touched.isEmpty()) {
         require(Cause.DOUBLED, row);
       } else if (!hasStableIds() && touched.stream().noneMatch(one -> one.isIn(export))) {
-        excuses.accept("a voided row without an id has come back with other values");
+        boolean recognisable =
+            !row.id().isEmpty()
+                && touched.stream()
+                    .anyMatch(one -> one.counted() == null && export.covers(one.exported()));
+        if (recognisable) {
+          Broken.unless(
+              isSaid("the voided row counts again") || Cause.CORRECTED.isNamedIn(messages),
+              "a load warns of a voided row that comes back",
+              row);
+        } else {
+          excuses.accept(
+              "a voided row has come back changed, without a number or from another time");
+        }
       } else {
         require(Cause.CORRECTED, row);
       }
@@ -128,7 +140,9 @@ record Verdict(
     return entry.asReported();
   }
 
-  /** Only --replace lets a changed row take the place of a correction, and no question offers it. */
+  /**
+   * Only --replace lets a changed row take the place of a correction, and no question offers it.
+   */
   private boolean staysCorrected(Entry entry) {
     return entry.isTouched()
         && export.rows().containsKey(entry.sale())
