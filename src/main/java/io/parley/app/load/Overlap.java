@@ -69,6 +69,7 @@ final class Overlap {
   Totals ofUnmatched;
 
   long sameId;
+  boolean hasNewRowWithKnownId;
   long erased;
   long unmatched;
 
@@ -315,6 +316,7 @@ final class Overlap {
           String id = line.id();
           if (id != null && foundIds.get(HashTable.hash(id)) != 0) {
             sameId++;
+            hasNewRowWithKnownId |= row > loaded;
             return;
           }
           long hash = file.hash(line.fields());

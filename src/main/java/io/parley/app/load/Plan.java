@@ -57,6 +57,9 @@ final class Plan {
   /** The node gives a user who may not read the stream an empty page, and no error. */
   private boolean showsNothing;
 
+  /** A file with ids that only gains new rows shares the rest with its own earlier load. */
+  private boolean growsAlone;
+
   private boolean hasTotals;
   private boolean skips;
   private boolean seeksMissing;
@@ -139,6 +142,13 @@ final class Plan {
    */
   @Nullable Problem decide(RecentFiles recent) {
     String source = resumption.source();
+    growsAlone =
+        options.hasIds()
+            && loaded > 0
+            && resumption.history().latest().filter(load -> load.finished).isPresent()
+            && !recent.hasMetOthers(source)
+            && !overlap.hasNewRowWithKnownId
+            && overlap.equalTime.getCount() + overlap.restated == 0;
     boolean hidden = showsNothing && recent.hasOtherThan(source);
     hasTotals &= !hidden;
     if (hidden && file.time.isEmpty() && file.size() > loaded) {
@@ -272,6 +282,9 @@ final class Plan {
           || overlap.sharesTime()
           || overlap.restated > 0
           || file.time.from() == file.time.to();
+    }
+    if (growsAlone) {
+      return false;
     }
     boolean hasNewRows = overlap.unmatched + overlap.equalRows() > 0 || file.size() > loaded;
     boolean oneDate = file.time.from() == file.time.to() && 2 * overlap.restated > file.size();
