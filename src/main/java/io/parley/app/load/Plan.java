@@ -264,6 +264,7 @@ final class Plan {
   private boolean isRestated() {
     return overlap.restated > 0
         && (file.identifier != null
+            || (options.supersedes() && file.time.hasTimeOfDay())
             || overlap.sharesRows()
             || (overlap.sharesTime() && 2 * overlap.restated >= overlap.inserted));
   }

@@ -216,6 +216,17 @@ class LoadCasesTest {
   }
 
   @Test
+  void aSupersessionAsksAboutARestatedRowOfAnotherFile() throws IOException {
+    String first = "Date,Item,Total\n2026-03-02T10:19:00,soap,1.00\n";
+    load("a.csv", first, PLAIN);
+    load("b.csv", "Date,Item,Total\n2026-03-06T10:03:00,tea,10.00\n", PLAIN);
+    String between = "2026-03-03T10:00:00,a,1\n2026-03-04T10:00:00,b,2\n2026-03-05T10:00:00,c,3\n";
+    String all = first + between + "2026-03-06T10:03:00,tea,20.00\n";
+    assertSays("--missing void", load("c.csv", all, PLAIN.with(Option.SUPERSEDE, "a.csv")));
+    assertTotal("11.00");
+  }
+
+  @Test
   void aRowThatHasMovedToAnotherDayIsMissed() throws IOException {
     load("a.csv", HEADER + A2, PLAIN);
     String moved = HEADER + A1 + A2.replace("03-02", "03-03");
