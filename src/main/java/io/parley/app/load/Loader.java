@@ -78,6 +78,10 @@ public final class Loader {
     // Another loader keeps the dry run out of this one's memory of recent files.
     Loader other = new Loader(target, stream);
     Recognition.Result tried = other.rehearse(input, change, trial);
+    if (trial.hasProblems()) {
+      // A question about the rows would hide that the user has named the wrong load.
+      change.requireCurrent(tried.resumption());
+    }
     trial.requireNoProblems();
     boolean supersedes = !change.sources().isEmpty();
     other.planVoids(input, change, tried.resumption(), report);
@@ -135,7 +139,9 @@ public final class Loader {
       if (input.options().supersedes()) {
         Supersession change = new Supersession(target, bookmarks, input);
         Resumption tried = rehearse(input, change, report).resumption();
-        if (!report.hasProblems()) {
+        if (report.hasProblems()) {
+          change.requireCurrent(tried);
+        } else {
           planVoids(input, change, tried, report);
         }
       } else {

@@ -197,9 +197,8 @@ final class Supersession {
     return List.copyOf(predecessors.keySet());
   }
 
-  /** Finds the entries to void, after a dry run of the file that has met no problem. */
-  void plan(Resumption tried, Report report) throws IOException {
-    boolean meant = predecessors.containsKey(tried.source());
+  /** Refuses a predecessor that a third file has superseded, and otherwise adds its successor. */
+  void requireCurrent(Resumption tried) {
     read(tried.source()).ifPresent(this::include);
     for (Stored file : List.copyOf(predecessors.values())) {
       Stored current = current(file);
@@ -213,6 +212,12 @@ final class Supersession {
       }
       include(current);
     }
+  }
+
+  /** Finds the entries to void, after a dry run of the file that has met no problem. */
+  void plan(Resumption tried, Report report) throws IOException {
+    boolean meant = predecessors.containsKey(tried.source());
+    requireCurrent(tried);
     // A file does not supersede its own source, unless --source has given that other rows before.
     if (!meant || !input.options().has(Option.SOURCE) || !input.options().hasIds()) {
       predecessors.remove(tried.source());

@@ -227,6 +227,17 @@ class LoadCasesTest {
   }
 
   @Test
+  void aLoadThatIsSupersededAlreadyIsNamedBeforeAnyQuestion() throws IOException {
+    load("a.csv", HEADER + A1 + A2, PLAIN);
+    String second = HEADER + A1 + A2.replace("10.00", "20.00");
+    load("b.csv", second, PLAIN.with(Option.SUPERSEDE, "a.csv"));
+    String third = HEADER + A2.replace("10.00", "30.00") + A3;
+    assertSays(
+        "has been superseded by", load("c.csv", third, PLAIN.with(Option.SUPERSEDE, "a.csv")));
+    assertTotal("21.00");
+  }
+
+  @Test
   void aRowThatHasMovedToAnotherDayIsMissed() throws IOException {
     load("a.csv", HEADER + A2, PLAIN);
     String moved = HEADER + A1 + A2.replace("03-02", "03-03");
