@@ -58,6 +58,9 @@ final class Commits {
    */
   private final Runnable force;
 
+  /** Tells an H2 database that the node stops cleanly. */
+  private final Runnable end;
+
   private final OpenTiles tiles = new OpenTiles();
 
   /**
@@ -88,6 +91,7 @@ final class Commits {
     if (transactions instanceof H2Transactions h2) {
       this.settled = h2::runInMemory;
       this.force = h2::force;
+      this.end = h2::end;
       this.durability =
           h2.isLogged()
               ? new RedoLog(h2, counter, this::redo, this::writeDeferred)
@@ -95,6 +99,7 @@ final class Commits {
     } else {
       this.settled = transactions;
       this.force = () -> {};
+      this.end = () -> {};
       this.durability = new DirectCommits(factory, transactions, settled, () -> {}, counter);
     }
   }
@@ -269,6 +274,7 @@ final class Commits {
   /** Empties the redo log. Call it after the last write. */
   void end() {
     durability.end();
+    end.run();
   }
 
   /** Writes the commit of one redo record to the tables, during a recovery. */

@@ -126,7 +126,7 @@ class HeadStorageTest {
     database.store().probe(1);
     assertEquals(Set.of("Force redo", "Force mv.db"), accesses(heads::force));
     assertEquals(
-        Set.of("Force redo", "Write mv.db", "Force mv.db"),
+        Set.of("Force redo", "Write mv.db", "Force mv.db", "Write stored"),
         accesses(() -> heads.save(List.of(log(1, 2)), true)));
     database.close();
     assertEquals(Set.of("Write mv.db", "Force mv.db"), accesses(heads::force), "without a log");

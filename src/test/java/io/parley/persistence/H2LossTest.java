@@ -2,6 +2,7 @@ package io.parley.persistence;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -131,6 +132,30 @@ class H2LossTest {
     assertEquals(1, store.health().losses());
   }
 
+  /** The redo log continues the older file without a gap, and has no record of the setting. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, Integer.MAX_VALUE})
+  void aFileThatHasGoneBackSinceAKillIsReportedOnce(int delay) throws IOException {
+    Address address = Address.h2(folder, delay);
+    Path file = folder.resolve("parley.mv.db");
+    Origin origin = open(address);
+    append(1);
+    database.settings().put(Map.of("s", "old"));
+    byte[] older = Files.readAllBytes(file);
+    database.settings().put(Map.of("s", "new"));
+    kill();
+    Files.write(file, older);
+    Origin next = open(address);
+    assertEquals("old", database.settings().all().get("s"));
+    assertWarning("is older than the node left it");
+    assertEquals(1, store.health().losses());
+    assertNotEquals(origin, next);
+    append(1);
+    kill();
+    assertEquals(next, open(address));
+    assertWhole(2);
+  }
+
   @Test
   void aLogThatIsDeletedWhileInUseIsReplaced() throws IOException {
     Origin origin = write();
@@ -158,7 +183,9 @@ class H2LossTest {
   @Test
   void aCleanStopIsNoLoss() throws IOException {
     Origin origin = write();
+    database.settings().put(Map.of("s", "v"));
     store.end();
+    assertFalse(Files.exists(folder.resolve("parley.stored")));
     kill();
     assertEquals(origin, open());
     assertWhole(21);

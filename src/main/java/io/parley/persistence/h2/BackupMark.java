@@ -44,8 +44,8 @@ final class BackupMark {
   /**
    * Separates a restored database from its original, which may have written on. It ends the
    * incarnation, so that no version is issued twice. It also drops the redo log's secret, so that a
-   * leftover redo log cannot be replayed. The mark is removed last, so after a crash all of this is
-   * repeated.
+   * leftover redo log cannot be replayed, and the original's {@link TokenFile}. The mark is removed
+   * last, so after a crash all of this is repeated.
    *
    * @throws IllegalStateException if the backup is incomplete
    */
@@ -61,6 +61,7 @@ final class BackupMark {
       throw new IllegalStateException(
           database.file() + " is a truncated or damaged backup. Copy it again, or restore another");
     }
+    new TokenFile(database).delete();
     try (Statement statement = connection.createStatement()) {
       statement.execute(
           "delete from parley_setting where name in ('%s', '%s', '%s')"

@@ -49,6 +49,7 @@ public final class H2Transactions implements Transactions {
 
   private final Transactions transactions;
   private final EmbeddedDatabase database;
+  private final TokenFile tokens;
   private final boolean forced;
   private final LongSupplier free;
   private final LongSupplier nanos;
@@ -69,7 +70,7 @@ public final class H2Transactions implements Transactions {
   private volatile Runnable emptyRedo = () -> store(em -> {}, true);
 
   /**
-   * Wraps the database's plain transactions.
+   * Wraps the plain transactions of a migrated database, and reports it if that has gone back.
    *
    * @param transactions all writes to the database except its migration
    * @param forced whether a transaction is on disk when it returns, so that it survives a power cut
@@ -96,6 +97,8 @@ public final class H2Transactions implements Transactions {
     this.forced = forced;
     this.free = free;
     this.nanos = nanos;
+    this.tokens = new TokenFile(database);
+    tokens.check(transactions);
   }
 
   /** Whether a redo log is needed: H2 delays its writes, or an earlier run left a log. */
@@ -165,27 +168,32 @@ public final class H2Transactions implements Transactions {
 
   private void runAndStore(Duration timeout, Consumer<EntityManager> work) {
     requireRoom();
-    // With WRITE_DELAY=0, H2 stores each commit by itself. Only forcing would need a request.
-    if (!database.delayed() && !forced) {
-      exclusively(() -> transactions.run(timeout, work));
-      return;
-    }
     exclusively(
         () -> {
           String token = WriteToken.next();
+          long[] number = new long[1];
           transactions.run(
               timeout,
               em -> {
                 work.accept(em);
-                WriteToken.write(em, token);
+                number[0] = WriteToken.write(em, token);
               });
-          try {
-            store(em -> WriteToken.require(em, token), forced);
-          } catch (RuntimeException e) {
-            throw new InDoubtException(
-                "The database has not written its file: " + e.getMessage(), e);
+          // With WRITE_DELAY=0, H2 stores each commit by itself. Only forcing needs a request.
+          if (database.delayed() || forced) {
+            try {
+              store(em -> WriteToken.require(em, token), forced);
+            } catch (RuntimeException e) {
+              throw new InDoubtException(
+                  "The database has not written its file: " + e.getMessage(), e);
+            }
           }
+          tokens.write(number[0]);
         });
+  }
+
+  /** Notes a clean stop. Call it after the last write. */
+  public void end() {
+    tokens.delete();
   }
 
   /**

@@ -27,7 +27,7 @@ public class SettingRow {
   /** The count of the {@link SideCommits}. */
   static final String SIDE_COMMITS = "commit.side";
 
-  /** The random {@code WriteToken}, which changes whenever the H2 file is written. */
+  /** The {@code WriteToken}, which changes whenever the H2 file is written. */
   public static final String STORED = "file.stored";
 
   /** Present from the start of a {@code RedoLog} to its clean end. */
