@@ -129,6 +129,10 @@ public record EventVersions(List<Version> all, boolean complete, boolean cutOffF
         cutOffFromSite);
   }
 
+  boolean isCorrected() {
+    return all.stream().anyMatch(one -> isCorrection(one.header()));
+  }
+
   /**
    * Returns the other versions to erase together with an entry. That includes expired ones, because
    * a sink's table may still have their rows.

@@ -143,6 +143,11 @@ record LateVersions(
             .finder()
             .versionsOf(List.of(header), described, thorough ? scan : Finder.NO_HEADERS)
             .get(0);
+    // Only a correction makes conflicting originals the versions of one event. If the first one
+    // is later than the erasure, the other originals stay, as they would have without it.
+    if (!EventVersions.isCorrection(header) && !event.at(erasure).isCorrected()) {
+      return new Attempt(List.of(), event.complete());
+    }
     // Whose event it is must be judged as of the erasure; see EventVersions.at. That is
     // skipped for an entry that is younger than the erasure's time, such as a late copy,
     // because it would drop out of its own event, and then nothing would be taken with it.

@@ -16,6 +16,7 @@ import io.parley.node.state.Appended;
 import io.parley.node.state.PartRefusedException;
 import io.parley.node.state.Value;
 import io.parley.replica.Entry;
+import io.parley.replica.ExpiryCell;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -43,6 +44,7 @@ record Clerks(Company company, Model model, Tills tills, Consumer<String> trace)
               .get(0);
     } catch (PartRefusedException e) {
       trace.accept("  refused: " + e.getMessage());
+      here.values().removeIf(one -> hasExpired(node, one));
       requireCause(e, cluster, named, here);
       return;
     }
@@ -57,6 +59,14 @@ record Clerks(Company company, Model model, Tills tills, Consumer<String> trace)
     } else {
       acknowledged(cluster, named, sale, voids, outcome.entry());
     }
+  }
+
+  /** Retention first records that an entry has expired, and removes its body in a later step. */
+  private static boolean hasExpired(Server node, Entry entry) {
+    return node.disk.store().named(ExpiryCell.KIND, entry.stream()).stream()
+        .map(ExpiryCell::upTo)
+        .anyMatch(
+            last -> last.origin().equals(entry.origin()) && last.version() >= entry.version());
   }
 
   private void requireCause(
