@@ -48,6 +48,10 @@ class ReleasedStoreTest {
     try (Connection connection =
         DriverManager.getConnection(copy.url(), copy.user(), copy.password())) {
       withoutRedo = entryRows(connection);
+      // From 1.2.0 on, the file tells H2 to stay open after its last connection.
+      try (Statement statement = connection.createStatement()) {
+        statement.execute("shutdown");
+      }
     }
     SavedFiles saved = SavedFiles.unpack(release.file("h2.zip"), folder.resolve("saved"));
     JsonObject recorded = Recording.read(saved.recording()).json("/replica");

@@ -26,7 +26,9 @@ public enum Released {
   /** Version 1.0.0. */
   FORMAT_5("66f594f1", 17),
   /** Version 1.1.0. */
-  FORMAT_6("0d6a84a8", 18);
+  FORMAT_6("0d6a84a8", 18),
+  /** Version 1.2.0. */
+  FORMAT_7("f4334e2f", 19);
 
   private final String commit;
   private final int protocol;

@@ -37,4 +37,14 @@ class ReleasedFormulasTest extends ReleasedParsingTest {
   void theThirdRulesGiveTheReleasedReadings(String definition) throws Exception {
     compareReadings(Observations.since(Released.FORMAT_6), "'rules':3," + definition);
   }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "'computed':{'x':'extract(epoch from time)'},'fields':{'f':'x'},'key':'/data/a'",
+        "'computed':{'x':'round(data.a, 2)'},'fields':{'f':'x'},'filter':'time >= time'"
+      })
+  void theFourthRulesGiveTheReleasedReadings(String definition) throws Exception {
+    compareReadings(Observations.since(Released.FORMAT_7), "'rules':4," + definition);
+  }
 }

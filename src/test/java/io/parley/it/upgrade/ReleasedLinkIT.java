@@ -4,6 +4,7 @@ import static io.parley.it.support.Eventually.eventually;
 import static io.parley.it.upgrade.Calls.get;
 import static io.parley.it.upgrade.Calls.post;
 
+import io.parley.app.site.exchange.SiteFeedback;
 import io.parley.app.statement.Manifest;
 import io.parley.cli.Run;
 import io.parley.it.Tier;
@@ -87,10 +88,14 @@ class ReleasedLinkIT {
     }
   }
 
-  /** Some fields need manifests, which a link has only if both of its ends know them. */
+  /**
+   * Some fields need manifests or feedback, which a link has only if both of its ends know them.
+   */
   private static List<Released> comparableWith(Released otherEnd) {
     return Released.withSites().stream()
         .filter(release -> otherEnd.speaks(Manifest.SINCE) || !release.speaks(Manifest.SINCE))
+        .filter(
+            release -> otherEnd.speaks(SiteFeedback.SINCE) || !release.speaks(SiteFeedback.SINCE))
         .toList();
   }
 
