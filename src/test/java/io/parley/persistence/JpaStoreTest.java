@@ -102,7 +102,7 @@ class JpaStoreTest extends StoreContract {
       // Loads one origin, the marker of the current origin, and the last commit's number. There are
       // no checkpoints.
       assertEquals(3, database.statistics().getEntityLoadCount());
-      assertEquals(10, database.statistics().getPrepareStatementCount());
+      assertEquals(8, database.statistics().getPrepareStatementCount());
       assertEquals(batches * size / TileRow.WIDTH, StoreContract.checkTiles(database, replica));
     }
   }
