@@ -28,14 +28,9 @@ class ApiCounterLimitsIT extends ApiTest {
   private final String name = "f" + UUID.randomUUID();
   private final String counter = "/counters/" + name;
 
-  /** A new node checks no floor until it has caught up with all of its peers. */
   @BeforeEach
   void beTheOnlyNode() {
-    removeAbsentMembers();
-    eventually(
-        "it checks floors",
-        () -> send("POST", counter + "/decrements", "{'atLeast':0}").status(),
-        status -> status != 503);
+    enableFloors();
   }
 
   /** The JSON has single quotes, and @ stands for this test's name. */

@@ -1,5 +1,6 @@
 package io.parley.it.api;
 
+import static io.parley.it.support.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.parley.it.api.ApiClient.Answer;
@@ -68,6 +69,16 @@ public abstract class ApiTest {
       api.call("PUT", "/peers/" + peer, null).is(200);
       api.call("DELETE", "/peers/" + peer, null).is(200);
     }
+  }
+
+  /** A new node checks no floor until it has caught up with all of its peers. */
+  public void enableFloors() {
+    removeAbsentMembers();
+    String path = "/counters/" + RUN + ".empty/decrements";
+    eventually(
+        "it checks floors",
+        () -> api.call("POST", path, bytes("{\"atLeast\":0}"), "Content-Type", JSON).status(),
+        status -> status != 503);
   }
 
   /** How many entries the node's log has. */

@@ -131,8 +131,9 @@ class ReleasedApiIT extends ApiTest {
   }
 
   private void floorsAndExpiries() {
-    shapes.json("POST", "/counters/@.a/decrements#floor", "{'atLeast':0}");
-    shapes.json("POST", "/counters/@.a/decrements#refused", "{'by':9,'atLeast':0}");
+    enableFloors();
+    shapes.json("POST", "/counters/@.a/decrements#floor", "{'atLeast':0}").is(200);
+    shapes.json("POST", "/counters/@.a/decrements#refused", "{'by':9,'atLeast':0}").is(409);
     shapes.json("PUT", "/counter-expiries/@.idle.", "{'idle':'1h'}");
     shapes.getOwn("/counter-expiries");
     shapes.call("DELETE", "/counter-expiries/@.idle.", null, null);

@@ -242,6 +242,7 @@ class ReleasedCommandsIT extends ApiTest {
 
   private void counters() {
     json("counters add @ 2");
+    enableFloors();
     run("counters add @ --at-least 0 -- -3");
     json("counters get @");
     json("counters list @");
