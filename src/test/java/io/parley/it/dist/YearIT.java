@@ -36,7 +36,7 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Runs one company through twelve months, from a released distribution on, by the manual's
@@ -76,8 +76,9 @@ class YearIT {
   private String database;
   private int month;
 
+  /** The company begins to use maps and floors once it upgrades, so it starts without them. */
   @ParameterizedTest
-  @MethodSource("io.parley.released.Released#withDistribution")
+  @EnumSource(names = {"FORMAT_5", "FORMAT_6"})
   void everyFigureEqualsTheTills(Released first) throws Exception {
     release = first;
     try (Host opened = new Host(folder)) {

@@ -134,10 +134,14 @@ class ReleasedVerifiersIT {
     List<Path> corrected = correctedFiles();
     List<Path> files = new ArrayList<>(List.of(corrected.get(0), corrected.get(2)));
     assertRecomputes(release, folder.resolve("archive"), SampleCredit.PERIOD, policy);
-    Run newer =
-        commandOf(release, "verify", fileOf(SampleClosing.TIMES_COMPARED), "--policy", policy);
-    assertTrue(newer.code() != 0 && newer.out().contains("later release"), newer.toString());
-    for (SampleClosing closing : EnumSet.complementOf(EnumSet.of(SampleClosing.TIMES_COMPARED))) {
+    EnumSet<SampleClosing> known = EnumSet.allOf(SampleClosing.class);
+    if (release.compareTo(Released.FORMAT_7) < 0) {
+      known.remove(SampleClosing.TIMES_COMPARED);
+      Run newer =
+          commandOf(release, "verify", fileOf(SampleClosing.TIMES_COMPARED), "--policy", policy);
+      assertTrue(newer.code() != 0 && newer.out().contains("later release"), newer.toString());
+    }
+    for (SampleClosing closing : known) {
       var sample = new SampleStatements(folder.resolve(closing.name()), closing, json -> json);
       sample.publish();
       files.add(sample.save(folder.resolve(closing + ".json")));
