@@ -5,7 +5,7 @@
 
   <groupId>io.parley</groupId>
   <artifactId>parley</artifactId>
-  <version>1.2.0</version>
+  <version>2.0.0-SNAPSHOT</version>
   <packaging>war</packaging>
 
   <name>Parley</name>

@@ -208,7 +208,7 @@ spec:
             - {name: postgresql, mountPath: /etc/parley, readOnly: true}
       containers:
         - name: parley
-          image: registry.example.org/parley:1.2.0 # CHANGE: built with --build-arg DATABASE=postgresql
+          image: registry.example.org/parley:2.0.0-SNAPSHOT # CHANGE: built with --build-arg DATABASE=postgresql
           # The node's id is the name of its pod: parley-0, parley-1, parley-2.
           env:
             - {name: HEAP, value: 512m}

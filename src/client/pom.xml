@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.parley</groupId>
   <artifactId>parley-client</artifactId>
-  <version>1.2.0</version>
+  <version>2.0.0-SNAPSHOT</version>
   <name>Parley client</name>
   <dependencies>
     <!-- JSON-B, for Codec.json outside a Jakarta EE server. -->

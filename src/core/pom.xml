@@ -4,5 +4,5 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.parley</groupId>
   <artifactId>parley-core</artifactId>
-  <version>1.2.0</version>
+  <version>2.0.0-SNAPSHOT</version>
 </project>

@@ -9,7 +9,7 @@
   <properties>
     <!-- The unpacked distribution. Change this if you move the project out of it. -->
     <parley.home>${project.basedir}/..</parley.home>
-    <parley.version>1.2.0</parley.version>
+    <parley.version>2.0.0-SNAPSHOT</parley.version>
     <wildfly.version>39.0.1.Final</wildfly.version>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>

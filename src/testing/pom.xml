@@ -5,7 +5,7 @@
 
   <groupId>io.parley</groupId>
   <artifactId>parley-testing</artifactId>
-  <version>1.2.0</version>
+  <version>2.0.0-SNAPSHOT</version>
   <description>A Parley cluster in memory, for unit tests</description>
 
   <dependencies>

@@ -1,7 +1,7 @@
 openapi: 3.0.3
 info:
   title: Parley
-  version: 1.2.0
+  version: 2.0.0-SNAPSHOT
   description: |
     Parley is a replicated event log with counters, registers, sets, maps and checkpoints. Every node accepts writes, all nodes converge by gossip, and signed Merkle proofs show what was written. Views, statements, sinks and sites turn the log into an audit trail, usage metering and branch sales. Paths are under the application, at /parley.
 
