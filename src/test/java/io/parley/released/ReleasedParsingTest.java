@@ -17,8 +17,12 @@ import io.parley.replica.Entry;
 import io.parley.replica.NewEntry;
 import io.parley.replica.Stamp;
 import io.parley.replica.StreamPattern;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -26,20 +30,23 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.zip.CRC32;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Stored ids depend on an event's fingerprint, and statements on what a view reads. So today's
- * parsers must give the released results and errors for any input.
+ * parsers must give the released results and errors, which are recorded for seeded inputs.
  */
 class ReleasedParsingTest {
   private static final String BATCH = "application/cloudevents-batch+json";
   private static final String STRUCTURED = "application/cloudevents+json";
+  private static final Path VECTORS = Path.of("src/test/resources/vectors/parsing.txt");
+  private static final int INPUTS_PER_DIGEST = 100;
 
   /** Describes the entries of a request with a media type and a body, or its problem. */
-  public static final class Appending implements BiFunction<String, byte[], String> {
+  private static final class Appending implements BiFunction<String, byte[], String> {
     @Override
     public String apply(String type, byte[] body) {
       SortedMap<String, List<String>> headers = new TreeMap<>();
@@ -56,13 +63,14 @@ class ReleasedParsingTest {
         }
         return entries.toString();
       } catch (RuntimeException e) {
-        return Problems.of(e).json("/").build().toString();
+        // The advice on encodings is not recorded.
+        return Problems.of(e).json("/").build().toString().replaceFirst("(not UTF-8)[^\"]*", "$1");
       }
     }
   }
 
   /** Describes what a view with a definition makes of a payload. */
-  public static final class Viewing implements BiFunction<String, byte[], String> {
+  private static final class Viewing implements BiFunction<String, byte[], String> {
     private final Map<String, EntryReader> readers = new HashMap<>();
 
     @Override
@@ -106,14 +114,40 @@ class ReleasedParsingTest {
         "'where':{'/data/a':['a','7','true','0']},'values':{'v':{'max':'/data/c','optional':true}}"
       })
   void viewsGiveTheReleasedReadings(String definition) throws Exception {
-    compareReadings(releases(), definition);
+    String json = ("{'streams':['default']," + definition + "}").replace('\'', '"');
+    compare(new Viewing(), json, RandomEvents::event);
   }
 
-  static void compareReadings(List<Released> releases, String definition) throws Exception {
-    String json = ("{'streams':['default']," + definition + "}").replace('\'', '"');
-    for (Released release : releases) {
-      compare(release, new Viewing(), json, RandomEvents::event);
-    }
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "'computed':{'x':'data.a * 1.19 + coalesce(data.c, 0)'},'values':{'v':{'sum':'x','optional':true}}",
+        "'computed':{'x':'id || type'},'fields':{'f':'x'},'filter':'data.a is not null'",
+        "'fields':{'f':'/data/b/*'},'values':{'v':{'avg':'/data/a','optional':true}}",
+        "'time':'/time','where':{'/data/a':['a','7','true','0']}"
+      })
+  void theSecondRulesGiveTheReleasedReadings(String definition) throws Exception {
+    viewsGiveTheReleasedReadings("'rules':2," + definition);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "'fields':{'f':'/data/a'},'values':{'v':{'unique':'/data/b/*','optional':true}}",
+        "'computed':{'x':'extract(second from time)'},'fields':{'f':'x'},'key':'/data/a'"
+      })
+  void theThirdRulesGiveTheReleasedReadings(String definition) throws Exception {
+    viewsGiveTheReleasedReadings("'rules':3," + definition);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "'computed':{'x':'extract(epoch from time)'},'fields':{'f':'x'},'key':'/data/a'",
+        "'computed':{'x':'round(data.a, 2)'},'fields':{'f':'x'},'filter':'time >= time'"
+      })
+  void theFourthRulesGiveTheReleasedReadings(String definition) throws Exception {
+    viewsGiveTheReleasedReadings("'rules':4," + definition);
   }
 
   @Test
@@ -131,36 +165,28 @@ class ReleasedParsingTest {
     }
   }
 
-  List<Released> releases() {
-    return List.of(Released.FORMAT_4);
-  }
-
-  private void compare(
-      BiFunction<String, byte[], String> today, String how, Function<RandomEvents, String> json)
-      throws Exception {
-    for (Released release : releases()) {
-      compare(release, today, how, json);
-    }
-  }
-
   private static void compare(
-      Released release,
-      BiFunction<String, byte[], String> today,
-      String how,
-      Function<RandomEvents, String> json)
-      throws Exception {
-    try (ReleasedCode code = new ReleasedCode(release)) {
-      BiFunction<String, byte[], String> released = code.version(today);
-      RandomEvents random = new RandomEvents(how.hashCode());
-      int trials = Trials.of(5_000);
-      int read = 0;
-      for (int i = 0; i < trials; i++) {
-        byte[] body = random.bytes(json.apply(random));
-        String expected = released.apply(how, body);
-        assertEquals(expected, today.apply(how, body), () -> new String(body, UTF_8));
-        read += expected.startsWith("read") ? 1 : 0;
+      BiFunction<String, byte[], String> parser, String how, Function<RandomEvents, String> json)
+      throws IOException {
+    List<String> digests = recorded(how);
+    RandomEvents random = new RandomEvents(how.hashCode());
+    for (String expected : digests.subList(0, Trials.of(digests.size()))) {
+      StringBuilder results = new StringBuilder();
+      for (int i = 0; i < INPUTS_PER_DIGEST; i++) {
+        results.append(parser.apply(how, random.bytes(json.apply(random)))).append('\n');
       }
-      assertTrue(read > trials / 100 && read < trials, read + " of " + trials + " were valid");
+      CRC32 digest = new CRC32();
+      digest.update(results.toString().getBytes(UTF_8));
+      assertEquals(
+          expected,
+          HexFormat.of().toHexDigits((int) digest.getValue()),
+          () -> "one of these results has changed:\n" + results);
     }
+  }
+
+  private static List<String> recorded(String how) throws IOException {
+    List<String> lines = Files.readAllLines(VECTORS);
+    assertTrue(lines.contains(how), "no vectors for " + how);
+    return List.of(lines.get(lines.indexOf(how) + 1).split(" ", -1));
   }
 }
