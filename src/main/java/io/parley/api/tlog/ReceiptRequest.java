@@ -171,8 +171,7 @@ public final class ReceiptRequest {
       return isSigned();
     }
     HeadsState state = heads.state();
-    // Expect every live peer to cosign, except the log's own node, and peers of an older release,
-    // which have sent no key.
+    // Expect every live peer to cosign, except the log's own node, and peers that have sent no key.
     List<String> expected =
         heads.peers().stream()
             .filter(peer -> peer.state() == Peer.State.LIVE)

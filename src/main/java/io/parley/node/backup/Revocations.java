@@ -128,7 +128,7 @@ final class Revocations {
 
   private static void stageErasure(
       WriteBatch batch, ErasureCell cell, Map<String, byte[]> records) {
-    batch.writeImplied(
+    batch.write(
         stamp ->
             new ErasureCell(
                 stamp,
@@ -145,7 +145,7 @@ final class Revocations {
     records.forEach(
         (name, value) -> {
           List<? extends NamedCell> present = batch.named(kind.kind(), name);
-          batch.writeImplied(stamp -> kind.cell(stamp, name, present, value));
+          batch.write(stamp -> kind.cell(stamp, name, present, value));
         });
   }
 
@@ -171,7 +171,7 @@ final class Revocations {
         changedUsers.add(cell.name());
       } else {
         revocations++;
-        batch.writeImplied(stamp -> new UserCell(stamp, cell.name(), null, List.of()));
+        batch.write(stamp -> new UserCell(stamp, cell.name(), null, List.of()));
       }
     }
   }

@@ -12,7 +12,6 @@ import io.parley.node.error.LimitReachedException;
 import io.parley.node.error.MergeConflictException;
 import io.parley.node.error.NodeNotRegisteredException;
 import io.parley.node.error.ParleyException;
-import io.parley.node.error.ReplicationException;
 import io.parley.node.error.StaleStateException;
 import io.parley.node.error.UnknownNameException;
 import io.parley.node.writer.NodeClock;
@@ -22,7 +21,6 @@ import io.parley.node.writer.Writes;
 import io.parley.replica.BarrierCell;
 import io.parley.replica.RegisterCell;
 import io.parley.replica.Store;
-import io.parley.replica.UnknownKindException;
 import io.parley.replica.WriteBatch;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -303,8 +301,6 @@ public final class CheckpointService {
         return operation.apply(batch);
       } catch (CheckpointRefusedException e) {
         throw translated(e);
-      } catch (UnknownKindException e) {
-        throw new ReplicationException(e.getMessage(), e);
       }
     };
   }

@@ -133,7 +133,7 @@ public final class NodeCheckpoints {
 
   /**
    * The peers that have confirmed that they hold all bytes of these states. Does not block. Peers
-   * are asked for a few seconds after each call; those below protocol version 8 never confirm.
+   * are asked for a few seconds after each call.
    */
   public Set<String> holders(Collection<StateHead> heads) {
     return transfers.tracked.holders(heads);

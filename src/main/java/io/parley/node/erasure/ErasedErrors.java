@@ -173,7 +173,7 @@ public final class ErasedErrors {
     MovedRanges moved = Feed.moved(batch::named);
     List<PartitionCell> copies = redacted(MovedCursors.correct(redacted(cells, refs), moved), refs);
     if (!copies.equals(MovedCursors.correct(cells, moved))) {
-      copies.forEach(copy -> batch.writeImplied(stamp -> copy.kind().read(stamp, copy.content())));
+      copies.forEach(copy -> batch.write(stamp -> copy.kind().read(stamp, copy.content())));
     }
   }
 

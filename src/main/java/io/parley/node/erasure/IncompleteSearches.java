@@ -7,9 +7,7 @@ import io.parley.replica.CellKinds;
 import io.parley.replica.NamedCell;
 import io.parley.replica.Stamp;
 import io.parley.replica.Store;
-import io.parley.replica.UnknownKindException;
 import io.parley.replica.WriteBatch;
-import io.parley.replica.internal.Provenance;
 import io.parley.replica.internal.RecordKind;
 import io.parley.text.internal.Warning;
 import java.util.ArrayList;
@@ -122,19 +120,13 @@ public final class IncompleteSearches {
   }
 
   private static void write(WriteBatch batch, List<Item> all) {
-    try {
-      batch.require(Provenance.SINCE);
-    } catch (UnknownKindException e) {
-      // A peer's release is too old for such records, so only the response warns.
-      return;
-    }
     byte[] value =
         all.stream()
             .map(one -> one.time() + " " + one.code() + " " + one.subject())
             .collect(Collectors.joining("\n"))
             .getBytes(UTF_8);
     List<? extends NamedCell> present = batch.named(RECORDS.kind(), NAME);
-    batch.writeImplied(stamp -> RECORDS.cell(stamp, NAME, present, value));
+    batch.write(stamp -> RECORDS.cell(stamp, NAME, present, value));
   }
 
   private static List<Item> decode(List<? extends NamedCell> cells) {

@@ -194,9 +194,8 @@ public final class GroupService {
       WriteBatch batch, String name, @Nullable String tenant, Groups.Options asked) {
     List<GroupCell> live = live(batch);
     GROUPS.require(live.size(), 1);
-    // A group gets no owner if its creator is unrestricted, or while a peer's release is too
-    // old for records of owners.
-    if (tenant == null || !batch.owners().areUnderstood()) {
+    // A group gets no owner if its creator is unrestricted.
+    if (tenant == null) {
       Groups.put(batch, name, asked);
       return;
     }

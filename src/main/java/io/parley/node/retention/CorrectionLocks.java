@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The streams and patterns that forbid corrections, and those that demand {@code op} of a
- * correction without content. Each of the two lists is one replicated record, which older releases
- * pass on unread. Of concurrent changes to a name, the later one wins.
+ * correction without content. Each of the two lists is one replicated record. Of concurrent changes
+ * to a name, the later one wins.
  */
 public final class CorrectionLocks {
   private static final RecordKind<CellKind<?>, NamedCell, Stamp> RECORDS = CellKinds.records();

@@ -15,9 +15,7 @@ import io.parley.replica.ErasureCell;
 import io.parley.replica.NamedCell;
 import io.parley.replica.Stamp;
 import io.parley.replica.Store;
-import io.parley.replica.UnknownKindException;
 import io.parley.replica.WriteBatch;
-import io.parley.replica.internal.Provenance;
 import io.parley.replica.internal.RecordKind;
 import io.parley.retention.Erasures;
 import io.parley.retention.internal.RowQuery;
@@ -46,8 +44,7 @@ final class EqualCopies {
   /**
    * What recognises the copies of an entry whose body is gone.
    *
-   * @param event see {@link EventVersions.Finder#describe}. Releases before 1.2.0 neither write nor
-   *     read it
+   * @param event see {@link EventVersions.Finder#describe}. A stored trace may lack it
    */
   record Trace(Entry entry, Hash content, @Nullable String event) {
     /** Asks tables for the equal copies that have expired. */
@@ -136,13 +133,8 @@ final class EqualCopies {
     return "trace/" + entry;
   }
 
-  /** Stores a trace, unless a peer's release is too old for such records. */
+  /** Stores a trace. */
   static void leave(WriteBatch batch, Trace trace) {
-    try {
-      batch.require(Provenance.SINCE);
-    } catch (UnknownKindException e) {
-      return;
-    }
     Entry entry = trace.entry();
     write(
         batch,
@@ -162,7 +154,7 @@ final class EqualCopies {
 
   private static void write(WriteBatch batch, EntryRef entry, byte[] value) {
     List<? extends NamedCell> present = batch.named(RECORDS.kind(), name(entry));
-    batch.writeImplied(stamp -> RECORDS.cell(stamp, name(entry), present, value));
+    batch.write(stamp -> RECORDS.cell(stamp, name(entry), present, value));
   }
 
   /** The trace that an entry's erasure has left, until it is removed. */

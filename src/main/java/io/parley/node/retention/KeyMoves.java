@@ -45,7 +45,7 @@ public final class KeyMoves {
     if (minutes.add(replacement.timestamp() / MINUTE)) {
       ByteBuffer value = ByteBuffer.allocate(minutes.size() * Long.BYTES);
       minutes.forEach(value::putLong);
-      batch.writeImplied(stamp -> RECORDS.cell(stamp, name, present, value.array()));
+      batch.write(stamp -> RECORDS.cell(stamp, name, present, value.array()));
     }
   }
 

@@ -13,9 +13,7 @@ import io.parley.replica.ErasureCell;
 import io.parley.replica.NamedCell;
 import io.parley.replica.Stamp;
 import io.parley.replica.Store;
-import io.parley.replica.UnknownKindException;
 import io.parley.replica.WriteBatch;
-import io.parley.replica.internal.Corrections;
 import io.parley.replica.internal.RecordKind;
 import java.util.Collection;
 import java.util.List;
@@ -71,15 +69,8 @@ record LateVersions(
 
   /** Writes a record of which only the existence matters. */
   private static void setFlag(WriteBatch batch, String name) {
-    try {
-      batch.require(Corrections.SINCE);
-    } catch (UnknownKindException e) {
-      // A peer is too old for corrections, so no event has versions to search for.
-
-      return;
-    }
     List<? extends NamedCell> present = batch.named(RECORDS.kind(), name);
-    batch.writeImplied(stamp -> RECORDS.cell(stamp, name, present, new byte[] {1}));
+    batch.write(stamp -> RECORDS.cell(stamp, name, present, new byte[] {1}));
   }
 
   /**

@@ -33,8 +33,6 @@ public record PolicyChange(
     /**
      * The patched limits become the name's own. If the patch removes a stream's last limit, the
      * stream gets an exemption, so that it keeps its entries and does not fall back to a pattern.
-     * While a peer is too old to know patterns, the exemption is stored only if a pattern is known
-     * to apply.
      */
     OWN,
     /**

@@ -4,7 +4,6 @@ import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.entry.ErasureReach;
 import io.parley.node.erasure.ErasedErrors;
-import io.parley.node.error.ReplicationException;
 import io.parley.node.retention.ErasureTargets.Target;
 import io.parley.node.state.WholeLog;
 import io.parley.node.writer.Operation;
@@ -19,7 +18,6 @@ import io.parley.replica.EntrySummary;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Store;
-import io.parley.replica.UnknownKindException;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Patterns;
 import io.parley.replica.internal.Policies;
@@ -302,7 +300,7 @@ public final class RetentionService {
           // Statements are accounting records, so they are spared unless the caller names their
           // stream.
           Set<String> statements =
-              sparesStatementsByPattern(batch)
+              sparesStatementsByPattern()
                   ? Set.of(STATEMENTS)
                   : PolicyService.matching(List.of(STATEMENTS), whole, archived);
           Erasures.Result local = Erasures.key(batch, store, key, stream, reason, by, statements);
@@ -333,15 +331,9 @@ public final class RetentionService {
   /**
    * Whether a key's erasure spares statements by a pattern, instead of listing their present
    * streams. A list would miss a view's first statement that a node has made while it was cut off.
-   * The list is used only while a peer is too old for patterns, or if there is no definition, and
-   * so no view.
+   * The list is used only if there is no definition, and so no view.
    */
-  private boolean sparesStatementsByPattern(WriteBatch batch) {
-    try {
-      batch.require(Patterns.SINCE);
-    } catch (UnknownKindException e) {
-      return false;
-    }
+  private boolean sparesStatementsByPattern() {
     return !store.all(CellKinds.definitions().kind()).isEmpty();
   }
 
@@ -363,17 +355,7 @@ public final class RetentionService {
     return store.all(ErasureCell.KIND);
   }
 
-  /** Wraps an operation, so that it fails as retryable while a peer is too old for erasures. */
   static <T> Write<T> writing(Operation<T> operation) {
-    return new Write<>(
-        batch -> {
-          try {
-            batch.require(Absence.SINCE);
-            return operation.stage(batch);
-          } catch (UnknownKindException e) {
-            throw new ReplicationException(e.getMessage(), e);
-          }
-        },
-        QUEUE_BYTES);
+    return new Write<>(operation, QUEUE_BYTES);
   }
 }

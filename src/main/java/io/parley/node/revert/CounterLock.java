@@ -7,7 +7,6 @@ import io.parley.replica.CellKind;
 import io.parley.replica.CellKinds;
 import io.parley.replica.NamedCell;
 import io.parley.replica.Stamp;
-import io.parley.replica.UnknownKindException;
 import io.parley.replica.internal.RecordKind;
 import java.util.List;
 import java.util.Optional;
@@ -42,14 +41,10 @@ final class CounterLock {
 
   /** Returns why it could not be taken. Call {@link #release} in either case. */
   Optional<String> take() {
-    try {
-      set(true);
-    } catch (UnknownKindException e) {
-      return Optional.of("Counters can be reverted once all nodes are upgraded.");
-    }
+    set(true);
     if (!majority.getAsBoolean()) {
       return Optional.of(
-          "No majority of the nodes has confirmed that no other revert is changing counters. Try again when they are reachable, and upgraded.");
+          "No majority of the nodes has confirmed that no other revert is changing counters. Try again when they are reachable.");
     }
     return writer.status().peers().stream()
         .filter(Peer::expected)
@@ -78,10 +73,9 @@ final class CounterLock {
     Revert.await(
         writer.submit(
             batch -> {
-              batch.require(RECORDS.kind().since());
               String name = name(batch.current().node());
               List<? extends NamedCell> present = batch.named(RECORDS.kind(), name);
-              return batch.writeImplied(
+              return batch.write(
                   stamp -> RECORDS.cell(stamp, name, present, new byte[reverting ? 1 : 0]));
             },
             WEIGHT));

@@ -2,7 +2,6 @@ package io.parley.node.state;
 
 import io.parley.crdt.Origin;
 import io.parley.node.error.LimitReachedException;
-import io.parley.node.error.ReplicationException;
 import io.parley.node.writer.Operation;
 import io.parley.node.writer.Write;
 import io.parley.node.writer.Writes;
@@ -11,8 +10,6 @@ import io.parley.replica.CellKind;
 import io.parley.replica.NamedCell;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Store;
-import io.parley.replica.UnknownKindException;
-import io.parley.replica.WriteBatch;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -69,20 +66,20 @@ public final class CellService {
 
   /**
    * Changes the cells under a name. Fails with {@link LimitReachedException} if the name would
-   * exceed a limit, and with {@link ReplicationException} if a peer does not know the kind.
+   * exceed a limit.
    */
   public <T> Write<T> writing(CellKind<?> kind, String name, Operation<T> change) {
     return new Write<>(
         batch -> {
           limits.requireForName(batch, kind, name);
-          return known(change, batch);
+          return change.stage(batch);
         },
         WEIGHT);
   }
 
   /** As {@link #writing}, for a change that frees a name and so works at the limits. */
   public <T> Write<T> removing(Operation<T> change) {
-    return new Write<>(batch -> known(change, batch), WEIGHT);
+    return new Write<>(change, WEIGHT);
   }
 
   /** As {@link #writing}, but blocks until the change is committed. */
@@ -92,15 +89,6 @@ public final class CellService {
       writer.submit(write.operation(), write.bytes()).join();
     } catch (CompletionException e) {
       throw e.getCause() instanceof RuntimeException cause ? cause : e;
-    }
-  }
-
-  /** Stages a change, and reports a peer that is too old for it as a temporary failure. */
-  static <T> T known(Operation<T> change, WriteBatch batch) {
-    try {
-      return change.stage(batch);
-    } catch (UnknownKindException e) {
-      throw new ReplicationException(e.getMessage(), e);
     }
   }
 }

@@ -8,11 +8,9 @@ import io.parley.replica.CellKind;
 import io.parley.replica.CellKinds;
 import io.parley.replica.NamedCell;
 import io.parley.replica.Stamp;
-import io.parley.replica.UnknownKindException;
 import io.parley.replica.UserCell;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Definition;
-import io.parley.replica.internal.Provenance;
 import io.parley.replica.internal.RecordKind;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -29,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  * concurrent ones all stay. Records with different texts are a conflict, and the next change
  * replaces them all.
  *
- * <p>Releases up to 1.1.0 write no record. A definition without a matching record therefore comes
- * from such a release. It is later than all records, so it ends their conflict.
+ * <p>A stored definition may have no matching record. It is then later than all records, so it ends
+ * their conflict.
  */
 record ChangeRecords(String kind, String name) {
   static final RecordKind<CellKind<?>, NamedCell, Stamp> CELLS = CellKinds.records();
@@ -107,7 +105,7 @@ record ChangeRecords(String kind, String name) {
     seen.add(text);
     List<Change> lost = changes.stream().filter(one -> seen.add(one.json())).toList();
     // A change writes its record after the definition. Without such a later record of the same
-    // text, an old release has written the definition, and that ends the conflict.
+    // text, the definition ends the conflict.
     return changes.stream()
         .filter(one -> !lost.isEmpty() && one.time() > written && Objects.equals(one.json(), text))
         .findFirst()
@@ -116,28 +114,10 @@ record ChangeRecords(String kind, String name) {
 
   /** Replaces all records by one of the definition that the batch now has. */
   void write(WriteBatch batch) {
-    if (!mayWrite(batch)) {
-      return;
-    }
+
     byte[] text = definition(batch::named).map(ChangeRecords::text).orElse("").getBytes(UTF_8);
     List<? extends NamedCell> present = batch.named(CELLS.kind(), cellName());
-    batch.writeImplied(stamp -> CELLS.cell(stamp, cellName(), present, text));
-  }
-
-  /**
-   * Whether to write the record. While a peer is too old for records, a user's change goes without
-   * one. That peer does know users, and a record would keep it from catching up.
-   */
-  private boolean mayWrite(WriteBatch batch) {
-    try {
-      batch.require(Provenance.SINCE);
-      return true;
-    } catch (UnknownKindException e) {
-      // Such a peer knows no definitions either, so leaving out their records would not help
-      // it.
-
-      return !kind.equals(DefinitionConflict.USER);
-    }
+    batch.write(stamp -> CELLS.cell(stamp, cellName(), present, text));
   }
 
   private Optional<? extends NamedCell> definition(Cells cells) {

@@ -137,10 +137,7 @@ public final class DefinitionService {
             conflicts.recording(batch, DefinitionConflict.USER, name, () -> batch.write(cell)));
   }
 
-  /**
-   * Deletes a definition as the consequence of another write. Unlike {@link #deleting}, it is not
-   * refused while a peer runs an older release; see {@link WriteBatch#writeImplied}.
-   */
+  /** Deletes a definition as the consequence of another write. No storage limit applies. */
   public void deleteImplied(WriteBatch batch, String kind, String name) {
     var unused = conflicts.recording(batch, kind, name, () -> record(batch, kind, name, null));
   }
@@ -149,7 +146,7 @@ public final class DefinitionService {
    * Writes a record that a feature keeps for itself, or deletes it. No storage limit applies to it.
    */
   public static Stamp record(WriteBatch batch, String kind, String name, @Nullable String json) {
-    return batch.writeImplied(stamp -> CELLS.cell(stamp, kind, name, json)).stamp();
+    return batch.write(stamp -> CELLS.cell(stamp, kind, name, json)).stamp();
   }
 
   /** Includes staged writes. */

@@ -112,8 +112,8 @@ public final class ElementService {
   }
 
   /**
-   * Adds a member or writes a value. It fails with {@link PreconditionFailedException}, with {@link
-   * LimitReachedException}, and with {@link ReplicationException} while a peer is too old.
+   * Adds a member or writes a value. It fails with {@link PreconditionFailedException} or {@link
+   * LimitReachedException}.
    *
    * @param value null for a member of a set
    */
@@ -135,7 +135,7 @@ public final class ElementService {
           }
           limits.requireForValue(batch, kept == values.size(), size - replacedBytes);
           long expires = expiry.time(batch.now());
-          ElementCell cell = CellService.known(same -> write(same, target, value, expires), batch);
+          ElementCell cell = write(batch, target, value, expires);
           return new Written(
               cell,
               kept + (cell.hasValue(batch.now()) ? 1 : 0),

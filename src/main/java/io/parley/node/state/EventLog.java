@@ -19,7 +19,6 @@ import io.parley.replica.ErasureCell;
 import io.parley.replica.Identity;
 import io.parley.replica.LogIndex;
 import io.parley.replica.NewEntry;
-import io.parley.replica.UnknownKindException;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Corrections;
 import java.time.Duration;
@@ -148,12 +147,7 @@ public final class EventLog {
   public Entry stageCorrection(WriteBatch batch, NewEntry correction) {
     limits.requireForEntries(batch, weight(correction));
     HardLimitCheck.require(batch, correction);
-    try {
-      batch.require(Corrections.SINCE);
-      return batch.append(correction);
-    } catch (UnknownKindException e) {
-      throw new ReplicationException(e.getMessage(), e);
-    }
+    return batch.append(correction);
   }
 
   private Operation<List<Appended>> once(
@@ -287,11 +281,7 @@ public final class EventLog {
     if (streams.isEmpty(entry.stream())) {
       streams.requireRoom(batch, writer.state(), entry.stream());
     }
-    try {
-      return deduplicator.append(batch, entry);
-    } catch (UnknownKindException e) {
-      throw new ReplicationException(e.getMessage(), e);
-    }
+    return deduplicator.append(batch, entry);
   }
 
   /**

@@ -83,11 +83,9 @@ public final class RegisterService {
           limits.requireForRegister(batch, present, value.length);
           long expires = expiry.time(batch.now());
           boolean drops = expires == 0 && shown.isPresent() && shown.get().live();
-          // An older peer may not know values that expire. known() reports that as a temporary
-          // failure.
+
           return new Put(
-              CellService.known(same -> same.put(name, mediaType, value, expires), batch),
-              drops ? shown.get().expires() : 0);
+              batch.put(name, mediaType, value, expires), drops ? shown.get().expires() : 0);
         },
         value.length + 400); // The 400 estimates what a queued write holds besides its value.
   }

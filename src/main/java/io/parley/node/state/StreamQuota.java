@@ -78,7 +78,6 @@ record StreamQuota(LogIndex index, StorageLimits limits) {
   /** Whether a restricted user's append creates the stream, and must {@link #claim} it. */
   boolean needsOwner(WriteBatch batch, String stream) {
     return isNew(batch, stream)
-        && batch.owners().areUnderstood()
         && batch.owners().of(Owner.ofStream(stream)).map(Owner::user).isEmpty();
   }
 

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.parley.access.Rights;
 import io.parley.access.RightsFormat;
 import io.parley.api.text.Times;
 import io.parley.persistence.query.NamedPage;
@@ -74,18 +73,13 @@ class ResetAndExpiryTest {
   }
 
   @Test
-  void rightsOlderPeersAndTheLogsCountersRefuse() {
+  void rightsAndTheLogsCountersRefuse() {
     node.line(409, "{'op':'resetCounter','name':'events'}");
     node.line(409, "{'op':'resetCounter','name':'activity'}");
     node.batch(true, ADD, RAISE);
     node.rights = RightsFormat.of(Map.of("readNames", List.of("m"), "writeNames", List.of("c")));
     node.line(403, RESET_MAXIMUM);
     assertEquals(Set.of("name"), node.line(200, RESET).keySet());
-    node.rights = Rights.ALL;
-    node.peers = version -> Optional.of("old-node").filter(peer -> version > 7);
-    for (String line : List.of(RESET, RESET_MAXIMUM, PUT)) {
-      assertTrue(node.line(503, line).getString("detail").contains("old-node"), line);
-    }
   }
 
   @Test

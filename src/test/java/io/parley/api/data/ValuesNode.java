@@ -18,7 +18,6 @@ import io.parley.persistence.query.NamedCellReader;
 import io.parley.persistence.query.NamedCounter;
 import io.parley.persistence.query.NamedPage;
 import io.parley.persistence.query.RegisterHead;
-import io.parley.replica.Compatibility;
 import io.parley.replica.MaxCell;
 import io.parley.replica.Replica;
 import io.parley.replica.ReplicaState;
@@ -40,7 +39,7 @@ final class ValuesNode implements Writes, AutoCloseable {
   final NamedCellReader reader;
   long now = Replicas.NOW;
   Rights rights = Rights.ALL;
-  Compatibility peers = version -> Optional.empty();
+
   private final Database database;
 
   ValuesNode(Path folder, Map<String, String> settings) {
@@ -101,7 +100,7 @@ final class ValuesNode implements Writes, AutoCloseable {
   public <T> CompletableFuture<T> submit(Operation<T> operation, int bytes) {
     return CompletableFuture.supplyAsync(
         () -> {
-          WriteBatch batch = replica.begin(now, peers);
+          WriteBatch batch = replica.begin(now);
           T result = operation.stage(batch);
           Replicas.commit(replica, batch);
           return result;

@@ -24,12 +24,10 @@ import io.parley.archive.MemoryObjects;
 import io.parley.archive.format.Layout;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
-import io.parley.gossip.ProtocolVersions;
 import io.parley.group.Groups;
 import io.parley.group.Members;
 import io.parley.node.group.GroupLag;
 import io.parley.persistence.query.LogPage;
-import io.parley.replica.ArchiveCell;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryFilter;
@@ -38,7 +36,6 @@ import io.parley.replica.FailedEntry;
 import io.parley.replica.Identity;
 import io.parley.replica.LogStart;
 import io.parley.replica.NewEntry;
-import io.parley.replica.internal.Owners;
 import io.parley.retention.CleanerStatus;
 import jakarta.json.JsonObject;
 import java.nio.charset.StandardCharsets;
@@ -136,7 +133,7 @@ class ArchivedReadsTest {
   }
 
   @Test
-  void aPolicyNeedsAnArchiveAndUpgradedPeersButCanAlwaysBeRemoved() {
+  void aPolicyNeedsAnArchiveButCanAlwaysBeRemoved() {
     RetainingNode without = new RetainingNode();
     assertTrue(
         problem("no-archive", () -> without.patch("s", POLICY, null))
@@ -150,10 +147,6 @@ class ArchivedReadsTest {
               .matches(".*(archive|days).*"),
           bad);
     }
-    node.peerVersions = new ProtocolVersions(7, ArchiveCell.SINCE - 1);
-    node.join();
-    problem("replication", () -> node.patch(POLICY, null));
-    assertTrue(node.patch("{'retention':{'entries':5}}", null).containsKey("retention"));
   }
 
   @Test
@@ -287,16 +280,6 @@ class ArchivedReadsTest {
     assertEquals(List.of(), poll("").getJsonArray("items"));
     problem(
         "merge-conflict", () -> MemberWrites.fail(request(page, "'ref':'" + foreign + "'"), "m"));
-  }
-
-  @Test
-  void aTenantCreatesAStreamBesideAPeerThatKnowsNoOwners() {
-    node.peerVersions = new ProtocolVersions(7, Owners.SINCE - 1);
-    node.join();
-    NewEntry entry = new NewEntry("new", "a/b", new byte[1], EntryAttributes.NONE);
-    node.data.log().append(List.of(entry), null, "ann").toCompletableFuture().join();
-    assertEquals(Set.of("new"), node.data.streams().names());
-    assertEquals(Map.of(), node.store.owners());
   }
 
   @Test

@@ -19,7 +19,6 @@ import io.parley.gossip.GossipSettings;
 import io.parley.gossip.GossipStatus;
 import io.parley.gossip.Heads;
 import io.parley.gossip.Message;
-import io.parley.gossip.ProtocolVersions;
 import io.parley.gossip.PushMessage;
 import io.parley.gossip.Transport;
 import io.parley.head.LogTiles;
@@ -64,7 +63,7 @@ final class ArchivingNode implements Writes, Transport {
   final MemoryObjects objects;
   final DataServices data;
   final Applications apps;
-  ProtocolVersions peerVersions = ProtocolVersions.ALL;
+
   private final String id;
   private final Gossip gossip;
   private final Committer committer;
@@ -268,10 +267,5 @@ final class ArchivingNode implements Writes, Transport {
   @Override
   public void broadcast(PushMessage message) {
     outbox.add(message);
-  }
-
-  @Override
-  public ProtocolVersions versions(String node) {
-    return peerVersions;
   }
 }

@@ -5,7 +5,6 @@ import static io.parley.api.log.RetainingNode.parse;
 import static io.parley.api.log.RetainingNode.problem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.access.Rights;
@@ -13,9 +12,7 @@ import io.parley.api.http.JsonFields;
 import io.parley.api.response.DataWrite;
 import io.parley.archive.MemoryObjects;
 import io.parley.crdt.VersionVector;
-import io.parley.gossip.ProtocolVersions;
 import io.parley.local.LocalNode;
-import io.parley.node.error.ReplicationException;
 import io.parley.node.retention.PolicyService;
 import io.parley.replica.CellKinds;
 import io.parley.replica.Entry;
@@ -24,7 +21,6 @@ import io.parley.replica.NewEntry;
 import io.parley.replica.RetentionLimits;
 import io.parley.replica.StreamPattern;
 import io.parley.replica.WriteBatch;
-import io.parley.replica.internal.Patterns;
 import io.parley.retention.CleanerStatus;
 import io.parley.retention.StreamPolicy;
 import jakarta.json.JsonObject;
@@ -431,18 +427,6 @@ class PatternPoliciesTest {
 
   private static JsonObject cold(ArchivingNode at) {
     return StreamJson.one(at.data, CleanerStatus.IDLE, Rights.ALL, "cold.1").build();
-  }
-
-  @Test
-  void anOlderPeerHoldsUpPatternsButNotAStreamsOwnPolicy() {
-    ArchivingNode first = new ArchivingNode("a", new MemoryObjects());
-    first.peerVersions = ProtocolVersions.upTo(Patterns.SINCE - 1);
-    first.join();
-    for (String json : List.of("{'retention':{'entries':1}}", "{'erasable':false}")) {
-      assertThrows(ReplicationException.class, () -> patch(first, json, null));
-      first.patch(json, null);
-    }
-    assertFalse(first.patch("{'retention':null}", null).containsKey("retention"));
   }
 
   @Test

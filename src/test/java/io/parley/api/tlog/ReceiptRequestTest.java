@@ -143,7 +143,7 @@ class ReceiptRequestTest {
   @Test
   void aWaitEndsWhenAllLivePeersHaveCosigned() {
     node.peers.put("n3", Peer.State.STALE);
-    node.peers.put("older", Peer.State.LIVE);
+    node.peers.put("keyless", Peer.State.LIVE);
     Future<?> wait = await(DEFAULTS);
     node.publish(node.head(7, "n1", "n2"), node.head(8, "n1"));
     assertFalse(wait.isDone());

@@ -13,16 +13,13 @@ import io.parley.local.LocalNode;
 import io.parley.local.MemoryStore;
 import io.parley.node.config.Limit;
 import io.parley.node.error.LimitReachedException;
-import io.parley.node.error.ReplicationException;
 import io.parley.node.state.CellService;
 import io.parley.node.state.Staging;
 import io.parley.node.state.StorageLimits;
 import io.parley.node.state.WholeLog;
 import io.parley.node.writer.Write;
 import io.parley.replica.Replicas;
-import io.parley.replica.WriteBatch;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -104,14 +101,5 @@ class GroupServiceTest {
     assertEquals(
         GroupRefusedException.Reason.STALE_EPOCH,
         assertThrows(GroupRefusedException.class, () -> commit(join)).reason());
-  }
-
-  @Test
-  void anOlderPeerIsNamed() {
-    WriteBatch batch = Replicas.open("n1").begin(Replicas.NOW, version -> Optional.of("n7"));
-    String message =
-        assertThrows(ReplicationException.class, () -> putting("g", "s").operation().stage(batch))
-            .getMessage();
-    assertTrue(message.contains("node n7"), message);
   }
 }

@@ -18,7 +18,6 @@ import io.parley.node.config.Limit;
 import io.parley.node.config.Settings;
 import io.parley.node.error.LimitReachedException;
 import io.parley.node.error.MergeConflictException;
-import io.parley.node.error.ReplicationException;
 import io.parley.persistence.wipe.RequestHash;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.Identity;
@@ -151,14 +150,6 @@ class StreamAppendTest {
     append(null, in("default"), in("c"), in("c"), in("d"), in("d"));
     assertTrue(refused(LimitReachedException.class, null, in("a")).contains("has 2"));
     assertEquals(2, append(null, in("default"), in("c")).size());
-  }
-
-  @Test
-  void anOlderPeerIsNamedAndPlainAppendsGoOn() {
-    node.writer.tell(gossip -> gossip.register("older"));
-    assertTrue(
-        refused(ReplicationException.class, null, in("default"), in("a")).contains("node older"));
-    assertEquals(0, append(null, in("default")).get(0).sequence());
   }
 
   @Test

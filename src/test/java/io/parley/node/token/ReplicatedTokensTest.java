@@ -5,17 +5,13 @@ import static io.parley.access.Role.READER;
 import static io.parley.access.Role.WRITER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.access.Caller;
 import io.parley.access.Rights;
 import io.parley.local.MemoryStore;
-import io.parley.node.error.ReplicationException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -204,26 +200,17 @@ class ReplicatedTokensTest {
   }
 
   @Test
-  void aPeerOfProtocol16CarriesTheRecordsAndAnOlderOneIsNamed() {
-    cluster.protocols.putAll(Map.of("old", 16, "older", 15));
-    TokenHost old = cluster.start("old");
+  void aThirdNodeCarriesTheRecords() {
+    TokenHost third = cluster.start("third");
     cluster.cutOff.add("n2");
     Issued token = n1.create(admin, WRITER);
     n1.revoke(admin, token.id());
     cluster.run(5);
-    assertEquals(n1.definitions.all(), old.definitions.all());
+    assertEquals(n1.definitions.all(), third.definitions.all());
     cluster.cutOff.clear();
     cluster.cutOff.add("n1");
     cluster.run(60);
     n2.refuses(token, "revoked");
-
-    TokenCluster mixed = new TokenCluster(2);
-    mixed.protocols.putAll(cluster.protocols);
-    TokenHost upgraded = mixed.start("n1");
-    mixed.start("older");
-    String message =
-        assertThrows(ReplicationException.class, () -> upgraded.create(admin, WRITER)).getMessage();
-    assertTrue(message.contains("older"), message);
   }
 
   @Test

@@ -7,7 +7,6 @@ import io.parley.gossip.GossipSettings;
 import io.parley.gossip.Heads;
 import io.parley.gossip.Message;
 import io.parley.gossip.NodeReport;
-import io.parley.gossip.ProtocolVersions;
 import io.parley.gossip.PushMessage;
 import io.parley.gossip.Transport;
 import io.parley.head.NodeKeys;
@@ -23,7 +22,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,7 +37,7 @@ final class TokenCluster {
   final Random random;
   final Map<String, Member> members = new LinkedHashMap<>();
   final Set<String> cutOff = new HashSet<>();
-  final Map<String, Integer> protocols = new HashMap<>();
+
   boolean faulty;
   private final List<Sent> sent = new ArrayList<>();
   private long elapsed;
@@ -160,18 +158,6 @@ final class TokenCluster {
     @Override
     public void broadcast(PushMessage message) {
       members.keySet().stream().filter(to -> !to.equals(id)).forEach(to -> send(to, message));
-    }
-
-    @Override
-    public ProtocolVersions versions() {
-      return versions(id);
-    }
-
-    @Override
-    public ProtocolVersions versions(String node) {
-      return protocols.containsKey(node)
-          ? ProtocolVersions.upTo(protocols.get(node))
-          : ProtocolVersions.ALL;
     }
   }
 }
