@@ -147,7 +147,7 @@ public record SinkDefinition(
     if (webhook.secret() != null) {
       json.add("secret", webhook.secret());
     }
-    // Only if it is set, because earlier releases refuse a member that they do not know.
+    // Only if it is set, so that the text still equals that of a stored sink without it.
     if (webhook.corrections()) {
       json.add("corrections", true);
     }

@@ -12,7 +12,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a {@link ViewDefinition} as JSON. Nodes of different releases compare the text, so an
+ * Writes a {@link ViewDefinition} as JSON. Statements and indexes are compared by the text, so an
  * optional member must not appear unless it is used.
  */
 final class DefinitionWriter {

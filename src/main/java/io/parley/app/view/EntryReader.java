@@ -61,7 +61,8 @@ public final class EntryReader {
     this.readsStatements =
         view.streams().stream()
             .anyMatch(pattern -> StatementStreams.holdsStatements(pattern.text()));
-    // A view with periods never reads notices. Earlier releases let users append to these streams,
+    // A view with periods never reads notices. A stored log may have entries of users in these
+    // streams,
     // and statements that have billed such entries must keep their figures.
     this.readsNotices =
         view.period() == null

@@ -147,7 +147,7 @@ public record Formulas(List<Computed> computed, @Nullable Formula filter) {
         .toList();
   }
 
-  /** Whether releases without the {@link ViewDefinition#CANONICAL_RULES} cannot parse them. */
+  /** Whether they use what only the {@link ViewDefinition#CANONICAL_RULES} know. */
   public boolean needCanonicalRules() {
     return !zones().isEmpty()
         || byPlace().values().stream().anyMatch(one -> one.traits().extracts("second"));

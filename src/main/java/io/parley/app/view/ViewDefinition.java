@@ -7,7 +7,6 @@ import io.parley.json.Pointer;
 import io.parley.json.UnreadableException;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.StreamPattern;
-import io.parley.replica.internal.Definition;
 import jakarta.json.JsonObject;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -55,7 +54,7 @@ public record ViewDefinition(
     List<Versions.Earlier> earlier,
     ClosedBounds closed) {
 
-  /** The rules of the first release with views. */
+  /** The rules of a stored definition that names none and needs no others. */
   public static final int STRICT_RULES = 1;
 
   /** These rules read a lenient {@link io.parley.app.view.payload.Payload}, and cut long texts. */
@@ -75,8 +74,7 @@ public record ViewDefinition(
 
   /**
    * As the {@link #CANONICAL_RULES}, but formulas compare times as times, read them in every
-   * spelling, and keep the places of {@code round} in a text. Only views that this can affect get
-   * them unasked, so that released nodes and verifiers can still read all others.
+   * spelling, and keep the places of {@code round} in a text.
    */
   public static final int TIME_RULES = 4;
 
@@ -116,7 +114,7 @@ public record ViewDefinition(
     return all.stream().distinct().toList();
   }
 
-  /** Whether it has a member that the first release with views does not know. */
+  /** Whether it has a member that the {@link #STRICT_RULES} do not know. */
   public boolean usesLaterMembers() {
     return !formulas.isEmpty()
         || !texts.isEmpty()
@@ -176,7 +174,7 @@ public record ViewDefinition(
     if (!isMadeOfPeriods(window)) {
       return calendar.end(window, at);
     }
-    // Two closed periods may leave a gap if an earlier release has closed them by different rules.
+    // Two closed periods may leave a gap if they were closed by different rules.
     // A window must still end after a time in that gap.
     return Math.max(at + 1, startOf(calendar.end(window, middleOf(periodAt(at)))));
   }
@@ -380,14 +378,5 @@ public record ViewDefinition(
   /** The text from which {@link #parse(String)} gives it again. */
   public String stored() {
     return DefinitionWriter.stored(this).build().toString();
-  }
-
-  /** The first protocol version whose nodes can read its {@link #stored} text. */
-  public int protocol() {
-    int latest = earlier.stream().mapToInt(one -> one.definition().rules).reduce(rules, Math::max);
-    if (latest >= CANONICAL_RULES) {
-      return latest == TIME_RULES ? TIME_SINCE : CANONICAL_SINCE;
-    }
-    return rules == STRICT_RULES && earlier.isEmpty() ? Definition.SINCE : LENIENT_SINCE;
   }
 }

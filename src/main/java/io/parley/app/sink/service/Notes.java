@@ -80,7 +80,7 @@ record Notes(
     Definition rows = all.get(sink + LOST_ROWS);
     Definition erasures = all.get(sink + LOST_ERASURES);
     Doubts doubts = doubts(sink, name -> Optional.ofNullable(all.get(name)));
-    // These notes are doubts by themselves, so that a sender of an older release raises them too.
+    // These notes are doubts by themselves, because a stored one may have no doubt beside it.
     if (overrun != null) {
       doubts = doubts.merge(Doubts.of(Cause.OVERRUN, Doubt.at(overrun.time())));
     }

@@ -55,7 +55,7 @@ record SinkWrites(Sinks.Parts parts, Targets targets, Supplier<Map<String, Sink>
                 createGroup(batch, name, request, created);
                 MissedSearches.defined(batch, name, definition);
                 if (created) {
-                  // An older release may have deleted a sink of this name, and left notes.
+                  // A deleted sink of this name may have left notes.
                   Notes.delete(batch, name);
                   Notes.pause(batch, name, request.paused());
                 }

@@ -29,8 +29,7 @@ final class Endpoint {
 
   /**
    * A backoff of a hundred years, which stops a sink after status 410. It needs no state of its
-   * own, because resuming or changing a sink ends any backoff, also at a node of an earlier
-   * release.
+   * own, because resuming or changing a sink ends any backoff.
    */
   private static final Duration UNTIL_RESUMED = Duration.ofDays(36_500);
 

@@ -66,7 +66,7 @@ final class KeyRemoval {
   private boolean remove(
       WriteBatch batch, List<Threshold> covered, List<Threshold> recorded, List<Entry> late) {
     covered.forEach(one -> thresholds.delete(batch, one));
-    // The key may also be in a change that has lost, or that an earlier release has replaced.
+    // The key may also be in a change that has lost, or that was replaced.
     DefinitionConflicts conflicts = parts.views().definitions().conflicts();
     recorded.forEach(one -> conflicts.settle(batch, Threshold.KIND, one.storedName()));
     for (Entry notice : late) {

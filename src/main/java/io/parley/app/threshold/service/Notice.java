@@ -63,7 +63,7 @@ record Notice(Threshold threshold, String key, String period) {
     }
   }
 
-  /** The entry to append. Nodes of different releases must give the same bytes. */
+  /** The entry to append. Every node must give the same bytes, also after an upgrade. */
   NewEntry entry() {
     String json =
         DefinitionJson.object()

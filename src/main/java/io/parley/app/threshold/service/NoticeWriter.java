@@ -90,7 +90,6 @@ final class NoticeWriter {
    * key's erasure has changed since the totals were read, because that change causes a new check.
    */
   private int stage(WriteBatch batch, View view, List<Due> some) {
-    Thresholds.requireNewPeers(batch);
     if (DefinitionService.present(batch, Views.KIND, view.name())
         .filter(view.stored()::equals)
         .isEmpty()) {
@@ -118,8 +117,8 @@ final class NoticeWriter {
     }
     Deduplicator.Status status = parts.appends().stageOwn(batch, notice.entry());
     if (status == Deduplicator.Status.CONFLICT) {
-      // Earlier releases let users append to this stream, and such an entry has taken the notice's
-      // id. The notice must still appear, so it bypasses the check of ids.
+      // A stored log may have entries of users in this stream, and one has taken the notice's id.
+      // The notice must still appear, so it bypasses the check of ids.
       batch.append(notice.entry());
     }
     return status != Deduplicator.Status.DUPLICATE;

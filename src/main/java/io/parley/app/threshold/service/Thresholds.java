@@ -9,7 +9,6 @@ import io.parley.crdt.InvalidInputException;
 import io.parley.crdt.VersionVector;
 import io.parley.merkle.Hash;
 import io.parley.node.error.MergeConflictException;
-import io.parley.node.error.ReplicationException;
 import io.parley.node.state.DefinitionService;
 import io.parley.node.state.EventLog;
 import io.parley.node.state.WholeLog;
@@ -19,7 +18,6 @@ import io.parley.node.writer.Writes;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.GroupCell;
 import io.parley.replica.Store;
-import io.parley.replica.UnknownKindException;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Definition;
 import io.parley.text.internal.Warning;
@@ -43,12 +41,6 @@ import org.jspecify.annotations.Nullable;
 public final class Thresholds {
   /** The most thresholds. Every node keeps all in memory, and lists them after each definition. */
   private static final int MAX = 10_000;
-
-  /**
-   * The first protocol version with thresholds. Older nodes would show notices to restricted users,
-   * and send them to sites.
-   */
-  static final int SINCE = 17;
 
   private static final Warning DELETED =
       new Warning(
@@ -184,7 +176,6 @@ public final class Thresholds {
         parts.views().definitions().putting(Threshold.KIND, next.storedName(), next.stored(), MAX);
     return new Write<>(
         batch -> {
-          requireNewPeers(batch);
           // An erasure covers the thresholds that were defined before it. Putting an equal one
           // would change nothing and keep the old time, so the covered one is deleted first.
           present(batch, next.storedName())
@@ -201,15 +192,6 @@ public final class Thresholds {
           return write.operation().stage(batch);
         },
         write.bytes());
-  }
-
-  /** Refuses the write while some node runs a release before {@link #SINCE}. */
-  static void requireNewPeers(WriteBatch batch) {
-    try {
-      batch.require(SINCE);
-    } catch (UnknownKindException e) {
-      throw new ReplicationException(e.getMessage(), e);
-    }
   }
 
   /** Deletes a threshold. The view need not exist, as one can outlast a concurrent deletion. */

@@ -17,7 +17,6 @@ import io.parley.node.writer.Write;
 import io.parley.replica.internal.Definition;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,12 +29,12 @@ import org.jspecify.annotations.Nullable;
  * view's <b>versions</b> are its definitions for successive ranges of periods, as after a change of
  * prices.
  *
- * <p>A new view gets the latest rules that all nodes know, but the time rules only if they can
- * affect its formulas. A definition that only repeats the view's changes nothing, so a script that
- * puts it again changes no figure, and stops no sink. A changed view gets the canonical rules only
- * if it names them, because they can rename the keys that links and thresholds refer to. A view
- * with the canonical rules moves to the time rules if they can affect its new formulas, but could
- * not affect its old ones.
+ * <p>A new view gets the canonical rules, or the time rules if they can affect its formulas. A
+ * definition that only repeats the view's changes nothing, so a script that puts it again changes
+ * no figure, and stops no sink. A changed view gets the canonical rules only if it names them,
+ * because they can rename the keys that links and thresholds refer to. A view with the canonical
+ * rules moves to the time rules if they can affect its new formulas, but could not affect its old
+ * ones.
  */
 final class Redefinition {
   private final Views views;
@@ -68,17 +67,11 @@ final class Redefinition {
         stored.filter(View::isServed).map(one -> one.definition().with(ClosedBounds.NONE));
   }
 
-  /** The definition that the request would store. */
-  ViewDefinition next() {
-    return next(ViewDefinition.TIME_RULES);
-  }
-
   /**
-   * Chooses the definition's rules, and adds the earlier versions if it applies from a period on.
-   *
-   * @param latest the latest rules that may be chosen
+   * The definition that the request would store. This chooses its rules, and adds the earlier
+   * versions if it applies from a period on.
    */
-  private ViewDefinition next(int latest) {
+  ViewDefinition next() {
     Optional<ViewDefinition> billed = statements.billedDefinition(name);
     // Build on the present definition only if it continues the one that the statements have. After
     // a concurrent change or a deletion it may not, and the statements' definition is then the
@@ -96,7 +89,7 @@ final class Redefinition {
       if (from != null) {
         throw DefinitionService.unknown(Views.KIND, name);
       }
-      return withRulesUpTo(latest);
+      return withNeededRules();
     }
     // Parse by the view's own rules first, so that an unchanged text has an unchanged meaning.
     // Rules that can rename keys are never chosen silently, so the request must name them.
@@ -117,7 +110,7 @@ final class Redefinition {
       // formulas. Strict rules become lenient, and all others stay.
       next =
           base.rules() == ViewDefinition.CANONICAL_RULES && !TimeRules.affect(base)
-              ? withRulesUpTo(latest)
+              ? withNeededRules()
               : ViewDefinition.parse(json, Math.max(base.rules(), ViewDefinition.LENIENT_RULES));
     } else if (from != null || billed.isPresent() || !before.earlier().isEmpty()) {
       // The request means the same as the view, but may list the fields and values in another
@@ -136,12 +129,12 @@ final class Redefinition {
     return changed;
   }
 
-  /**
-   * Parses the request by the canonical rules, or by {@code latest} if the time rules matter to it.
-   */
-  private ViewDefinition withRulesUpTo(int latest) {
+  /** Parses the request by the canonical rules, or by the time rules if those matter to it. */
+  private ViewDefinition withNeededRules() {
     ViewDefinition canonical = ViewDefinition.parse(json, ViewDefinition.CANONICAL_RULES);
-    return TimeRules.affect(canonical) ? ViewDefinition.parse(json, latest) : canonical;
+    return TimeRules.affect(canonical)
+        ? ViewDefinition.parse(json, ViewDefinition.TIME_RULES)
+        : canonical;
   }
 
   /** The view's definition at this node. */
@@ -162,38 +155,12 @@ final class Redefinition {
         .toList();
   }
 
-  /**
-   * The write that stores the definition. It falls back to earlier rules, where that is allowed, if
-   * some node runs a release that cannot read the preferred ones.
-   */
+  /** The write that stores the definition. */
   Write<DefinitionService.Stored> write() {
     ViewDefinition next = next();
     statements.requireDefinable(name, next);
-    if (from != null) {
-      // While a node lacks the time rules, the view does without them, and its status warns.
-      List<ViewDefinition> fallbacks =
-          next.rules() == ViewDefinition.TIME_RULES
-              ? List.of(next(ViewDefinition.CANONICAL_RULES))
-              : List.of();
-      return unlessOvertaken(next, views.defining(name, next, fallbacks));
-    }
-    if (statements.billedDefinition(name).isPresent()) {
-      // The rules must fit the statements, so there is no fallback.
-      return views.defining(name, next);
-    }
-    // Offer all earlier rules as fallbacks, but none of an older protocol than the view needs
-    // already.
-    int least = present.map(ViewDefinition::protocol).orElse(0);
-    return views.defining(
-        name,
-        next,
-        Stream.of(
-                ViewDefinition.CANONICAL_RULES,
-                ViewDefinition.LENIENT_RULES,
-                ViewDefinition.STRICT_RULES)
-            .map(rules -> ViewDefinition.parse(json, rules))
-            .filter(one -> one.protocol() >= least)
-            .toList());
+    Write<DefinitionService.Stored> write = views.defining(name, next);
+    return from == null ? write : unlessOvertaken(next, write);
   }
 
   /**

@@ -122,7 +122,7 @@ public final class ViewType implements DefinitionType {
 
   /**
    * Refuses the request while a starting node is far behind its peers. The detail must begin with
-   * "view": released clients take that for a view that is filling, and ask another node.
+   * "view": clients take that for a view that is filling, and ask another node.
    *
    * @param partial whether it is enough that the view's definition has arrived
    */

@@ -5,7 +5,6 @@ import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.columns.ViewIndex;
 import io.parley.app.view.index.RemovalSet.Erasures;
 import io.parley.app.view.rows.Key;
-import io.parley.app.view.trace.TraceReplica;
 import io.parley.app.view.trace.Traces;
 import io.parley.app.view.words.Analysis;
 import io.parley.crdt.VersionVector;
@@ -188,11 +187,7 @@ public final class Indexer {
     Build inherited = inherit(basis);
     ReplicaState logs = source.state().get();
     String space = Tracing.spaceOf(name, view, erasures.narrowed);
-    TraceReplica replica = source.traces().apply(space);
-    if (view.period() == null) {
-      replica.markWithoutPeriods();
-    }
-    Tracing tracing = new Tracing(space, replica);
+    Tracing tracing = new Tracing(space, source.traces().apply(space));
     ViewIndex index =
         source
             .directory()

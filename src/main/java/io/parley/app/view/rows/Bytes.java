@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * {@link Reader} must read exactly what the {@link Writer} wrote, in the same order.
  *
  * <p><b>Do not change the encoding.</b> Besides the indexes, the replicated records of traces and
- * signed statements hold these bytes, and nodes of other releases read them. Raising {@code
- * Keys.FORMAT} only makes a node read its own rows again. It rewrites no trace and no statement.
+ * signed statements hold these bytes. Raising {@code Keys.FORMAT} only makes a node read its own
+ * rows again. It rewrites no trace and no statement.
  */
 public final class Bytes {
   private Bytes() {}

@@ -11,10 +11,8 @@ import io.parley.json.DefinitionJson;
 import io.parley.json.JsonTree;
 import io.parley.merkle.Hash;
 import io.parley.node.error.LimitReachedException;
-import io.parley.node.error.ReplicationException;
 import io.parley.node.state.DefinitionService;
 import io.parley.node.writer.Write;
-import io.parley.replica.UnknownKindException;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Definition;
 import jakarta.json.JsonArrayBuilder;
@@ -30,9 +28,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StoredFormulas {
   public static final String KIND = "formula";
-
-  /** The first protocol version whose nodes know stored formulas. */
-  private static final int SINCE = 18;
 
   private static final int LABEL_CHARS = 100;
   private static final List<String> MEMBERS = List.of("formula", "label", "unit");
@@ -115,24 +110,13 @@ public final class StoredFormulas {
           "The view has %d formulas, which is the limit. Delete one first"
               .formatted(ViewLimits.DERIVED));
     }
-    var write =
-        views
-            .definitions()
-            .putting(
-                KIND,
-                storedName(name),
-                json(name, members).add("view", view).build().toString(),
-                ViewLimits.VIEWS * ViewLimits.DERIVED);
-    return new Write<>(
-        batch -> {
-          try {
-            batch.require(SINCE);
-          } catch (UnknownKindException e) {
-            throw new ReplicationException(e.getMessage(), e);
-          }
-          return write.operation().stage(batch);
-        },
-        write.bytes());
+    return views
+        .definitions()
+        .putting(
+            KIND,
+            storedName(name),
+            json(name, members).add("view", view).build().toString(),
+            ViewLimits.VIEWS * ViewLimits.DERIVED);
   }
 
   private static void checkText(String member, @Nullable Object value, int max) {

@@ -37,12 +37,6 @@ final class TraceRecords {
   private static final String PREFIX = "view/";
   private static final int RECORDS_AT_ONCE = 64;
 
-  /** The first protocol version whose nodes read traces. Until all do, each keeps its own. */
-  private static final int SINCE = 18;
-
-  /** As {@link #SINCE}, for views without periods. Earlier nodes report no coverage for those. */
-  private static final int WITHOUT_PERIODS_SINCE = 19;
-
   private final Writes writer;
   private final Store store;
   private final LongSupplier generation;
@@ -151,8 +145,7 @@ final class TraceRecords {
     boolean more = false;
     for (Map.Entry<String, TraceReplica> view : replicas.entrySet()) {
       TraceReplica.Outgoing next = view.getValue().outgoing(RECORDS_AT_ONCE);
-      int since = view.getValue().isWithoutPeriods() ? WITHOUT_PERIODS_SINCE : SINCE;
-      if (!next.names().isEmpty() && commit(prefixOf(view.getKey()), next, since)) {
+      if (!next.names().isEmpty() && commit(prefixOf(view.getKey()), next)) {
         view.getValue().published(next);
         more |= next.names().size() == RECORDS_AT_ONCE;
       }
@@ -160,10 +153,10 @@ final class TraceRecords {
     return more;
   }
 
-  /** Returns false if the changes must wait, as during a drain or an upgrade. */
-  private boolean commit(String prefix, TraceReplica.Outgoing changes, int since) {
+  /** Returns false if the changes must wait, as during a drain or an import. */
+  private boolean commit(String prefix, TraceReplica.Outgoing changes) {
     GossipStatus status = writer.status();
-    if (!status.writable() || status.importing() || status.protocol() < since) {
+    if (!status.writable() || status.importing()) {
       return false;
     }
     try {

@@ -10,11 +10,9 @@ import io.parley.node.state.DefinitionConflicts;
 import io.parley.node.state.DefinitionService;
 import io.parley.node.writer.Write;
 import io.parley.replica.StreamPattern;
-import io.parley.replica.UnknownKindException;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Definition;
 import io.parley.replica.internal.StatementStreams;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
@@ -40,35 +38,14 @@ final class ViewWrites {
     onDeleting = listener;
   }
 
-  /** See {@link Views#defining(String, ViewDefinition, List)}. */
-  Write<DefinitionService.Stored> defining(
-      String name, ViewDefinition definition, List<ViewDefinition> fallbacks) {
+  Write<DefinitionService.Stored> defining(String name, ViewDefinition definition) {
     for (StreamPattern one : definition.streams()) {
-      // The parser cannot refuse this, because an earlier release may have signed such a view.
+      // The parser cannot refuse this, because a signed statement may hold such a view.
       if (definition.period() != null && StatementStreams.holdsNotices(one.text())) {
         throw DefinitionJson.wrong(
             "streams", one.text(), "no stream of notices in a view with a period");
       }
     }
-    Write<DefinitionService.Stored> preferred = storing(name, definition);
-    return new Write<>(
-        batch -> {
-          try {
-            batch.require(definition.protocol());
-          } catch (UnknownKindException e) {
-            if (fallbacks.isEmpty()) {
-              throw e;
-            }
-            return defining(name, fallbacks.get(0), fallbacks.subList(1, fallbacks.size()))
-                .operation()
-                .stage(batch);
-          }
-          return preferred.operation().stage(batch);
-        },
-        preferred.bytes());
-  }
-
-  private Write<DefinitionService.Stored> storing(String name, ViewDefinition definition) {
     return withClosingRecords(
         name,
         definition,

@@ -166,18 +166,7 @@ public final class Views {
 
   /** Creates or replaces a view. */
   public Write<DefinitionService.Stored> defining(String name, ViewDefinition definition) {
-    return defining(name, definition, List.of());
-  }
-
-  /**
-   * As {@link #defining(String, ViewDefinition)}.
-   *
-   * @param fallbacks the same definition with earlier rules. If some node cannot read the preferred
-   *     one, the first of these that all nodes can read is stored
-   */
-  public Write<DefinitionService.Stored> defining(
-      String name, ViewDefinition definition, List<ViewDefinition> fallbacks) {
-    return writes.defining(name, definition, fallbacks);
+    return writes.defining(name, definition);
   }
 
   public Write<Definition> deleting(String name) {

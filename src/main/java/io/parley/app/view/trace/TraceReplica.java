@@ -30,20 +30,6 @@ public final class TraceReplica {
   /** The traces that this node has dropped, and not yet removed from the records. */
   private Traces dropped = Traces.NONE;
 
-  private volatile boolean withoutPeriods;
-
-  /**
-   * Takes note that its view has no periods. The traces of such a view are published only once all
-   * nodes have a later protocol version than other traces need.
-   */
-  public void markWithoutPeriods() {
-    withoutPeriods = true;
-  }
-
-  public boolean isWithoutPeriods() {
-    return withoutPeriods;
-  }
-
   /** All traces, published or not. It returns the same object until something changes. */
   public synchronized Traces all() {
     return all;

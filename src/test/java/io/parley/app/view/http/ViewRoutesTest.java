@@ -532,6 +532,6 @@ class ViewRoutesTest {
     assertProblem(400, "Add \"rules\":4", () -> definitions().put("b", summing(hour, "")));
     assertProblem(400, "want 3", () -> definitions().put("b", summing(hour, ",'rules':2")));
     commit(definitions().put("b", summing(hour, ",'rules':3")));
-    assertEquals(18, views.get("b").definition().protocol());
+    assertEquals(3, views.get("b").definition().rules());
   }
 }
