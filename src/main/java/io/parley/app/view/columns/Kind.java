@@ -6,9 +6,7 @@ public enum Kind {
   COUNTED(0),
   /** Any other row. */
   UNCOUNTED(1),
-  /**
-   * A trace of a removed entry, which release 1.0.0 stored as a document without columns of a row.
-   */
+  /** A trace of a removed entry, without the columns of a row. Only an upgrade reads it. */
   TRACE(2);
 
   final int code;

@@ -128,7 +128,7 @@ final class Build {
     this.fingerprint = fingerprint;
     this.basis = basis;
     this.state = PeriodState.initial(view.closed());
-    Map<String, String> data = index.committed();
+    Map<String, String> data = committed();
     CommitData.restore(this, data);
     // The commit has only a hash of the erasures that it has applied. If that differs, all are
     // applied again.
@@ -136,6 +136,11 @@ final class Build {
     this.removals = new PendingRemovals(index, purged);
     this.upkeep = new Upkeep(index, cursor, purged);
     this.view = view.with(state.bounds());
+  }
+
+  /** The data of the index's last commit; empty for a new index. */
+  Map<String, String> committed() {
+    return IndexUpgrade.commitOf(index.committed(), recipe);
   }
 
   /**

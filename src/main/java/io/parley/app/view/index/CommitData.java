@@ -5,7 +5,6 @@ import io.parley.app.view.index.RemovalSet.Erasures;
 import io.parley.app.view.rows.Bytes;
 import io.parley.app.view.rows.Key;
 import io.parley.app.view.rows.Part;
-import io.parley.crdt.VersionVector;
 import io.parley.merkle.Hash;
 import io.parley.replica.LogHead;
 import io.parley.replica.OriginState;
@@ -15,24 +14,23 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 
 /**
  * Writes and reads the user data of a Lucene commit, in which a {@link Build} stores its state. The
- * data is a map of names to Base64 texts. Earlier releases wrote fewer names, so a missing name
- * also tells which release made the commit.
+ * data is a map of names to Base64 texts. What is read must have passed {@link
+ * IndexUpgrade#commitOf}.
  */
 final class CommitData {
-  private static final String FINGERPRINT = "fingerprint";
+  static final String FINGERPRINT = "fingerprint";
   private static final String LOGS = "logs";
   private static final String PURGED = "purged";
-  private static final String PROGRESS = "progress";
-  private static final String OBSERVATIONS = "observations";
+  static final String PROGRESS = "progress";
+  static final String OBSERVATIONS = "observations";
 
-  private static final String TRACING = "tracing";
-  private static final String RECIPE = "recipe";
-  private static final String REREADING = "rereading";
-  private static final String SKIPPED = "skipped";
+  static final String TRACING = "tracing";
+  static final String RECIPE = "recipe";
+  static final String REREADING = "rereading";
+  static final String SKIPPED = "skipped";
   private static final String PERIODS = "periods";
 
   /**
@@ -40,20 +38,19 @@ final class CommitData {
    */
   private static final String RECHECKS = "rechecks";
 
-  /** Is present, with an empty value, for a view without periods; see {@link #mayLackVoids}. */
-  private static final String KEEPS_VOIDS = "keepsVoids";
+  /** Is present, with an empty value, for a view without periods; it traces expired voids. */
+  static final String KEEPS_VOIDS = "keepsVoids";
 
   private CommitData() {}
 
   /** The recipe of a commit, which may be of another definition or release than the wanted one. */
-  static Recipe recipeIn(Map<String, String> data, Recipe wanted) {
-    return data.containsKey(RECIPE) ? Recipe.read(reader(data, RECIPE)) : wanted.assumed();
+  static Recipe recipeIn(Map<String, String> data) {
+    return Recipe.read(reader(data, RECIPE));
   }
 
   /** Whether a commit has this fingerprint, and was made from a prefix of the present logs. */
   static boolean fits(Map<String, String> data, Key fingerprint, ReplicaState logs) {
-    // The stored fingerprint may have a suffix; see of().
-    if (!data.getOrDefault(FINGERPRINT, "").startsWith(fingerprint.toString())) {
+    if (!fingerprint.toString().equals(data.get(FINGERPRINT))) {
       return false;
     }
     for (Bytes.Reader in = reader(data, LOGS); in.hasMore(); ) {
@@ -72,29 +69,12 @@ final class CommitData {
     return true;
   }
 
-  /** The stored state of {@link Tracing}. A new index has none, nor has one of release 1.0.0. */
-  static Optional<Bytes.Reader> tracingIn(Map<String, String> data) {
-    return data.containsKey(TRACING) ? Optional.of(reader(data, TRACING)) : Optional.empty();
-  }
-
-  private static Bytes.Reader reader(Map<String, String> data, String name) {
+  static Bytes.Reader reader(Map<String, String> data, String name) {
     return new Bytes.Reader(Base64.getDecoder().decode(Objects.requireNonNull(data.get(name))));
   }
 
-  private static String text(Bytes.Writer out) {
+  static String text(Bytes.Writer out) {
     return Base64.getEncoder().encodeToString(out.toBytes());
-  }
-
-  /** See {@link TraceMigration}. */
-  static boolean needsMigration(Map<String, String> data) {
-    return !data.isEmpty() && !data.containsKey(TRACING);
-  }
-
-  /**
-   * Whether the commit is of a release in which a view without periods forgot expired corrections.
-   */
-  static boolean mayLackVoids(Map<String, String> data) {
-    return !data.isEmpty() && !data.containsKey(KEEPS_VOIDS);
   }
 
   /** Whether the commit's files hold no row that these erasures cover. */
@@ -103,23 +83,15 @@ final class CommitData {
   }
 
   static void restore(Build build, Map<String, String> data) {
-    if (!data.isEmpty()) {
-      read(build, reader(data, PROGRESS));
+    if (data.isEmpty()) {
+      return;
     }
-    tracingIn(data).ifPresent(build.tracing::read);
-    if (data.containsKey(OBSERVATIONS)) {
-      build.observations.restore(reader(data, OBSERVATIONS));
-    }
-    if (data.containsKey(RECIPE)) {
-      build.rereading.restore(reader(data, REREADING));
-      for (Bytes.Reader in = reader(data, SKIPPED); in.hasMore(); ) {
-        build.observations.skippedAfter(in.fixed(), in.vector());
-      }
-    } else if (!data.isEmpty()) {
-      // Release 1.0.0 did not record where it skipped entries. A period after all others is
-      // included in every rereading, and its empty cursor makes that begin at the start of the
-      // log.
-      build.observations.skippedAfter(Long.MAX_VALUE, VersionVector.EMPTY);
+    read(build, reader(data, PROGRESS));
+    build.tracing.read(reader(data, TRACING));
+    build.observations.restore(reader(data, OBSERVATIONS));
+    build.rereading.restore(reader(data, REREADING));
+    for (Bytes.Reader in = reader(data, SKIPPED); in.hasMore(); ) {
+      build.observations.skippedAfter(in.fixed(), in.vector());
     }
     if (data.containsKey(RECHECKS)) {
       build.rechecks.add(true, List.of());
@@ -128,15 +100,15 @@ final class CommitData {
 
   /** Plans what must be read again. Returns false if the stored rows are of no use. */
   static boolean resume(Build build) {
-    Map<String, String> data = build.index.committed();
+    Map<String, String> data = build.committed();
     if (data.isEmpty()) {
       return true;
     }
-    Recipe before = recipeIn(data, build.recipe);
+    Recipe before = recipeIn(data);
     if (!build.rereading.plan(before, build.recipe)) {
       return false;
     }
-    if (!before.equals(build.recipe) || !data.containsKey(RECIPE)) {
+    if (!before.equals(build.recipe)) {
       // This marks the build as changed, so that the new recipe is committed even if no row
       // changes.
       build.upkeep.traced();
@@ -173,12 +145,8 @@ final class CommitData {
               LogHead head = logs.of(origin).head();
               heads.origin(origin).natural(version).natural(head.size()).bytes(head.root().bytes());
             });
-    // Release 1.0.0 knows neither traces nor rows of mixed definitions. The suffix spoils the
-    // fingerprint for it, so that it builds the view again after a downgrade.
-    boolean plain =
-        build.traces().isEmpty() && build.rereading.isDone() && build.view.earlier().isEmpty();
     Map<String, String> data = new HashMap<>();
-    data.put(FINGERPRINT, build.fingerprint + (plain ? "" : " traced"));
+    data.put(FINGERPRINT, build.fingerprint.toString());
     data.put(RECIPE, text(build.recipe.write()));
     data.put(REREADING, text(build.rereading.encode()));
     data.put(SKIPPED, text(build.observations.encodeSkipped()));

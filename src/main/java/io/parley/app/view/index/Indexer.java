@@ -12,6 +12,7 @@ import io.parley.replica.ReplicaState;
 import java.time.ZoneId;
 import java.time.zone.ZoneRules;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Predicate;
@@ -131,25 +132,16 @@ public final class Indexer {
     return writer.step(current, removals, traces, target, accepted);
   }
 
-  /** As {@link #load}, and migrates what an earlier release or definition has committed. */
+  /** As {@link #load}, and continues from what another release or definition has committed. */
   private @Nullable Build open(Build.Basis basis, RemovalSet removals) {
     Build opened = load(basis, removals.erasures(), writer.needsRebuild);
-    if (opened != null
-        && view.period() != null
-        && !removals.isEmpty()
-        && CommitData.needsMigration(opened.index.committed())) {
-      TraceMigration.run(opened);
+    if (opened == null) {
+      return null;
     }
-    if (opened != null && !(hasBounds(opened) && CommitData.resume(opened))) {
-      // Its rows cannot be brought up to date, so start from nothing.
-      opened = load(basis, removals.erasures(), true);
-    }
-    if (opened != null
-        && view.period() == null
-        && CommitData.mayLackVoids(opened.index.committed())) {
-      TraceMigration.reportLostVoids(opened, removals);
-    }
-    return opened;
+    boolean keepsRows = hasBounds(opened) && CommitData.resume(opened);
+    new IndexUpgrade(opened, removals, keepsRows).run();
+    // If its rows cannot be brought up to date, start from nothing.
+    return keepsRows ? opened : load(basis, removals.erasures(), true);
   }
 
   /** A hash of the rules of the view's time zones, which can be updated while the node runs. */
@@ -194,12 +186,15 @@ public final class Indexer {
             .open(
                 name,
                 inherited == null ? null : inherited.index,
-                data -> {
+                committed -> {
+                  if (committed.isEmpty()) {
+                    return false;
+                  }
+                  Map<String, String> data = IndexUpgrade.commitOf(committed, recipe);
                   // Save the commit's unpublished traces first, since it may now be discarded.
-                  CommitData.tracingIn(data).ifPresent(tracing::recover);
-                  Recipe stored = CommitData.recipeIn(data, recipe);
+                  tracing.recover(CommitData.reader(data, CommitData.TRACING));
+                  Recipe stored = CommitData.recipeIn(data);
                   return !discard
-                      && Keys.OLDEST_FORMAT <= stored.format()
                       && stored.format() <= Keys.FORMAT
                       && CommitData.fits(
                           data, stored.fingerprint(rewrites, erasures.narrowed), logs);

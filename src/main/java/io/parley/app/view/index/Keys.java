@@ -20,12 +20,6 @@ final class Keys {
    */
   static final int FORMAT = 9;
 
-  /**
-   * An index of an earlier format is discarded. Avoid raising it: its view cannot answer until it
-   * is filled again, and the {@link TraceMigration} would first have to read an index of 1.0.0.
-   */
-  static final int OLDEST_FORMAT = 9;
-
   /** The bytes of a hash that is trusted to be unique. A {@link #SHORT_HASH} may collide. */
   static final int LONG_HASH = 16;
 

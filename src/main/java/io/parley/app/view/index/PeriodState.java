@@ -11,36 +11,18 @@ import org.jspecify.annotations.Nullable;
  * How far the rows of a view with periods agree with its statements. The rows <b>follow</b> a
  * statement once its {@link Ruling}s have been applied to them. Each commit stores this state.
  *
- * @param unreadErased the greatest timestamp of an entry that was erased before 1.0.0 had read it.
- *     Only {@link TraceMigration} uses it
- * @param unreadExpired the same for entries that had expired
  * @param statement the id of the last final statement that the rows follow
  * @param serial of that statement; 0 if there is none
  * @param compared how far the rows were compared with the statements
  */
 public record PeriodState(
-    ClosedBounds bounds,
-    long unreadErased,
-    long unreadExpired,
-    @Nullable String statement,
-    long serial,
-    VersionVector compared) {
+    ClosedBounds bounds, @Nullable String statement, long serial, VersionVector compared) {
   static PeriodState initial(ClosedBounds bounds) {
-    return new PeriodState(bounds, 0, 0, null, 0, VersionVector.EMPTY);
-  }
-
-  PeriodState unread(long erased, long expired) {
-    return new PeriodState(
-        bounds,
-        Math.max(unreadErased, erased),
-        Math.max(unreadExpired, expired),
-        statement,
-        serial,
-        compared);
+    return new PeriodState(bounds, null, 0, VersionVector.EMPTY);
   }
 
   PeriodState following(@Nullable String id, long number, VersionVector upTo) {
-    return new PeriodState(bounds, unreadErased, unreadExpired, id, number, upTo);
+    return new PeriodState(bounds, id, number, upTo);
   }
 
   PeriodState uncompared() {
@@ -56,16 +38,19 @@ public record PeriodState(
     bounds.byName().forEach((name, one) -> out.text(name).text(one.start()).text(one.end()));
     out.natural(bounds.versions().size());
     bounds.versions().forEach((name, version) -> out.text(name).natural(version));
-    return out.natural(unreadErased)
-        .natural(unreadExpired)
-        .text(statement)
-        .natural(serial)
-        .vector(compared)
-        .toBytes();
+    // Two numbers are reserved; see IndexUpgrade.
+    return out.natural(0).natural(0).text(statement).natural(serial).vector(compared).toBytes();
   }
 
   static PeriodState decode(byte[] bytes) {
     Bytes.Reader in = new Bytes.Reader(bytes);
+    ClosedBounds bounds = readBounds(in);
+    in.natural();
+    in.natural();
+    return new PeriodState(bounds, in.text(), in.natural(), in.vector());
+  }
+
+  static ClosedBounds readBounds(Bytes.Reader in) {
     SortedMap<String, ClosedBounds.Bounds> bounds = new TreeMap<>();
     for (int left = in.count(); left > 0; left--) {
       bounds.put(in.name(), new ClosedBounds.Bounds(in.name(), in.name()));
@@ -74,12 +59,6 @@ public record PeriodState(
     for (int left = in.count(); left > 0; left--) {
       versions.put(in.name(), in.count());
     }
-    return new PeriodState(
-        new ClosedBounds(bounds, versions),
-        in.natural(),
-        in.natural(),
-        in.text(),
-        in.natural(),
-        in.vector());
+    return new ClosedBounds(bounds, versions);
   }
 }

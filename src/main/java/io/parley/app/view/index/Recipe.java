@@ -14,12 +14,9 @@ import java.util.stream.Collectors;
  * @param format see {@link Keys#FORMAT}
  * @param defined the time of the definition
  * @param zoneRules the {@link #hashOf} the view's zones
- * @param analysis its {@link io.parley.app.view.words.Analysis#VERSION}; 0 in 1.0.0, and for a view
- *     without texts
+ * @param analysis its {@link io.parley.app.view.words.Analysis#VERSION}; 0 for a view without texts
  */
 record Recipe(int format, String definition, long defined, int zoneRules, int analysis) {
-  private static final int FORMAT_OF_1_0 = 9;
-
   /**
    * A hash that a commit must have to be usable. For the parameters, see {@link
    * IndexSource#rewrites} and {@link RemovalSet.Erasures#narrowed}.
@@ -33,7 +30,7 @@ record Recipe(int format, String definition, long defined, int zoneRules, int an
             .fixed(zoneRules)
             .natural(rewrites)
             .fixed(narrowed);
-    // A 0 is left out, so that the hash equals that of release 1.0.0, which had no such part.
+    // Stored fingerprints leave a 0 out.
     return (analysis == 0 ? out : out.natural(analysis)).toHash(Keys.LONG_HASH);
   }
 
@@ -55,14 +52,6 @@ record Recipe(int format, String definition, long defined, int zoneRules, int an
         .hashCode();
   }
 
-  /**
-   * This recipe as release 1.0.0 would have had it. A commit of 1.0.0 stores no recipe, so it is
-   * assumed to have this one, which its fingerprint must confirm.
-   */
-  Recipe assumed() {
-    return new Recipe(FORMAT_OF_1_0, definition, defined, zoneRules, 0);
-  }
-
   Bytes.Writer write() {
     return new Bytes.Writer()
         .natural(format)
@@ -73,7 +62,6 @@ record Recipe(int format, String definition, long defined, int zoneRules, int an
   }
 
   static Recipe read(Bytes.Reader in) {
-    return new Recipe(
-        in.count(), in.name(), in.fixed(), (int) in.fixed(), in.hasMore() ? in.count() : 0);
+    return new Recipe(in.count(), in.name(), in.fixed(), (int) in.fixed(), in.count());
   }
 }

@@ -380,7 +380,7 @@ final class Rereading {
       start = in.vector();
       position = in.vector();
       end = in.vector();
-      oldWords = in.hasMore() && in.count() == 1;
+      oldWords = in.count() == 1;
     }
   }
 }

@@ -18,8 +18,8 @@ import java.util.TreeMap;
 
 /**
  * The binary format in which an index stores a {@link ViewRow}. Any change needs a new {@link
- * Keys#FORMAT}, and if the old bytes can no longer be read, also a new {@link Keys#OLDEST_FORMAT}.
- * The texts of a row are not part of it, because the index stores their words separately.
+ * Keys#FORMAT}, and if the old bytes can no longer be read, an {@link IndexUpgrade}. The texts of a
+ * row are not part of it, because the index stores their words separately.
  */
 final class RowCodec {
   private static final Status[] STATUSES = Status.values();

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 
 /**
@@ -69,14 +68,9 @@ final class Spans {
     return spans.computeIfAbsent(period, first -> new TreeMap<>(SPAN_ORDER));
   }
 
-  /** Removes the counts of gone entries that 1.0.0 has kept for some periods. */
-  synchronized void forgetGone(LongPredicate periods) {
-    List<Span> before = all();
+  synchronized void replaceAll(Collection<Span> others) {
     spans.clear();
-    change(
-        before.stream()
-            .map(span -> periods.test(span.period()) ? span.withoutGone() : span)
-            .toList());
+    change(others);
   }
 
   /** The earliest period first. */

@@ -99,7 +99,9 @@ public final class ViewReader {
     return Math.max(erased, build.traces().unreadExpired());
   }
 
-  /** Whether some rows have the words of an earlier release, so that a search may miss them. */
+  /**
+   * Whether some rows have words that were split in another way, so that a search may miss them.
+   */
   public boolean hasOldWords() {
     return build.rereading.hasOldWords();
   }
