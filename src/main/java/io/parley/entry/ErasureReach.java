@@ -7,7 +7,6 @@ import io.parley.replica.EntryRef;
 import io.parley.replica.NamedCell;
 import io.parley.replica.Stamp;
 import io.parley.replica.Store;
-import io.parley.replica.UnknownKindException;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Corrections;
 import io.parley.replica.internal.RecordKind;
@@ -25,7 +24,7 @@ public enum ErasureReach {
   EVENT,
   /** The entry has or mentions an erased key, so later replacements stay. */
   VERSION,
-  /** There is no record, as for a statement's line or an erasure by release 1.0.0. */
+  /** There is no record, as for a statement's line, or an erasure that was stored without one. */
   UNRECORDED;
 
   private static final RecordKind<CellKind<?>, NamedCell, Stamp> RECORDS = CellKinds.records();
@@ -54,12 +53,6 @@ public enum ErasureReach {
     if (this == UNRECORDED || StatementStreams.includes(entry.stream())) {
       return;
     }
-    try {
-      batch.require(Corrections.SINCE);
-    } catch (UnknownKindException e) {
-      // Some node is too old for corrections, so no event has further versions.
-      return;
-    }
     String name = record(EntryRef.of(entry));
     // Only the record's existence matters, so its content is a dummy byte. It replaces the records
     // of that name that this node has.
@@ -67,10 +60,7 @@ public enum ErasureReach {
     batch.writeImplied(stamp -> RECORDS.cell(stamp, name, present, new byte[] {1}));
   }
 
-  /**
-   * Returns the record's name. {@link #VERSION} must keep the prefix {@code replacements-kept/},
-   * because release 1.0.0 reads it too.
-   */
+  /** Returns the name under which the record is stored. */
   private String record(EntryRef entry) {
     return (this == EVENT ? "event-erased/" : "replacements-kept/") + entry;
   }

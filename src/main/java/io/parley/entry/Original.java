@@ -131,7 +131,7 @@ public final class Original {
         new EntryAttributes(
             its.key(),
             Originals.identity(site, Originals.subject(entry)),
-            // The views of earlier releases skip a manifest only if it keeps its writer.
+            // A manifest keeps its writer, which marks it as one of Parley's own entries.
             entry.stream().equals(StatementStreams.MANIFESTS)
                 ? StatementStreams.WRITER
                 : writer(site),

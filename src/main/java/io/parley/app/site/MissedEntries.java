@@ -99,8 +99,8 @@ public record MissedEntries(List<Missed> all) {
   }
 
   /**
-   * Adds the gap that an older release has noted in a progress. Such a gap has only its latest
-   * timestamp, so each stream pattern gets a range from the beginning, without a count.
+   * Adds the gap of a progress, unless it is counted. Such a gap has only its latest timestamp, so
+   * each stream pattern gets a range from the beginning, without a count.
    */
   public MissedEntries withGapOf(Progress progress) {
     if (progress.getGap().getLatest() == 0 || progress.getGap().getCounted()) {

@@ -199,7 +199,6 @@ public record SiteDefinition(
       return DefinitionJson.object().add("template", template).build();
     }
     JsonObjectBuilder sent = DefinitionJson.object().add("streams", DefinitionJson.strings(up));
-    // An older node refuses these fields, so only a site that needs them has them.
     if (corrections) {
       sent.add("corrections", true);
     }

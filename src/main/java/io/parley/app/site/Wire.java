@@ -25,17 +25,8 @@ import java.util.zip.GZIPOutputStream;
  * compressed with gzip if they are large.
  */
 public final class Wire {
-  /** The version of the link's protocol. */
-  public static final int VERSION = 1;
-
-  /**
-   * The version of a request with corrections. A release that would take them for events refuses
-   * it.
-   */
-  public static final int WITH_CORRECTIONS = 2;
-
-  /** Begins the message of every release for a version that it does not know. */
-  public static final String WRONG_VERSION = "version of the link";
+  /** The highest version of a request. Version 1 has the same meaning. */
+  public static final int VERSION = 2;
 
   public static final String MEDIA_TYPE = "application/vnd.parley.link";
 
@@ -99,11 +90,11 @@ public final class Wire {
 
   /** Refuses a site that speaks another version. */
   public static void requireVersion(int version) {
-    if (version != VERSION && version != WITH_CORRECTIONS) {
+    if (version < 1 || version > VERSION) {
       throw new LinkException(
           LinkException.INVALID,
-          "%s: got %d, want %d. Upgrade headquarters before its sites"
-              .formatted(WRONG_VERSION, version, VERSION));
+          "version of the link: got %d, want %d. Upgrade headquarters before its sites"
+              .formatted(version, VERSION));
     }
   }
 

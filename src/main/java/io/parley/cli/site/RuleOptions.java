@@ -78,7 +78,6 @@ final class RuleOptions {
     return json.toString();
   }
 
-  /** An older node refuses the flags, so they are sent only if they are given. */
   private JsonObject upRules() {
     JsonObject json = Fields.of("streams", up).json();
     if (noErasures) {

@@ -4,8 +4,6 @@ import static io.parley.it.support.Eventually.eventually;
 import static io.parley.it.upgrade.Calls.get;
 import static io.parley.it.upgrade.Calls.post;
 
-import io.parley.app.site.exchange.SiteFeedback;
-import io.parley.app.statement.Manifest;
 import io.parley.cli.Run;
 import io.parley.it.Tier;
 import io.parley.it.server.Deployments;
@@ -26,10 +24,10 @@ import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.jboss.arquillian.test.api.ArquillianResource;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -40,40 +38,40 @@ import org.junit.jupiter.params.provider.ValueSource;
 @RunAsClient
 @Tag(Tier.FULL)
 class ReleasedLinkIT {
+  private static final Released RELEASE = Released.newest();
+
   @ArquillianResource private ContainerController containers;
 
   @TempDir Path folder;
 
-  @ParameterizedTest
-  @MethodSource("io.parley.released.Released#withSites")
-  void aReleasedShopWorksWithTodaysHeadquarters(Released release) throws Exception {
+  @Test
+  void aReleasedShopWorksWithTodaysHeadquarters() throws Exception {
     try (LinkedServers servers = servers()) {
-      servers.shop.withWar(ReleasedWar.of(release));
+      servers.shop.withWar(ReleasedWar.of(RELEASE));
       ResponseShapes shapes = new ResponseShapes(servers.hq, "berlin");
       SampleSales sales = trade(servers);
-      awaitProofOfCompleteness(servers, release);
+      awaitProofOfCompleteness(servers);
       shapes.get("/sites/@").is(200);
       shapes.get(SampleSales.SALES).is(200);
       shapes.get("/views/sales/entries?site=@").is(200);
       shapes.get("/views/sales/totals?by=site").is(200);
       shapes.get(SampleSales.PERIOD + "/statements/1?by=site").is(200);
-      assertOnlyTodaysNodeTakesTokens(servers);
+      assertOnlyHeadquartersTakesItsTokens(servers);
       restoreTheShop(servers, sales);
       shapes.get("/sites/@#forked").is(200);
       shapes.call("POST", "/sites/@/resync", null, null).is(200);
       finish(sales);
-      shapes.assertCover(comparableWith(release), "responses-of-headquarters.txt");
+      shapes.assertCover(List.of(RELEASE), "responses-of-headquarters.txt");
     }
   }
 
-  @ParameterizedTest
-  @MethodSource("io.parley.released.Released#withSites")
-  void todaysShopWorksWithReleasedHeadquarters(Released release) throws Exception {
+  @Test
+  void todaysShopWorksWithReleasedHeadquarters() throws Exception {
     try (LinkedServers servers = servers()) {
-      servers.hq.withWar(ReleasedWar.of(release));
+      servers.hq.withWar(ReleasedWar.of(RELEASE));
       ResponseShapes shapes = new ResponseShapes(servers.shop, "berlin");
       SampleSales sales = trade(servers);
-      awaitProofOfCompleteness(servers, release);
+      awaitProofOfCompleteness(servers);
       shapes.get("/link").is(200);
       shapes.get(SampleSales.CATALOG).is(200);
       shapes.call("PUT", "/registers/price%2Ftea", "text/plain", "0").is(403);
@@ -84,32 +82,15 @@ class ReleasedLinkIT {
       shapes.get("/link#forked").is(200);
       post(sales.hq(), SampleSales.SITE + "/resync");
       finish(sales);
-      shapes.assertCover(comparableWith(release), "responses-of-a-shop.txt");
+      shapes.assertCover(List.of(RELEASE), "responses-of-a-shop.txt");
     }
   }
 
-  /**
-   * Some fields need manifests or feedback, which a link has only if both of its ends know them.
-   */
-  private static List<Released> comparableWith(Released otherEnd) {
-    return Released.withSites().stream()
-        .filter(release -> otherEnd.speaks(Manifest.SINCE) || !release.speaks(Manifest.SINCE))
-        .filter(
-            release -> otherEnd.speaks(SiteFeedback.SINCE) || !release.speaks(SiteFeedback.SINCE))
-        .toList();
+  private void awaitProofOfCompleteness(LinkedServers servers) {
+    eventually("the proof", () -> requireComplete(servers.hq).expect(0, "list 4 entries"));
   }
 
-  private void awaitProofOfCompleteness(LinkedServers servers, Released otherEnd) {
-    if (otherEnd.speaks(Manifest.SINCE)) {
-      eventually("the proof", () -> requireComplete(servers.hq).expect(0, "list 4 entries"));
-    }
-  }
-
-  /**
-   * A node before 1.0.0 knows no scope, so it must refuse a token and not ignore its limits. A
-   * later one refuses it as that of another cluster.
-   */
-  private static void assertOnlyTodaysNodeTakesTokens(LinkedServers servers) {
+  private static void assertOnlyHeadquartersTakesItsTokens(LinkedServers servers) {
     for (String request :
         List.of(
             "{'views':['sales'],'sites':['berlin']}", "{'name':'bi','roles':['parley-reader']}")) {
@@ -140,12 +121,11 @@ class ReleasedLinkIT {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void aPeriodIsProvedCompleteOnceBothEndsAreUpgraded(boolean shopIsOld) throws Exception {
+  void theLinkContinuesWhenItsReleasedEndIsUpgraded(boolean shopIsOld) throws Exception {
     try (LinkedServers servers = servers()) {
-      Server old =
-          (shopIsOld ? servers.shop : servers.hq).withWar(ReleasedWar.of(Released.FORMAT_5));
+      Server old = (shopIsOld ? servers.shop : servers.hq).withWar(ReleasedWar.of(RELEASE));
       SampleSales sales = trade(servers);
-      requireComplete(servers.hq).expect(1, "NOT PROVED", "has no manifest");
+      awaitProofOfCompleteness(servers);
       old.stop();
       old.withWar(Deployments.WAR).start();
       sales.sell(5, 5);

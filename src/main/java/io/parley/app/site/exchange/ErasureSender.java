@@ -33,7 +33,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * Builds the batches of erasures that the other end of a site link has yet to apply; {@link
@@ -50,14 +49,13 @@ public final class ErasureSender {
   private static final Comparator<ErasureCell> ORDER =
       Comparator.comparingLong(ErasureCell::timestamp).thenComparing(ErasureCell::origin);
 
-  /** The erasures in the log's order, those of them that have a scope, and the mark of all. */
-  private record Sorted(
-      RemovalSet.Erasures of, List<ErasureCell> all, List<ErasureCell> scoped, ErasureMark mark) {}
+  /** The erasures in the log's order, and the mark of all. */
+  private record Sorted(RemovalSet.Erasures of, List<ErasureCell> all, ErasureMark mark) {}
 
   private final ExchangeHost host;
   private final ErasedContents contents;
   private volatile Sorted sorted =
-      new Sorted(RemovalSet.Erasures.NONE, List.of(), List.of(), ErasureMark.getDefaultInstance());
+      new Sorted(RemovalSet.Erasures.NONE, List.of(), ErasureMark.getDefaultInstance());
 
   public ErasureSender(ExchangeHost host) {
     this.host = host;
@@ -107,8 +105,7 @@ public final class ErasureSender {
     if (!known.of().equals(now)) {
       List<ErasureCell> all = new ArrayList<>(now.all());
       all.sort(ORDER);
-      List<ErasureCell> scoped = all.stream().filter(one -> one.scope() != null).toList();
-      known = new Sorted(now, all, scoped, plus(ErasureMark.getDefaultInstance(), all));
+      known = new Sorted(now, all, plus(ErasureMark.getDefaultInstance(), all));
       sorted = known;
     }
     return known;
@@ -149,29 +146,6 @@ public final class ErasureSender {
     }
     VersionVector cursor = Wire.vector(valid(mark, now).getCursorList());
     return now.all().stream().filter(one -> !isCovered(one, cursor)).toList();
-  }
-
-  /**
-   * Adds to a site's unconfirmed erasures all those that were forwarded to it from other sites. Use
-   * it for a site that does not report that it reads them. Say that Berlin erases a key, and Paris
-   * runs an older release. Paris ignores the forwarded part of the batch, but stores the batch's
-   * mark. By the mark alone it would seem to be done, although it still has its copies.
-   *
-   * @param received the streams that the site gets
-   */
-  public List<ErasureCell> withRelayed(
-      List<ErasureCell> unconfirmed, String site, List<String> received) {
-    if (received.isEmpty()) {
-      return unconfirmed;
-    }
-    RelaySender relay = new RelaySender(host);
-    return Stream.concat(
-            unconfirmed.stream(),
-            sorted().scoped().stream()
-                .filter(one -> !relay.affectedStreams(one, site, received).isEmpty()))
-        .distinct()
-        .sorted(ORDER)
-        .toList();
   }
 
   /**

@@ -236,10 +236,9 @@ record ExpiredCopies(Source source, EntryErasure erasure, List<Entry> copies) {
 
   /**
    * The span of time in which the entry's copy has probably arrived, if there was one and its
-   * header is gone. A node before 1.2.0 deletes the only row with this id in the span, so the span
-   * must leave out the other uses of the id. It runs from the entry's write to the next use of the
-   * id, or to now, and is narrowed by the copies that are still here, all of which belong to other
-   * entries.
+   * header is gone. The span leaves out the other uses of the id. It runs from the entry's write to
+   * the next use of the id, or to now, and is narrowed by the copies that are still here, all of
+   * which belong to other entries.
    *
    * <p>If the link was down, the copy can have arrived after the span. If the sender's clock was
    * ahead at the write and has been set back since, it can have arrived before. Whoever must not

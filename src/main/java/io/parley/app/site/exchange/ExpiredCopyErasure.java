@@ -18,7 +18,6 @@ import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.Stamp;
-import io.parley.replica.UnknownKindException;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Patterns;
 import io.parley.replica.internal.Provenance;
@@ -99,9 +98,8 @@ final class ExpiredCopyErasure {
     }
     findCopies(erasures.getEntriesList(), patterns);
     if (source.isSite()) {
-
-      // An older release sends no description by which a copy's header could be found, so its
-      // erasures can only be forwarded.
+      // An erasure that was stored without a description cannot find a copy's header, so it can
+      // only be forwarded.
       erasures.getEntriesList().stream()
           .filter(one -> !one.hasWritten() && Patterns.anyCovers(patterns, one.getStream()))
           .forEach(this::addForForwarding);
@@ -360,12 +358,6 @@ final class ExpiredCopyErasure {
 
   private boolean stage(WriteBatch batch) {
     doubtful.forEach(one -> host.reportDoubtful(batch, one));
-    try {
-      batch.require(Provenance.Scope.SINCE);
-    } catch (UnknownKindException e) {
-      // The sender repeats its erasures after the upgrade.
-      return false;
-    }
     List<String> locks =
         union(CellKinds.locks(host.store(), batch.changes().put()).locks(), List.of());
     for (PendingErasure pending : pendingErasures) {

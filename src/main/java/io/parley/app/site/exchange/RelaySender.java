@@ -70,7 +70,8 @@ record RelaySender(ExchangeHost host) {
    *
    * @param received the streams that the site gets
    */
-  List<String> affectedStreams(ErasureCell erasure, String receiver, Collection<String> received) {
+  private List<String> affectedStreams(
+      ErasureCell erasure, String receiver, Collection<String> received) {
     Provenance.Scope scope = erasure.scope();
     if (scope == null || scope.site().equals(receiver) || received.isEmpty()) {
       return List.of();

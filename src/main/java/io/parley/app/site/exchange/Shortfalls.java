@@ -29,9 +29,9 @@ import java.util.List;
  *       the site's progress show that after the split, and {@link #of} subtracts them on each read.
  * </ul>
  *
- * <p>An older release of headquarters kept no such record, but only a <b>gap</b> in the progress:
- * the latest time of any lost entry. Reads add that gap until the next page has moved it into the
- * record, and has flagged it as counted.
+ * <p>A stored progress can have a <b>gap</b> that the record lacks: the latest time of any lost
+ * entry. Reads add that gap until the next page has moved it into the record, and has flagged it as
+ * counted.
  */
 public final class Shortfalls {
   private Shortfalls() {}
@@ -100,28 +100,10 @@ public final class Shortfalls {
     // Most pages change nothing, and need not read the record. But if the list of spans is full,
     // this page may push its oldest span out. That span is subtracted from the record for good
     // first, or the reports that it has refuted would come back.
-    if (news.isEmpty()
-        && !spans.isFull()
-        && late.isEmpty()
-        && page.getGap() == 0
-        && !hasUncountedGap) {
+    if (news.isEmpty() && !spans.isFull() && late.isEmpty() && !hasUncountedGap) {
       return;
     }
     Position position = before.position();
-    // A site of an older release reports only a gap's latest time, and no single entries.
-    if (!page.getListsMissed() && page.getGap() > 0) {
-      for (String pattern : page.getPatternsList()) {
-        // The lost entries are no older than the time up to which the site was complete. If that
-        // time lies after the gap, the range has no known beginning.
-        long complete = position.complete(List.of(pattern));
-        news.add(
-            Missed.newBuilder()
-                .setStream(pattern)
-                .setFrom(complete <= page.getGap() ? complete : 0)
-                .setTo(page.getGap())
-                .build());
-      }
-    }
     MissedEntries stored =
         MissedEntries.of(SharedRecords.read(batch, record(site), MissedList.parser()).all());
     // First take back the reports of entries that have arrived after all, and then add the news.

@@ -16,9 +16,6 @@ import java.util.stream.Stream;
  * values merge without losing any.
  */
 public final class SiteFeedback {
-  /** Nodes before this protocol version do not count their corrections. */
-  public static final int SINCE = 19;
-
   /**
    * The most incomplete erasures that are kept, because every response to the site repeats them.
    */

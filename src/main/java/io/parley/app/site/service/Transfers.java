@@ -92,9 +92,7 @@ public final class Transfers {
    * rules, treats every stream as sent.
    */
   private boolean mayHaveForgottenRules() {
-    return link != null
-        && (!Link.hasRules(host) || link.restored() > 0)
-        && host.writer().status().protocol() >= Provenance.SINCE;
+    return link != null && (!Link.hasRules(host) || link.restored() > 0);
   }
 
   public Sites sites() {

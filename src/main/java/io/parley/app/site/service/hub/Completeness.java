@@ -25,7 +25,7 @@ import java.util.function.Predicate;
  *
  * <p>Headquarters names a time in its responses, and a site confirms that time once it has sent all
  * its entries from before it. The time is normally the end of the last period. A closing asks again
- * by naming its own time, which a site of any release can answer. Thread-safe.
+ * by naming its own time. Thread-safe.
  */
 record Completeness(
     Host host,
@@ -84,23 +84,18 @@ record Completeness(
   }
 
   /**
-   * Whether a connected site that writes manifests has yet to send one that reaches the time at
-   * which a closing has asked; see {@link SiteReports#awaitsManifest}. A manifest's time is by the
-   * site's clock, so the lag of a slow clock is added.
+   * Whether a connected site has yet to send one that reaches the time at which a closing has
+   * asked; see {@link SiteReports#awaitsManifest}. A manifest's time is by the site's clock, so the
+   * lag of a slow clock is added.
    */
   boolean awaitsManifest(ViewDefinition view, long asked) {
-    return host.hasManifests()
-        && directory.all().stream()
-            .filter(site -> isBilledBy(site, view))
-            .filter(
-                site ->
-                    new ManifestReceiver(host).of(site.name()).getUntil()
-                            + contacts.behind(site.name())
-                        < asked)
-            .anyMatch(
-                site ->
-                    contacts.last(site.name()).contact().getReport().getHasManifests()
-                        && sent(site, credentials.of(site.name())).connected());
+    return directory.all().stream()
+        .filter(site -> isBilledBy(site, view))
+        .filter(
+            site ->
+                new ManifestReceiver(host).of(site.name()).getUntil() + contacts.behind(site.name())
+                    < asked)
+        .anyMatch(site -> sent(site, credentials.of(site.name())).connected());
   }
 
   /** See {@link SiteReports#hasManifests}. */
@@ -225,8 +220,8 @@ record Completeness(
       if (site.equals(Provenance.HQ)) {
         continue;
       }
-      // A site of release 1.0.0 does not say whether its lost entries include corrections. If its
-      // rules allow no corrections, they are taken to include none.
+      // A record need not say whether the lost entries include corrections. If the site's rules
+      // allow no corrections, they are taken to include none.
       boolean sendsOnlyOriginals =
           directory
               .find(site)

@@ -3,6 +3,7 @@ package io.parley.app.site.service.hub;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import io.parley.app.site.LinkException;
+import io.parley.app.site.OlderEnds;
 import io.parley.app.site.Position;
 import io.parley.app.site.Secret;
 import io.parley.app.site.Wire;
@@ -12,12 +13,12 @@ import io.parley.app.site.exchange.Received;
 import io.parley.app.site.exchange.RegisterIndex;
 import io.parley.app.site.exchange.RegisterSender;
 import io.parley.app.site.exchange.Sender;
-import io.parley.app.site.exchange.SentCorrections;
 import io.parley.app.site.exchange.SiteFeedback;
 import io.parley.app.site.exchange.Source;
 import io.parley.app.site.proto.DownRequest;
 import io.parley.app.site.proto.DownResponse;
 import io.parley.app.site.proto.EnrolRequest;
+import io.parley.app.site.proto.Failure;
 import io.parley.app.site.proto.Page;
 import io.parley.app.site.proto.Report;
 import io.parley.app.site.proto.Rules;
@@ -193,7 +194,7 @@ public final class Hub {
   private CompletableFuture<UpResponse> up(Secret credential, UpRequest request) {
     Wire.requireVersion(request.getVersion());
     Site site = served(credential);
-    sites.contacts.heard(site.name(), request.getReport());
+    hear(site, request.getReport());
     // Without these writes, this node has an old position, and would take entries a second time.
     if (!host.hasAll(Wire.vector(request.getSeenList()))) {
       throw new LinkException(
@@ -225,10 +226,8 @@ public final class Hub {
         rules.getCorrections()
             ? Locks.narrowed(host.correctionLocks(), rules.getUpList())
             : List.of();
-    UpResponse.Builder response = UpResponse.newBuilder();
-    if (host.writer().status().protocol() >= SiteFeedback.SINCE) {
-      response.setFeedback(SiteFeedback.of(host.records(), site.name()));
-    }
+    UpResponse.Builder response =
+        UpResponse.newBuilder().setFeedback(SiteFeedback.of(host.records(), site.name()));
     return stored.thenApply(
         received ->
             response
@@ -243,6 +242,22 @@ public final class Hub {
                 .addAllLocks(locked)
                 .addAllCorrectionLocks(uncorrectable)
                 .build());
+  }
+
+  /** Records a site's call. If the site is too old, its status shows the refusal that it gets. */
+  private void hear(Site site, Report report) {
+    LinkException refusal = OlderEnds.refusal(site.name(), report).orElse(null);
+    if (refusal == null) {
+      sites.contacts.heard(site.name(), report);
+      return;
+    }
+    Failure.Builder failure =
+        Failure.newBuilder()
+            .setType(refusal.type())
+            .setMessage(refusal.getMessage())
+            .setSince(report.hasFailure() ? report.getFailure().getSince() : host.now());
+    sites.contacts.heard(site.name(), report.toBuilder().clearErased().setFailure(failure).build());
+    throw refusal;
   }
 
   /**
@@ -291,6 +306,7 @@ public final class Hub {
         body,
         request -> {
           Wire.requireVersion(request.getVersion());
+          OlderEnds.requireRecent(credential.site(), request);
           return request.getWait()
               ? polls.add(
                   served(credential).rules(),
@@ -337,11 +353,7 @@ public final class Hub {
                 .build(),
             new Sender.Order(
                 site.name(), rules.getDownList(), enrolled, true, Position.NONE, null, bytes));
-    Optional<Page> page = Optional.ofNullable(reading.page());
-    // A site of an older release would take a correction for an event, so it gets no such page.
-    boolean withheld =
-        !request.getKnowsCorrections() && page.filter(SentCorrections::areIn).isPresent();
-    page.filter(one -> !withheld).ifPresent(response::setPage);
+    Optional.ofNullable(reading.page()).ifPresent(response::setPage);
     if (request.hasRegisters() && rules.getRegistersCount() > 0) {
       // A node that lags may lack a register, and the site would take that for a deletion.
       if (host.state().isReconciled()
@@ -350,12 +362,6 @@ public final class Hub {
       } else {
         response.setBehind(true);
       }
-    }
-    // The refusal of a withheld page waits until no erasures or registers are left to send.
-    if (withheld && !response.hasErasures() && !response.hasRegisters()) {
-      throw SentCorrections.refusal(
-          page.orElseThrow(),
-          "it is a correction, and the site is of a release without corrections. Upgrade the site");
     }
     return new Polls.Found(
         response.build(),

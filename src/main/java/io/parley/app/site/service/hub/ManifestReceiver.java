@@ -61,8 +61,7 @@ record ManifestReceiver(Host host) {
    * that of the site's entries, so that they never hold the entries up.
    */
   boolean accepts(Source source) {
-    return host.hasManifests()
-        && bytesOfDay(of(source.name())) < Math.max(MIN_QUOTA, source.bytesPerDay());
+    return bytesOfDay(of(source.name())) < Math.max(MIN_QUOTA, source.bytesPerDay());
   }
 
   private long bytesOfDay(StoredManifests stored) {
@@ -128,7 +127,7 @@ record ManifestReceiver(Host host) {
                     .log()
                     .stageOwn(batch, SiteCopy.of(original, source.name(), source.skew()));
             next.setLast(original.entry().timestamp());
-            // A renamed shop of an earlier release also sends the manifests of its old name.
+            // A manifest of the site's former name says nothing about this one.
             if (!manifest.site().equals(source.name())) {
               return;
             }

@@ -277,18 +277,16 @@ public final class Sites implements SiteReports {
                     site.rules().getDownList(),
                     () ->
                         unconfirmed(
-                            site,
-                            contacts.last(site.name()).contact().getReport(),
-                            new HashMap<>())))
+                            contacts.last(site.name()).contact().getReport(), new HashMap<>())))
         .toList();
   }
 
+  /** A site's mark confirms nothing unless it includes the erasures from other sites. */
   private List<ErasureCell> unconfirmed(
-      Site site, Report report, Map<ErasureMark, List<ErasureCell>> pending) {
-    List<ErasureCell> later = pending.computeIfAbsent(report.getErased(), erasures::after);
-    return report.getErasedRelayed()
-        ? later
-        : erasures.withRelayed(later, site.name(), site.rules().getDownList());
+      Report report, Map<ErasureMark, List<ErasureCell>> pending) {
+    return pending.computeIfAbsent(
+        report.getErasedRelayed() ? report.getErased() : ErasureMark.getDefaultInstance(),
+        erasures::after);
   }
 
   /** Counts the singly erased entries by eraser. A site's erasure is stored once per copy. */
@@ -313,7 +311,7 @@ public final class Sites implements SiteReports {
     Contacts.Last last = contacts.last(site.name());
     Report report = last.contact().getReport();
     List<ErasureCell> unconfirmed =
-        access.getEnrolled() == 0 ? List.of() : unconfirmed(site, report, pending);
+        access.getEnrolled() == 0 ? List.of() : unconfirmed(report, pending);
     List<String> up = site.rules().getUpList();
     ManifestReceiver manifests = new ManifestReceiver(host);
     return new SiteStatus(

@@ -274,6 +274,10 @@ public final class Link {
     return state.build();
   }
 
+  URI url() {
+    return parts.url();
+  }
+
   long skew() {
     return uplink.state().getSkew();
   }

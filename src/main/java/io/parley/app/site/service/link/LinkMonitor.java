@@ -111,7 +111,7 @@ final class LinkMonitor {
         Report.newBuilder()
             .setPaused(records.isPaused())
             .setSpared(received.getSpared())
-            .setHasManifests(host.hasManifests());
+            .setHasManifests(true);
     if (records.lost().getLatest() > 0) {
       report.setLost(records.lost());
     }

@@ -132,7 +132,7 @@ record LinkRecords(Host host) {
         .orElse(Feedback.getDefaultInstance());
   }
 
-  /** Empty unless headquarters reports them. */
+  /** Empty until headquarters has reported them. */
   Optional<HqCorrections> hqCorrections() {
     Feedback feedback = feedback();
     long count = feedback.getCorrectionsList().stream().mapToLong(Ref::getVersion).sum();
@@ -145,10 +145,7 @@ record LinkRecords(Host host) {
   void adoptFeedback(UpResponse response) {
     Feedback before = feedback();
     long since = before.getSince() == 0 ? response.getTime() : before.getSince();
-    Feedback next =
-        response.hasFeedback()
-            ? response.getFeedback().toBuilder().setSince(since).build()
-            : before.toBuilder().clearSince().build();
+    Feedback next = response.getFeedback().toBuilder().setSince(since).build();
     if (!next.equals(before)) {
       host.commit(
           batch -> {

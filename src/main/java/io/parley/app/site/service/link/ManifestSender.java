@@ -32,8 +32,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends a site's {@link Manifest}s, its signed lists of what it has recorded. While headquarters
  * asks for manifests, this class has {@link ManifestWriter} write them, and finds those that
- * headquarters lacks. Manifests have a position apart from that of entries, so that a node of
- * release 1.0.0 at either end cannot skip one. For one thread.
+ * headquarters lacks. Manifests have a position apart from that of entries. For one thread.
  */
 final class ManifestSender {
   /** The least time for which the site keeps a manifest. */
@@ -59,8 +58,8 @@ final class ManifestSender {
     this.writer = new ManifestWriter(link);
   }
 
-  private boolean areWanted(UpResponse response) {
-    return response.getListedCount() > 0 && host.hasManifests();
+  private static boolean areWanted(UpResponse response) {
+    return response.getListedCount() > 0;
   }
 
   /** The part of a cursor that retention may pass, because its entries are listed. */

@@ -1,12 +1,12 @@
 package io.parley.app.site.service.link;
 
 import io.parley.app.site.LinkException;
+import io.parley.app.site.OlderEnds;
 import io.parley.app.site.Position;
 import io.parley.app.site.RefusedEntry;
 import io.parley.app.site.Wire;
 import io.parley.app.site.exchange.Locks;
 import io.parley.app.site.exchange.Sender;
-import io.parley.app.site.exchange.SentCorrections;
 import io.parley.app.site.proto.Item;
 import io.parley.app.site.proto.LinkState;
 import io.parley.app.site.proto.Page;
@@ -231,9 +231,7 @@ final class Uplink {
     boolean sent = request.getPage().getLanesCount() > 0 && link.up.failure().isEmpty();
     LinkStatus.Lag lag = link.monitor.lag(sent ? request.getPage().getLanesList() : link.lanes());
     report.setWaiting(lag.entries()).setOldest(lag.oldest());
-    request
-        .setVersion(SentCorrections.areIn(request.getPage()) ? Wire.WITH_CORRECTIONS : Wire.VERSION)
-        .setReport(report);
+    request.setVersion(Wire.VERSION).setReport(report);
     if (refusalsAsBehind < TRIES_BEHIND) {
       request.addAllSeen(writesAtHq);
     }
@@ -245,6 +243,7 @@ final class Uplink {
       refusalsAsBehind += e.type().equals(LinkException.BEHIND) ? 1 : 0;
       throw named(e, request.getPage());
     }
+    OlderEnds.requireRecent(link.url(), response);
     long now = host.now();
     long skew = now - response.getTime();
     // A small change is taken for latency, so that the reported skew stays steady.
@@ -278,16 +277,9 @@ final class Uplink {
 
   /**
    * Adds to a refusal the entry that has caused it. Headquarters cannot name the entry if it has
-   * not read the request's body, or knows no corrections.
+   * not read the request's body.
    */
   private LinkException named(LinkException refusal, Page page) {
-    if (SentCorrections.areIn(page)
-        && refusal.getMessage() != null
-        && refusal.getMessage().contains(Wire.WRONG_VERSION)) {
-      return SentCorrections.refusal(
-          page,
-          "it is a correction, and headquarters is of a release without corrections. Upgrade headquarters");
-    }
     if (!refusal.type().equals(LinkException.TOO_LARGE)
         || !link.up.hasSmallestPages()
         || RefusedEntry.in(refusal.getMessage()).isPresent()) {

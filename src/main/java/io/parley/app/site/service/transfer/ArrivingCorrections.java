@@ -152,7 +152,7 @@ final class ArrivingCorrections {
     if (!entry.mediaType().startsWith(Corrections.PREFIX)) {
       return Optional.empty();
     }
-    // An earlier release lets any writer append this type, and a copy does not show the writer.
+    // A log can have old entries that any writer gave this type, and a copy does not show that.
     return entry.attributes().writer() == null || !isCorrection(entry)
         ? Optional.of("it has the media type of a correction, but was not written as one")
         : streamRefusal(host, source, entry.stream());
@@ -196,9 +196,6 @@ final class ArrivingCorrections {
         .map(Arrival::original)
         .filter(ArrivingCorrections::isCorrection)
         .forEach(one -> last.put(identityOfCopy(one), one));
-    if (!last.isEmpty()) {
-      batch.require(Corrections.SINCE);
-    }
     last.forEach((identity, one) -> newerToRepeat(identity, one).ifPresent(all::add));
     return all;
   }

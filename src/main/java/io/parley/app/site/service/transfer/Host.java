@@ -5,7 +5,6 @@ import io.parley.app.site.Wire;
 import io.parley.app.site.exchange.ExchangeHost;
 import io.parley.app.site.exchange.SharedRecords;
 import io.parley.app.site.proto.KeyErasure;
-import io.parley.app.statement.Manifest;
 import io.parley.app.view.index.RemovalSet;
 import io.parley.app.view.service.Views;
 import io.parley.crdt.Origin;
@@ -30,7 +29,6 @@ import io.parley.replica.LostWrites;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Stamp;
 import io.parley.replica.Store;
-import io.parley.replica.UnknownKindException;
 import io.parley.replica.WriteBatch;
 import io.parley.retention.internal.RowQuery;
 import java.time.Duration;
@@ -99,11 +97,6 @@ public record Host(
     return CorrectionLocks.read(store::named).names();
   }
 
-  /** Whether all nodes of this cluster keep manifests from their consumers. */
-  public boolean hasManifests() {
-    return writer.status().protocol() >= Manifest.SINCE;
-  }
-
   public Reports reports() {
     return new Reports(writer.status(), minNodes);
   }
@@ -125,11 +118,7 @@ public record Host(
     return new Write<>(
         batch -> {
           List<T> result = new ArrayList<>();
-          try {
-            batch.together(() -> result.add(change.apply(batch)));
-          } catch (UnknownKindException e) {
-            throw new ReplicationException(e.getMessage(), e);
-          }
+          batch.together(() -> result.add(change.apply(batch)));
           return result.get(0);
         },
         WEIGHT + bytes);

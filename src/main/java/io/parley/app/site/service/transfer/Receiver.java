@@ -236,19 +236,16 @@ public final class Receiver {
       // These entries are stored now, although an earlier page has passed their place in the log.
       List<Entry> late = kept.stream().filter(one -> !one.first()).map(Arrival::original).toList();
       Shortfalls.stage(batch, source.name(), present, page, dropped, late);
-      if (page.getListsMissed()) {
-        dropped.addAll(page.getMissedList());
-        StoredSpans spans =
-            new StoredSpans(present.progress().getStoredList())
-                .with(
-                    present.progress(),
-                    page.getPatternsList(),
-                    kept.stream().map(Arrival::original).toList(),
-                    dropped);
-        next.clearStored().addAllStored(spans.all());
-      }
-      // Shortfalls.stage has recorded the gap. Without this flag, it would later be taken for one
-      // that an older release has noted, and be added again.
+      dropped.addAll(page.getMissedList());
+      StoredSpans spans =
+          new StoredSpans(present.progress().getStoredList())
+              .with(
+                  present.progress(),
+                  page.getPatternsList(),
+                  kept.stream().map(Arrival::original).toList(),
+                  dropped);
+      next.clearStored().addAllStored(spans.all());
+      // Shortfalls.stage has recorded the gap. Without this flag, it would be added again.
       if (next.hasGap()) {
         next.getGapBuilder().setCounted(true);
       }

@@ -61,9 +61,9 @@ class RelayedErasuresTest {
 
   @ParameterizedTest
   @CsvSource({"true,false", "true,true", "false,true"})
-  void anEntryGoesButNoOtherWithItsId(boolean cut, boolean olderShop) {
-    if (olderShop) {
-      company.tamper = RelayedErasuresTest::released;
+  void anEntryGoesButNoOtherWithItsId(boolean cut, boolean undescribed) {
+    if (undescribed) {
+      company.tamper = RelayedErasuresTest::undescribed;
     }
     Entry withoutId = berlin.node.append("shared", null, null, "1");
     Entry first = berlin.node.append("shared", null, "a", "2");
@@ -131,7 +131,7 @@ class RelayedErasuresTest {
   }
 
   @Test
-  void anOlderShopIsUnconfirmedUntilItIsUpgraded() {
+  void aStoredMarkWithoutRelayedErasuresConfirmsNothingAndTheyComeAgain() {
     berlin.node.append("shared", "ann", null, "1");
     expireAtHeadquarters(false);
     LinkedCluster shop = company.shops.get(1);
@@ -155,7 +155,7 @@ class RelayedErasuresTest {
     assertEquals(1, company.status("paris").report().getErased().getCursorCount());
     assertEquals(1, company.status("paris").unconfirmedErasures());
 
-    // An older release has never asked for a repeat.
+    // Such a mark was stored without the flag.
     paris.write(
         batch -> {
           Progress progress = Received.from(batch, Provenance.HQ).progress();
@@ -199,7 +199,8 @@ class RelayedErasuresTest {
     shop.first().restart();
   }
 
-  private static UpRequest released(UpRequest request) {
+  /** Gives the erasures the form of those that were stored without a description. */
+  private static UpRequest undescribed(UpRequest request) {
     if (!request.hasErasures()) {
       return request;
     }

@@ -125,7 +125,7 @@ class RenamedSiteTest {
   }
 
   @Test
-  void aManifestThatAnOlderShopSendsUnderAnotherNameShowsNoOmission() {
+  void aManifestThatAShopSendsUnderAnotherNameShowsNoOmission() {
     Page old = listASale();
     company.tamper =
         request ->

@@ -9,12 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.app.site.LinkException;
 import io.parley.app.site.RefusedEntry;
-import io.parley.app.site.Wire;
 import io.parley.app.site.exchange.Received;
 import io.parley.app.site.proto.EntryName;
 import io.parley.app.site.proto.Gap;
-import io.parley.app.site.proto.UpRequest;
-import io.parley.app.site.proto.UpResponse;
 import io.parley.app.site.service.hub.LinkedCluster.Member;
 import io.parley.app.statement.service.ClosingRefusedException;
 import io.parley.app.statement.service.Statements;
@@ -68,18 +65,6 @@ class SiteAccountTest {
 
   private List<String> shortfalls(String streams) {
     return hq.shortfalls(streams).stream().map(one -> one.cause() + " " + one.count()).toList();
-  }
-
-  /** Removes what the first release with sites did not send. */
-  static UpRequest released(UpRequest request) {
-    UpRequest.Builder older = request.toBuilder();
-    if (older.hasErasures()) {
-      older.getErasuresBuilder().clearReturned();
-    }
-    if (older.hasPage()) {
-      older.getPageBuilder().clearMissed().clearListsMissed();
-    }
-    return older.build();
   }
 
   @ParameterizedTest
@@ -178,20 +163,7 @@ class SiteAccountTest {
   }
 
   @Test
-  void anOlderReleasesGapHasNoCountAndConcernsAllItsStreams() {
-    company.tamper = SiteAccountTest::released;
-    Member shop = offlineShop();
-    limit(shop, "sales.berlin", new RetentionLimits(0, 1, 0));
-    List.of("1", "2").forEach(payload -> sell(shop, payload));
-    company.run(5);
-    reconnect();
-    assertEquals(List.of("LOST -1"), shortfalls("sales.*"));
-    assertEquals(List.of("LOST -1"), shortfalls("shared"));
-    assertEquals(List.of(), shortfalls("stock.*"));
-  }
-
-  @Test
-  void aGapThatAnOlderNodeOfHeadquartersHasNotedStaysAsItIs() {
+  void aStoredGapThatIsNotCountedStaysAsItIs() {
     Member shop = company.open("berlin");
     sell(shop, "1");
     company.run(8);
@@ -215,13 +187,9 @@ class SiteAccountTest {
     return Contacts.refused(company.status("berlin").report());
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void aRefusedEntryIsNamedAndCountsAsLostOnceItIsSetAside(boolean olderShop) {
+  @Test
+  void aRefusedEntryIsNamedAndCountsAsLostOnceItIsSetAside() {
     Member shop = company.open("berlin");
-    if (olderShop) {
-      ignoreWhatIsSetAside();
-    }
     limit(hq, "sales.berlin", new RetentionLimits(0, 0, 20));
     Entry small = sell(shop, "1");
     EntryName large = RefusedEntry.name(sell(shop, "9".repeat(21)));
@@ -239,24 +207,6 @@ class SiteAccountTest {
     assertEquals(List.of("LOST 1"), shortfalls("sales.*"));
     assertEquals(SiteStatus.State.CONNECTED, company.status("berlin").state());
     assertEquals(List.of(), company.status("berlin").received().getAsideList());
-  }
-
-  private void ignoreWhatIsSetAside() {
-    company.tamper = SiteAccountTest::released;
-    LinkedCluster shop = company.shops.get(0);
-    var line = shop.transport;
-    shop.transport =
-        (route, secret, body) -> {
-          byte[] response = line.post(route, secret, body);
-          if (!route.equals("up")) {
-            return response;
-          }
-          UpResponse.Builder older =
-              Wire.decode(UpResponse.parser(), response, Wire.MAX_BYTES).toBuilder();
-          older.getProgressBuilder().clearAside();
-          return older.build().toByteArray();
-        };
-    shop.first().restart();
   }
 
   @Test

@@ -2,7 +2,6 @@ package io.parley.app.site.service.hub;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.parley.access.ForbiddenException;
 import io.parley.app.correction.service.Change;
 import io.parley.app.correction.service.EventName;
-import io.parley.app.site.LinkException;
 import io.parley.app.site.RefusedEntry;
 import io.parley.app.site.service.hub.LinkedCluster.Member;
 import io.parley.app.view.Correction;
@@ -286,47 +284,5 @@ class SiteCorrectionsTest {
     for (Member at : List.of(berlin, hq, paris)) {
       assertEquals(List.of("2"), amounts(at));
     }
-  }
-
-  @Test
-  void anOlderHeadquartersIsSentNoCorrectionThatItWouldTake() {
-    Entry sale = sell(berlin, "sales.berlin", "a", 1);
-    company.tamper =
-        request -> {
-          if (request.getVersion() != 1) {
-            throw new LinkException(LinkException.INVALID, "version of the link: got 2, want 1");
-          }
-          return request;
-        };
-    company.run(8);
-    Entry correction = correct(berlin, sale, "ann", 2);
-    company.run(8);
-    assertEquals(List.of("1"), amounts(hq));
-    assertEquals(
-        Optional.of(RefusedEntry.name(correction)),
-        RefusedEntry.in(berlin.link().failure().getMessage()));
-  }
-
-  @Test
-  void anOlderShopGetsRegistersButWaitsAtACorrection() {
-    Entry item = sell(hq, "catalog", "a", 1);
-    company.tamperDown = request -> request.toBuilder().clearKnowsCorrections().build();
-    company.run(8);
-    Entry correction = correct(hq, item, "ann", 2);
-    hq.put("price/a", "5");
-    company.run(30);
-    assertEquals(List.of("1"), amounts(paris));
-    assertFalse(paris.registers("price/").isEmpty());
-    assertEquals(
-        Optional.of(RefusedEntry.name(correction)),
-        RefusedEntry.in(company.status("paris").report().getFailure().getMessage()));
-
-    hq.node.write(hq.sites().settingAside("berlin", RefusedEntry.name(correction)));
-    company.run(20);
-    assertTrue(berlin.link().received().hasGap());
-    company.tamperDown = request -> request;
-    company.run(20);
-    assertEquals(List.of("2"), amounts(paris));
-    assertEquals(List.of("1"), amounts(berlin));
   }
 }

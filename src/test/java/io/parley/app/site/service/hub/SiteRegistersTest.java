@@ -139,6 +139,7 @@ class SiteRegistersTest {
     byte[] request =
         DownRequest.newBuilder()
             .setVersion(Wire.VERSION)
+            .setKnowsCorrections(true)
             .setRules(shop.link().rules())
             .setRegisters(RegisterState.getDefaultInstance())
             .setWait(true)

@@ -13,9 +13,7 @@ import io.parley.Trials;
 import io.parley.app.site.LinkException;
 import io.parley.app.site.RefusedEntry;
 import io.parley.app.site.Secret;
-import io.parley.app.site.Wire;
 import io.parley.app.site.proto.Failure;
-import io.parley.app.site.proto.UpRequest;
 import io.parley.app.site.service.hub.LinkedCluster.Member;
 import io.parley.app.site.service.link.LinkStatus;
 import io.parley.app.view.service.SiteReports;
@@ -107,9 +105,6 @@ class SiteSimulationTest {
     /** An entry of berlin that headquarters refuses. */
     private Entry oversized;
 
-    /** Whether paris runs the first release with sites. */
-    private final boolean olderShop;
-
     private final boolean restoresShop;
     private final boolean restoresHq;
 
@@ -125,7 +120,6 @@ class SiteSimulationTest {
 
     World(long seed) {
       random = new Random(seed * 7919L + 1);
-      olderShop = seed % 5 == 0;
       restoresShop = seed % 3 == 1;
       restoresHq = seed % 3 == 2;
       relays = seed % 6 == 3;
@@ -144,9 +138,7 @@ class SiteSimulationTest {
         LinkedCluster shop =
             new LinkedCluster(name, hq.network.time() + skew, seed + 1000L * name.length());
         shop.token = hq.first().define(name, "{'template':'shop'}");
-        shop.transport =
-            (route, secret, body) ->
-                post(name, new Request(route, secret, sent(name, route, body)));
+        shop.transport = (route, secret, body) -> post(name, new Request(route, secret, body));
         shops.add(shop.with(name.equals("berlin") ? 1 : 2));
         skews.put(shop, skew);
       }
@@ -155,13 +147,6 @@ class SiteSimulationTest {
     }
 
     private final Map<LinkedCluster, Long> skews = new LinkedHashMap<>();
-
-    private byte[] sent(String site, String route, byte[] body) {
-      return olderShop && site.equals("paris") && route.equals("up")
-          ? Wire.encode(
-              SiteAccountTest.released(Wire.decode(UpRequest.parser(), body, Wire.MAX_BYTES)))
-          : body;
-    }
 
     /** Each network has a clock of its own, which its commits and rounds move. */
     private void synchronize() {
@@ -278,8 +263,8 @@ class SiteSimulationTest {
       at.node.erase("gone");
       runAll(20);
       at.restore(dumps.get(at));
-      // An older shop returns nothing, and what berlin returns must not reach that shop's entry.
-      if (restoresShop || olderShop) {
+      // What berlin returns must not reach the other shop's entry.
+      if (restoresShop) {
         due.add("\"paris\"");
       }
       faulty = true;
@@ -344,8 +329,8 @@ class SiteSimulationTest {
 
     private void withhold(LinkedCluster shop) {
       boolean berlin = shop.name.equals("berlin");
-      // A restore would take such an entry back, and an older shop does not report it.
-      if (berlin ? restoresShop : olderShop) {
+      // A restore would take such an entry back.
+      if (berlin && restoresShop) {
         return;
       }
       Member till = any(shop.members);
