@@ -71,21 +71,20 @@ public record ErasureReceiver(ExchangeHost host) {
         && !host.eraseRows(ExpiredCopyErasure.queries(source, erasures), reason(source), by)) {
       return;
     }
-    // ErasureRepeat has cleared the mark, so that all erasures come again. This batch may have been
-    // made before that, and storing its mark at once would skip the earlier erasures.
-    boolean restarting = before.getErasuresRepeated() && !before.hasErased();
-    // An empty batch needs no barrier, because a second pass would have nothing to apply.
+    // An empty batch has nothing for a second pass to apply. It needs no barrier, unless its mark
+    // would also confirm a batch that is under way.
     boolean done =
         secondPass
             || (erasures.getKeysCount() + erasures.getEntriesCount() + erasures.getRelayedCount()
                     == 0
-                && !restarting);
+                && !before.hasErasing());
     host.commit(
         batch -> {
           Progress.Builder next = Received.from(batch, source.name()).progress().toBuilder();
-          // The flag differs if ErasureRepeat has cleared the mark since this call began. The mark
-          // is then not stored either.
-          if (done && next.getErasuresRepeated() == before.getErasuresRepeated()) {
+          // The mark is not stored if another pass has begun or ended since this call began.
+          if (done
+              && next.hasErasing() == before.hasErasing()
+              && next.hasBarrier() == before.hasBarrier()) {
             next.setErased(mark).clearErasing().clearBarrier().setSpared(next.getSpared() + spared);
           } else {
             // The barrier is the write of this very record, which gets the next version.

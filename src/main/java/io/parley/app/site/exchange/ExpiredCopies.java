@@ -179,7 +179,7 @@ record ExpiredCopies(Source source, EntryErasure erasure, List<Entry> copies) {
    *
    * <p>Say that the shop erases Monday's sale on Tuesday. Its description cannot mention Friday's
    * sale, which does not exist yet. On Sunday the shop sends the request again (see {@link
-   * ErasureRepeat}), and Friday's copy has expired by then. It would be picked as the last header.
+   * LinkUpgrade}), and Friday's copy has expired by then. It would be picked as the last header.
    * But an erased entry is never sent, so whatever arrived after Tuesday is another entry's copy.
    *
    * <p>Tuesday has left one of two traces here: an erased header, or else {@code scoped}. The

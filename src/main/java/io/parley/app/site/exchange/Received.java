@@ -29,6 +29,9 @@ import java.util.concurrent.TimeUnit;
 public record Received(Progress progress, VersionVector writes) {
   private static final String PREFIX = "from/";
 
+  /** The progress of an unknown sender, which has no erasures to repeat. */
+  private static final Progress NEW = Progress.newBuilder().setErasuresRepeated(true).build();
+
   private static String record(String sender) {
     return PREFIX + sender;
   }
@@ -60,7 +63,7 @@ public record Received(Progress progress, VersionVector writes) {
    * latest value.
    */
   private static Received merge(SharedRecords.Values<Progress> values) {
-    Progress latest = values.latest().orElse(Progress.getDefaultInstance());
+    Progress latest = values.latest().orElse(NEW);
     if (values.all().size() < 2) {
       return new Received(latest, values.writes());
     }

@@ -1,9 +1,9 @@
 package io.parley.app.site.service;
 
 import io.parley.app.correction.service.CorrectionService;
-import io.parley.app.site.exchange.ErasureRepeat;
 import io.parley.app.site.exchange.ErasureSender;
 import io.parley.app.site.exchange.LateCopies;
+import io.parley.app.site.exchange.LinkUpgrade;
 import io.parley.app.site.exchange.Received;
 import io.parley.app.site.exchange.RegisterIndex;
 import io.parley.app.site.exchange.Senders;
@@ -151,7 +151,7 @@ public final class Transfers {
   /** Call it once a second, from one thread at a time. Without links it costs no query. */
   public void supervise() {
     hub.tick();
-    new ErasureRepeat(host).request(sites::knownNames);
+    new LinkUpgrade(host, sites.knownNames(), link != null).run();
     if (link != null) {
       link.supervise();
     }

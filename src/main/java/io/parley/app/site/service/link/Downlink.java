@@ -3,7 +3,6 @@ package io.parley.app.site.service.link;
 import io.parley.app.site.LinkException;
 import io.parley.app.site.Wire;
 import io.parley.app.site.exchange.ErasureReceiver;
-import io.parley.app.site.exchange.ErasureRepeat;
 import io.parley.app.site.exchange.Received;
 import io.parley.app.site.exchange.Source;
 import io.parley.app.site.proto.DownRequest;
@@ -31,7 +30,6 @@ final class Downlink {
 
   Direction.Step step() {
     Rules rules = link.records.rules().orElseThrow();
-    new ErasureRepeat(host).requestRelayed();
     Progress progress = Received.from(host.records(), Provenance.HQ).progress();
     DownRequest.Builder asking =
         DownRequest.newBuilder()

@@ -2,7 +2,6 @@ package io.parley.app.site.service.link;
 
 import io.parley.app.site.LinkException;
 import io.parley.app.site.Position;
-import io.parley.app.site.exchange.ErasureRepeat;
 import io.parley.app.site.exchange.Received;
 import io.parley.app.site.proto.Failure;
 import io.parley.app.site.proto.Lane;
@@ -120,9 +119,7 @@ final class LinkMonitor {
     }
     // Ask after the progress was read, so that the answer covers all erasures in that progress.
     if (parts.erased().getAsBoolean()) {
-      report
-          .setErased(received.getErased())
-          .setErasedRelayed(!ErasureRepeat.lacksRelayed(received));
+      report.setErased(received.getErased()).setErasedRelayed(received.getErasuresRepeated());
     }
     // A single failure is not worth reporting. Nor is a failed authentication, because it is over
     // if this report arrives.
