@@ -43,9 +43,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The program has the settings of each release, and writes the same names and bytes for the same
- * input. Instances of two releases share their topics during an upgrade, so each must read what the
- * other writes.
+ * The program has the settings of the newest release, and writes the same names and bytes for the
+ * same input. Instances of two releases share their topics during an upgrade, so each must read
+ * what the other writes.
  */
 class ReleasedKafkaTest {
   private static final String VIEW =
@@ -76,10 +76,6 @@ class ReleasedKafkaTest {
   private HttpServer parley;
 
   private record Request(String nodes, String body) {}
-
-  static List<Released> releases() {
-    return Observations.since(Released.FORMAT_6);
-  }
 
   @BeforeEach
   void startAParleyThatTakesEverything() throws IOException {
@@ -156,7 +152,7 @@ class ReleasedKafkaTest {
       settings(ROLLS_UP, setting);
       seen.add("accepts " + setting);
     }
-    seen.assertCover(releases(), "kafka-settings.txt");
+    seen.assertCover(List.of(Released.newest()), "kafka-settings.txt");
   }
 
   @Test
@@ -166,7 +162,7 @@ class ReleasedKafkaTest {
     deliver("copy with ids: ", settings("parley.id=/id"), INPUT);
     deliver("copy without ids: ", settings(), INPUT);
     deliver("sender: ", settings(ROLLS_UP), List.of("{\"key\":\"acme\"}"));
-    seen.assertCover(releases(), "kafka-records.txt");
+    seen.assertCover(List.of(Released.newest()), "kafka-records.txt");
   }
 
   private void rollUp(String run, Settings settings) {

@@ -44,9 +44,9 @@ final class Binding {
    * @param topics the ids of the input's topics and of our own, by name
    * @param starts the first offset that each partition had, unless that was 0
    * @param views a hash of each definition, by its first period
-   * @param truncations see {@link Sources}. It is null in the register of 1.1.0
-   * @param knowsAhead whether {@link Progress#ahead} covers all events. It is false for ever once
-   *     1.1.0 has written the register
+   * @param truncations see {@link Sources}. It is null in an old register
+   * @param knowsAhead whether {@link Progress#ahead} covers all events. It is false for ever if the
+   *     register has once lacked it
    * @param accepted whether the user has accepted changes since the last start
    */
   private record Stored(
@@ -267,7 +267,7 @@ final class Binding {
                         .formatted(from));
               } else if (!before.knowsAhead()) {
                 warnings.add(
-                    "parley.view.%s is new, and it is unknown whether release 1.1.0 has read events of this period or a later one. They would keep the earlier view, so check that Parley has no older roll-ups there"
+                    "parley.view.%s is new, and it is unknown whether an earlier run has read events of this period or a later one. They would keep the earlier view, so check that Parley has no older roll-ups there"
                         .formatted(from));
               }
             });

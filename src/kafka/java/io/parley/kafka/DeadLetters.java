@@ -99,7 +99,7 @@ final class DeadLetters {
           }
           Headers headers = new RecordHeaders(letter.headers().toArray()).remove(DeadLetter.REASON);
           if (timeless && DeadLetter.timeIn(headers).isEmpty()) {
-            // A letter of 1.1.0 has no time, but was written when its record was read.
+            // A letter without a time was written when its record was read.
             String written = Instant.ofEpochMilli(letter.timestamp()).toString();
             headers.add(DeadLetter.TIME, written.getBytes(UTF_8));
           }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param cursor Parley's cursor after the last append, by which a node notices that it lacks one of
  *     those entries
  * @param ahead the start of the latest window that had an event before it began; otherwise 0
- * @param notes null until a sender after 1.1.0 has committed it
+ * @param notes null until a sender has committed it, and in old metadata
  * @param reach null if none is known
  */
 record Progress(
@@ -78,8 +78,8 @@ record Progress(
   }
 
   /**
-   * Returns the notes, or safe ones for a progress that release 1.1.0 has committed. Its dead
-   * letters have no placeholders, and may have been written until now.
+   * Returns the notes, or safe ones for a progress that was committed without any. Its dead letters
+   * have no placeholders, and may have been written until now.
    */
   Notes notesAt(long now) {
     return notes != null

@@ -127,8 +127,8 @@ final class RollUpJob implements AutoCloseable {
                                 ? System.currentTimeMillis()
                                 : record.timestamp()))
             .process(() -> new EventMapper(settings, sources));
-    // A reach bypasses the accumulators, because those of release 1.1.0 could not read it. It names
-    // the mergers' topic in full, since joining the two streams would join their tasks too.
+    // A reach bypasses the accumulators, which have no use for it. It names the mergers' topic in
+    // full, since joining the two streams would join their tasks too.
     mapped
         .filter((key, value) -> key == null)
         .to(

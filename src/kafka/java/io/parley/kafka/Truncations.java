@@ -65,7 +65,7 @@ final class Truncations {
     return unknown.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "it is unknown whether an unclean election has cut %s back, because the committed offsets have no leader epoch. That is usual after an upgrade from 1.1.0 or a move of the offsets, and ends with a partition's next record. If the brokers' logs show such an election, the records at the reused offsets are skipped, so send them again"
+            "it is unknown whether an unclean election has cut %s back, because the committed offsets have no leader epoch. That is usual after an upgrade or a move of the offsets, and ends with a partition's next record. If the brokers' logs show such an election, the records at the reused offsets are skipped, so send them again"
                 .formatted(Stall.listOf(unknown)));
   }
 

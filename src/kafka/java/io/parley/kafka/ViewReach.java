@@ -28,10 +28,7 @@ import java.util.TreeMap;
 record ViewReach(NavigableMap<String, String> periods) {
   static final ViewReach NONE = new ViewReach(new TreeMap<>());
 
-  /**
-   * Takes the place of an accumulator's number in the header {@link Progress#HEADER}. A merger of
-   * release 1.1.0 stores such a record, and does nothing else with it.
-   */
+  /** Takes the place of an accumulator's number in the header {@link Progress#HEADER}. */
   static final String SENDER = "reach";
 
   /**
