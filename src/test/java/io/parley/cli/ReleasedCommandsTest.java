@@ -2,7 +2,6 @@ package io.parley.cli;
 
 import io.parley.cli.support.Terminal;
 import io.parley.released.Observations;
-import io.parley.released.Released;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.util.Arrays;
@@ -40,7 +39,7 @@ class ReleasedCommandsTest extends AuditFixture {
     Commands.ALL.forEach(parley::addSubcommand);
     command("parley", parley.getCommandSpec());
     audits();
-    seen.assertCover(Released.withCommandLine(), "commands.txt");
+    seen.assertCover("commands.txt");
   }
 
   private void command(String name, CommandSpec command) {

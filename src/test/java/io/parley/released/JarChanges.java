@@ -5,13 +5,16 @@ import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
 import japicmp.config.Options;
 import japicmp.model.AccessModifier;
+import japicmp.model.JApiBehavior;
 import japicmp.model.JApiClass;
 import japicmp.model.JApiCompatibility;
 import japicmp.model.JApiMethod;
+import japicmp.model.JApiParameter;
 import japicmp.output.OutputFilter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import javassist.Modifier;
 import javassist.NotFoundException;
 import javassist.bytecode.AnnotationDefaultAttribute;
@@ -46,13 +49,17 @@ public final class JarChanges {
   private void check(JApiClass type) {
     String name = type.getFullyQualifiedName();
     check(name, type);
+    if (type.getNewClass().isEmpty()) {
+      return;
+    }
     check(name + " superclass", type.getSuperclass());
     type.getInterfaces().forEach(i -> check(name + " implements " + i.getFullyQualifiedName(), i));
-    type.getConstructors().forEach(constructor -> check(name + " constructor", constructor));
+    type.getConstructors()
+        .forEach(constructor -> check(name + parameters(constructor), constructor));
     type.getFields().forEach(field -> check(name + "." + field.getName(), field));
     for (JApiMethod method : type.getMethods()) {
       if (!isAddedWithDefault(method) && !usesInternalType(method)) {
-        String member = name + "." + method.getName() + "()";
+        String member = name + "." + method.getName() + parameters(method);
         check(member, method);
         check(member, method.getReturnType());
         method.getParameters().forEach(parameter -> check(member, parameter));
@@ -64,6 +71,12 @@ public final class JarChanges {
     changes.getCompatibilityChanges().stream()
         .filter(change -> !change.isBinaryCompatible() || !change.isSourceCompatible())
         .forEach(change -> breaks.add(element + ": " + change.getType()));
+  }
+
+  private static String parameters(JApiBehavior member) {
+    return member.getParameters().stream()
+        .map(JApiParameter::getType)
+        .collect(Collectors.joining(", ", "(", ")"));
   }
 
   private static boolean usesInternalType(JApiMethod method) {

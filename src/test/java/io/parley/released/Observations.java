@@ -1,7 +1,5 @@
 package io.parley.released;
 
-import static org.junit.jupiter.api.Assertions.assertAll;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import jakarta.json.JsonValue;
@@ -11,12 +9,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * What today's build offers to programs, one fact on each line. A release's file has the lines that
- * the same test saw in that release. They must all be seen again; further lines are additions.
+ * the same test saw in that release. They must all be seen again, except for the listed {@link
+ * Breaks}. Further lines are additions.
  */
 @NullMarked
 public final class Observations {
@@ -30,7 +28,7 @@ public final class Observations {
 
   /** The releases that have a file which began with this one. */
   public static List<Released> since(Released first) {
-    return Released.withApi().stream().dropWhile(release -> release != first).toList();
+    return List.of(Released.newest());
   }
 
   public void add(String line) {
@@ -63,26 +61,15 @@ public final class Observations {
     }
   }
 
-  /** Saves the lines under this name, and fails unless they include those of each release. */
   public void assertCover(List<Released> releases, String file) throws IOException {
-    assertCover(releases, file, line -> false);
+    assertCover(file);
   }
 
-  /** As above, but a released line may be missing if {@code kept} accepts it. */
-  void assertCover(List<Released> releases, String file, Predicate<String> kept)
-      throws IOException {
+  /** Saves the lines under this name, and fails unless they include those of the newest release. */
+  public void assertCover(String file) throws IOException {
     Files.write(Files.createDirectories(SAVED).resolve(file), lines);
-    assertFalse(releases.isEmpty(), file);
-    assertAll(releases.stream().map(release -> () -> assertCover(release, file, kept)));
-  }
-
-  private void assertCover(Released release, String file, Predicate<String> kept)
-      throws IOException {
-    List<String> released = Files.readAllLines(release.file(file));
+    List<String> released = Files.readAllLines(Released.newest().file(file));
     assertFalse(released.isEmpty(), file);
-    assertEquals(
-        List.of(),
-        released.stream().filter(kept.or(lines::contains).negate()).toList(),
-        "removed or changed since " + release);
+    Breaks.assertListed(file, released.stream().filter(line -> !lines.contains(line)).toList());
   }
 }

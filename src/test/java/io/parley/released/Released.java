@@ -15,35 +15,41 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The commits that count as released, oldest first, each with its highest protocol version. Their
- * files are in {@code src/test/resources/released}.
+ * The commits whose stored data must open, oldest first. Programs are checked only for the {@link
+ * #newest}. The files are in {@code src/test/resources/released}.
  */
 public enum Released {
-  FORMAT_1("c6806ba", 1),
-  FORMAT_2("71668e5", 7),
-  FORMAT_3("1f7b2f73", 14),
-  FORMAT_4("9c5ddad3", 16),
+  FORMAT_1("c6806ba", 1, 7),
+  FORMAT_2("71668e5", 7, 8),
+  FORMAT_3("1f7b2f73", 14, 21),
+  FORMAT_4("9c5ddad3", 16, 35),
   /** Version 1.0.0. */
-  FORMAT_5("66f594f1", 17),
+  FORMAT_5("66f594f1", 17, 35),
   /** Version 1.1.0. */
-  FORMAT_6("0d6a84a8", 18),
+  FORMAT_6("0d6a84a8", 18, 35),
   /** Version 1.2.0. */
-  FORMAT_7("f4334e2f", 19);
+  FORMAT_7("f4334e2f", 19, 37);
 
   private final String commit;
   private final int protocol;
 
-  Released(String commit, int protocol) {
+  /** The highest tag among its kinds of cell. Each new kind has a higher tag than all before it. */
+  private final int lastTag;
+
+  Released(String commit, int protocol, int lastTag) {
     this.commit = commit;
     this.protocol = protocol;
+    this.lastTag = lastTag;
   }
 
-  /** The releases whose API must still work, and whose nodes upgrade one by one. */
+  /** The formats that have a redo log, users and today's digest. */
   public static List<Released> withApi() {
     return since(FORMAT_2);
   }
 
-  /** The releases whose command line must still work. */
+  /**
+   * The formats that come with an export, a backup, and the files of the command and the client.
+   */
   public static List<Released> withCommandLine() {
     return since(FORMAT_3);
   }
@@ -53,7 +59,7 @@ public enum Released {
     return since(FORMAT_4);
   }
 
-  /** The releases whose shops and headquarters must work with today's. */
+  /** The formats that come with both ends of a site link. */
   public static List<Released> withSites() {
     return since(FORMAT_4);
   }
@@ -81,33 +87,17 @@ public enum Released {
     return since(FORMAT_5);
   }
 
-  /**
-   * The releases whose jars are built from their commits. That takes minutes, so only the full tier
-   * uses them.
-   */
-  public static List<Released> withBuiltJars() {
-    return since(FORMAT_5);
-  }
-
-  /** The releases whose jars are among their files. */
-  public static List<Released> withStoredJars() {
-    return withApi().stream().filter(release -> !withBuiltJars().contains(release)).toList();
-  }
-
+  /** The one release whose programs must keep working. */
   public static Released newest() {
     return values()[values().length - 1];
   }
 
   private static List<Released> since(Released first) {
-    return Arrays.stream(values()).filter(release -> release.compareTo(first) >= 0).toList();
+    return Arrays.stream(values()).filter(release -> release.isAtLeast(first)).toList();
   }
 
   public String commit() {
     return commit;
-  }
-
-  public int protocol() {
-    return protocol;
   }
 
   /** Whether its nodes have what came with this protocol version. */
@@ -115,8 +105,12 @@ public enum Released {
     return protocol >= version;
   }
 
+  public boolean isAtLeast(Released other) {
+    return compareTo(other) >= 0;
+  }
+
   public boolean has(CellKind<?> kind) {
-    return speaks(kind.since());
+    return kind.tag() <= lastTag;
   }
 
   /** A file that was taken from this release, or written by it. */

@@ -4,36 +4,44 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.parley.it.upgrade.ReleasedWar;
 import java.io.IOException;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Method;
 import java.math.BigInteger;
 import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import javax.sql.DataSource;
 
 /** The released client jar, loaded apart from today's classes and called by reflection. */
 public final class ReleasedClient implements AutoCloseable {
   private final URLClassLoader jar;
   private final Object parley;
+  private final Object textCodec;
 
-  /** The oldest client that must still work. */
   public ReleasedClient(URI node, String user, String password) throws Exception {
-    this(Released.withApi().get(0), node, user, password);
+    this(List.of(node), user, password, Duration.ofSeconds(30));
   }
 
-  public ReleasedClient(Released release, URI node, String user, String password) throws Exception {
+  /** A client that prefers the first node, and fails over to the others. */
+  public ReleasedClient(List<URI> nodes, String user, String password, Duration timeout)
+      throws Exception {
     jar =
         new URLClassLoader(
-            new URL[] {ReleasedWar.jar(release, LibraryJar.CLIENT).toUri().toURL()},
+            new URL[] {ReleasedWar.jar(LibraryJar.CLIENT).toUri().toURL()},
             ClassLoader.getPlatformClassLoader());
-    Object connection = call(jar.loadClass("io.parley.client.Parley"), "at", node, new URI[0]);
-    parley = call(call(connection, "login", user, password), "connect");
+    URI[] others = nodes.stream().skip(1).toArray(URI[]::new);
+    Object connection = call(jar.loadClass("io.parley.client.Parley"), "at", nodes.get(0), others);
+    parley = call(call(call(connection, "login", user, password), "timeout", timeout), "connect");
+    textCodec = call(jar.loadClass("io.parley.client.Codec"), "text");
   }
 
-  public void append(String text) throws ClassNotFoundException {
-    call(
-        call(parley, "log"), "append", text, call(jar.loadClass("io.parley.client.Codec"), "text"));
+  public void append(String text) {
+    call(call(parley, "log"), "append", text, textCodec);
   }
 
   public Runnable outbox(DataSource database) {
@@ -56,13 +64,20 @@ public final class ReleasedClient implements AutoCloseable {
     Class<?> type = target instanceof Class<?> itself ? itself : target.getClass();
     try {
       return Arrays.stream(type.getMethods())
-          .filter(m -> m.getName().equals(name) && m.getParameterCount() == arguments.length)
+          .filter(m -> m.getName().equals(name) && accepts(m, arguments))
           .findFirst()
           .orElseThrow()
           .invoke(target, arguments);
     } catch (ReflectiveOperationException e) {
       throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e);
     }
+  }
+
+  private static boolean accepts(Method method, Object... arguments) {
+    MethodType boxed = MethodType.methodType(void.class, method.getParameterTypes()).wrap();
+    return boxed.parameterCount() == arguments.length
+        && IntStream.range(0, arguments.length)
+            .allMatch(i -> boxed.parameterType(i).isInstance(arguments[i]));
   }
 
   @Override

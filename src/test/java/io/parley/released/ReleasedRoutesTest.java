@@ -19,11 +19,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Compares today's OpenAPI description with the released ones. {@code OpenApiTest} ties its routes
+ * Compares today's OpenAPI description with the released one. {@code OpenApiTest} ties its routes
  * and parameters to the code, and {@code ReleasedApiIT} checks real responses.
  */
 class ReleasedRoutesTest {
@@ -34,34 +32,33 @@ class ReleasedRoutesTest {
   /** The line that a successful response leaves with its media type, or without a body. */
   private static final Pattern SUCCESS = Pattern.compile("([A-Z]+) ([^ ?#]*)\\S* 2\\d\\d( \\S+)?");
 
+  private static ApiDescription released;
   private static ApiDescription today;
 
   @BeforeAll
   static void read() throws IOException {
+    released = new ApiDescription(Released.newest().file("openapi.yaml"));
     today = new ApiDescription(Path.of("src/main/resources/META-INF/openapi.yaml"));
   }
 
-  @ParameterizedTest
-  @MethodSource("io.parley.released.Released#withApi")
-  void everyRouteParameterHeaderAndFieldStillExists(Released release) throws IOException {
-    Set<String> removed = new ApiDescription(release.file("openapi.yaml")).offers();
+  @Test
+  void everyRouteParameterHeaderAndFieldStillExists() throws IOException {
+    Set<String> removed = released.offers();
     assertTrue(
         removed.contains("get /api/v1/counters/{name} > 200 application/json > value is string"));
     removed.removeAll(today.offers());
-    assertEquals(Set.of(), removed, "removed or changed since " + release);
+    Breaks.assertListed("openapi.yaml lacks", removed);
   }
 
   /** A new route, or a new object in a request, may have required parts. */
-  @ParameterizedTest
-  @MethodSource("io.parley.released.Released#withApi")
-  void noReleasedRequestNeedsMoreThanBefore(Released release) throws IOException {
-    ApiDescription released = new ApiDescription(release.file("openapi.yaml"));
+  @Test
+  void noReleasedRequestNeedsMoreThanBefore() throws IOException {
     Set<String> added = today.demands();
     assertTrue(added.contains("get /api/v1/counters/{name} > path name"));
     added.removeAll(released.demands());
     Set<String> existing = released.offers();
     added.removeIf(demand -> !existing.contains(demand.substring(0, demand.lastIndexOf(" > "))));
-    assertEquals(Set.of(), added, "required since " + release);
+    Breaks.assertListed("openapi.yaml requires", added);
   }
 
   /** The description does not list them, and most are hard to provoke at a node. */
@@ -72,17 +69,15 @@ class ReleasedRoutesTest {
       JsonObject problem = Problem.of(kind, "any detail").json("/").build();
       seen.add(problem.getString("type") + " " + problem.getInt("status"));
     }
-    seen.assertCover(Observations.since(Released.FORMAT_3), "problems.txt");
+    seen.assertCover("problems.txt");
   }
 
-  /** The newest release has the routes of all others. */
   @Test
   void everyReleasedRouteHasARecordedResponse() throws IOException {
-    Path description = Released.newest().file("openapi.yaml");
-    Set<String> routes = new ApiDescription(description).routes();
+    Set<String> routes = released.routes();
     Set<String> unrecorded = new TreeSet<>(routes);
     try (DirectoryStream<Path> files =
-        Files.newDirectoryStream(description.getParent(), "responses-of-*.txt")) {
+        Files.newDirectoryStream(Released.newest().file(""), "responses-of-*.txt")) {
       for (Path file : files) {
         Files.readAllLines(file).stream()
             .map(SUCCESS::matcher)

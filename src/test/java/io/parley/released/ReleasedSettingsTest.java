@@ -3,7 +3,6 @@ package io.parley.released;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.client.cdi.ClientDefaults;
-import io.parley.node.config.ProtocolSettings;
 import io.parley.node.config.Settings;
 import io.parley.run.RunDefaults;
 import java.io.IOException;
@@ -21,16 +20,7 @@ class ReleasedSettingsTest {
     Settings.ALL.forEach(setting -> seen.add(setting.name() + "=" + setting.defaultValue()));
     RunDefaults.read().forEach((name, value) -> seen.add(name + "=" + value));
     ClientDefaults.read().forEach((name, value) -> seen.add(name + "=" + value));
-    seen.assertCover(
-        Released.withApi(), "settings.properties", ReleasedSettingsTest::isEarlierProtocol);
-  }
-
-  /** This default is the highest protocol version, which may rise. */
-  private static boolean isEarlierProtocol(String line) {
-    String[] setting = line.split("=", 2);
-    return setting[0].equals(ProtocolSettings.MAX_PROTOCOL.name())
-        && Integer.parseInt(setting[1])
-            < Integer.parseInt(ProtocolSettings.MAX_PROTOCOL.defaultValue());
+    seen.assertCover("settings.properties");
   }
 
   /** These settings have no registry, so this searches the code that reads them. */

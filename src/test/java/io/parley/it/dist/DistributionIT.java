@@ -63,8 +63,12 @@ class DistributionIT {
     host.asUser("exec parley-server --data ~/parley-tutorial " + ports(hqPort)).ready();
   }
 
-  /** Puts a release's launcher, scripts and WAR into the folder {@code old}, with a WildFly. */
-  private static void checkOut(Released release) throws Exception {
+  /**
+   * Puts the newest release's launcher, scripts and WAR into the folder {@code old}, with a
+   * WildFly.
+   */
+  private static void checkOut() throws Exception {
+    Released release = Released.newest();
     host.run(
         """
         rm -rf old
@@ -280,7 +284,7 @@ class DistributionIT {
 
   @Test
   void aReleasedLocalClusterBecomesAShopThatOutlivesItsDistribution() throws Exception {
-    checkOut(Released.FORMAT_4);
+    checkOut();
     String ports = ports(Ports.reserved(3));
     Job released = startReleasedLauncher(ports);
     String command = "PARLEY_DATA=old/cluster tools/parley ";
@@ -325,11 +329,11 @@ class DistributionIT {
     return host.start(
             """
         cd old
-        # H2 does not use this class, which needs a library that is gone. Today's takes its place.
-        rm src/run/java/io/parley/run/PostgresBinaries.java
-        "$JAVA_HOME/bin/javac" -proc:none -cp "$1" -d classes $(find src -name '*.java')
+        "$JAVA_HOME/bin/jar" xf parley.war WEB-INF
+        libraries="WEB-INF/classes:WEB-INF/lib/*:$1"
+        "$JAVA_HOME/bin/javac" -proc:none -cp "$libraries" -d classes $(find src -name '*.java')
         export JDK_JAVA_OPTIONS=$3
-        exec "$JAVA_HOME/bin/java" -cp "classes:$1" -Dparley.run.nodes=1 $2 io.parley.run.Cluster \\
+        exec "$JAVA_HOME/bin/java" -cp "classes:$libraries" -Dparley.run.nodes=1 $2 io.parley.run.Cluster \\
           "$PWD/wildfly" server-config/wildfly parley.war "$PWD/cluster"
         """,
             System.getProperty("java.class.path"),
@@ -350,13 +354,12 @@ class DistributionIT {
     new SampleFolder(host, release).assertRestoresWhole();
   }
 
-  @ParameterizedTest
-  @MethodSource("io.parley.released.Released#withSites")
-  void theInstallerUpgradesAReleasedNode(Released release) throws Exception {
+  @Test
+  void theInstallerUpgradesAReleasedNode() throws Exception {
     Machine.assumeRootOnLinux();
     int port = Ports.reserved(3);
     host.run("rm -rf opt node");
-    checkOut(release);
+    checkOut();
     unpack("opt");
     host.run(
         """

@@ -58,12 +58,8 @@ final class Office {
     return "--backup " + name + "-backup";
   }
 
-  boolean isReleased() {
-    return distribution.equals(RELEASED);
-  }
-
   Host.Job start(String options) throws IOException {
-    ResponseCheck.setReleased(port, isReleased());
+    ResponseCheck.setReleased(port, distribution.equals(RELEASED));
     server = host.start(shell("exec parley-server " + options));
     return server;
   }
@@ -72,7 +68,7 @@ final class Office {
     server.stop();
   }
 
-  /** Follows the manual's procedure for a lone node, and turns on the continuous backup. */
+  /** Follows the manual's procedure for a lone node. */
   void upgrade(String options) throws Exception {
     run("parley backup");
     stop();

@@ -25,11 +25,8 @@ record SampleFolder(Host host, Released release) {
 
   /** The distribution's commands must be on the user's path. */
   void record() throws Exception {
-    boolean continuous = Released.withContinuousBackup().contains(release);
-    if (continuous) {
-      run("mkdir data; echo 'grüne Äpfel' > passphrase");
-    }
-    Job node = start(continuous ? "--backup data/backups --passphrase-file passphrase" : "");
+    run("mkdir data; echo 'grüne Äpfel' > passphrase");
+    Job node = start("--backup data/backups --passphrase-file passphrase");
     run(
         """
         printf '%s\\n' id,who,day,qty 1,acme,2020-01-05,2 2,zeta,2020-01-06,3 3,acme,2020-02-01,4 > sales.csv
@@ -41,9 +38,6 @@ record SampleFolder(Host host, Released release) {
         parley tokens create till --role writer --expires-in 3650d -o till.token
         parley policy -o policy
         """);
-    if (!continuous) {
-      run("parley backup");
-    }
     run(QUERIES + " > printed");
     node.stop();
     // A start makes these large files anew. Unlike a zip, a tar keeps the secrets' modes.

@@ -17,39 +17,35 @@ import io.parley.it.dist.Books.Sale;
 import io.parley.it.upgrade.ReleasedWar;
 import io.parley.postgres.PostgresServer;
 import io.parley.postgres.SharedPostgres;
-import io.parley.released.OneRelease;
 import io.parley.released.Released;
 import jakarta.json.JsonObject;
 import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.DriverManager;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Runs one company through twelve months, from a released distribution on, by the manual's
+ * Runs one company through twelve months, from the newest released distribution on, by the manual's
  * commands. Berlin's till posts each sale, Paris loads exports that overlap by a month, and the
  * starter takes orders at headquarters. Once headquarters is upgraded, the {@link Depot} keeps
  * carts and stock there. After each month, the {@link Accountant} and the {@link Storekeeper} check
  * the whole year so far.
  *
- * <p>{@code -Dparley.released=COMMIT} runs only the year that begins on that release. {@code
- * -Dit.distribution=FILE} skips the build of today's distribution.
+ * <p>{@code -Dit.distribution=FILE} skips the build of today's distribution.
  */
 @Tag(Tier.FULL)
-@ExtendWith({OneRelease.class, SharedPostgres.class})
+@ExtendWith(SharedPostgres.class)
 @Timeout(value = 44, unit = TimeUnit.MINUTES)
 class YearIT {
   private static final String BILLS =
@@ -63,7 +59,6 @@ class YearIT {
 
   private final Books books = new Books();
   private final List<Office> headquarters = new ArrayList<>();
-  private Released release;
   private Host host;
   private Office hq;
   private Office berlin;
@@ -76,11 +71,8 @@ class YearIT {
   private String database;
   private int month;
 
-  /** The company begins to use maps and floors once it upgrades, so it starts without them. */
-  @ParameterizedTest
-  @EnumSource(names = {"FORMAT_5", "FORMAT_6"})
-  void everyFigureEqualsTheTills(Released first) throws Exception {
-    release = first;
+  @Test
+  void everyFigureEqualsTheTills() throws Exception {
     try (Host opened = new Host(folder)) {
       host = opened;
       month(this::open);
@@ -146,14 +138,11 @@ class YearIT {
   private void checkStarter() throws Exception {
     JsonObject total = hq.items(hq.admin(), "/views/web/totals").get(0);
     assertEquals(books.webCents(books::knows), Accountant.cents(total));
-    // A node of 1.0.0 takes the orders, but is too old for the processor and for defineIfAbsent.
-    if (!hq.isReleased() || release != Released.FORMAT_5) {
-      JsonObject sums = hq.call("GET", "/shop/orders/sums", null).expect(200).json();
-      assertEquals(books.webCents(customer -> true), sums.getInt("table"));
-      assertEquals(books.webCents(customer -> true), sums.getInt("counter"));
-      assertEquals(
-          books.webCents(CUSTOMER::equals), sums.getJsonObject("processor").getInt(CUSTOMER));
-    }
+    JsonObject sums = hq.call("GET", "/shop/orders/sums", null).expect(200).json();
+    assertEquals(books.webCents(customer -> true), sums.getInt("table"));
+    assertEquals(books.webCents(customer -> true), sums.getInt("counter"));
+    assertEquals(
+        books.webCents(CUSTOMER::equals), sums.getJsonObject("processor").getInt(CUSTOMER));
   }
 
   private void closeAndCheck() throws Exception {
@@ -167,7 +156,7 @@ class YearIT {
   }
 
   private void open() throws Exception {
-    host.unpack(ReleasedWar.distribution(release), Office.RELEASED);
+    host.unpack(ReleasedWar.distribution(Released.newest()), Office.RELEASED);
     host.unpack(DistributionIT.archive(host), Office.TODAY);
     PostgresServer postgres = SharedPostgres.server();
     String login = postgres.user() + "&password=" + URLEncoder.encode(postgres.password(), UTF_8);
@@ -177,7 +166,7 @@ class YearIT {
     berlin = office("berlin", Office.RELEASED, "");
     paris = office("paris", Office.RELEASED, "");
     hq.run("echo \"parley.run.dwh=$1\" >> hq/parley.properties", database);
-    Host.Job starting = hq.start(firstBackup(hq));
+    Host.Job starting = hq.start(hq.backupOption());
     host.run(
         """
         sed -i "s|nodes=.*|nodes=$1|; s|token-file=.*|token-file=$PWD/shop.token|" \\
@@ -198,8 +187,8 @@ class YearIT {
         """);
     deployStarter();
     String link = "--link " + hq.url() + "/parley --token-file ";
-    starting = berlin.start(link + "berlin.token " + firstBackup(berlin));
-    paris.start(link + "paris.token " + firstBackup(paris)).ready();
+    starting = berlin.start(link + "berlin.token " + berlin.backupOption());
+    paris.start(link + "paris.token " + paris.backupOption()).ready();
     starting.ready();
     // A closing does not wait for a site that has never enrolled.
     eventually(
@@ -210,11 +199,6 @@ class YearIT {
     String request = "{\"views\":[\"bills\",\"web\"],\"keys\":[\"%s\"],\"expiresIn\":\"90d\"}";
     JsonObject issued = hq.api(hq.admin(), "POST", "/tokens", request.formatted(CUSTOMER));
     accountant = new Accountant(books, database, issued.getString("token"));
-  }
-
-  /** If the release has a continuous backup, today's nodes must take it over. */
-  private String firstBackup(Office office) {
-    return Released.withContinuousBackup().contains(release) ? office.backupOption() : "";
   }
 
   /** The later versions and nodes must make sense of what the release has credited and erased. */
@@ -229,22 +213,8 @@ class YearIT {
 
   private void upgradeHeadquarters() throws Exception {
     hq.upgrade(hq.addressOption());
-    if (release == Released.FORMAT_5) {
-      addChecksums();
-    }
     eventually("the table", () -> hq.run("parley sinks check bills"));
     storekeeper = new Storekeeper(books, hq);
-  }
-
-  /** The tables of 1.0.0 lack the column that a check needs. */
-  private void addChecksums() throws Exception {
-    for (String table : List.of("bills", WEB)) {
-      try (var connection = DriverManager.getConnection(database);
-          var statement = connection.createStatement()) {
-        statement.execute("alter table " + table + " add column \"_checksum\" BIGINT");
-      }
-      hq.run("parley sinks rewind $1 beginning", table);
-    }
   }
 
   private void setPrice(int cents, String options) throws Exception {

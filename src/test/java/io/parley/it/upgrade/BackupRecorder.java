@@ -30,10 +30,9 @@ import org.jboss.arquillian.container.test.api.ContainerController;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.jboss.arquillian.test.api.ArquillianResource;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * As {@link DataRecorder}, for the {@link SavedBackup}s. It starts a released WAR on the data that
@@ -53,18 +52,19 @@ class BackupRecorder {
 
   @ArquillianResource private ContainerController containers;
 
+  private final Released release = Released.newest();
+
   @TempDir Path folder;
   @TempDir Path scratch;
   @TempDir Path secrets;
 
-  @ParameterizedTest
-  @MethodSource("io.parley.released.Released#withContinuousBackup")
-  void plain(Released release) throws Exception {
+  @Test
+  void plain() throws Exception {
     if (Files.exists(release.file(SavedBackup.PLAIN))) {
       return;
     }
     SavedFiles data = SavedFiles.unpack(release.file("h2.zip"), scratch);
-    Server server = server(release, ServerSetup.of("wildfly"), data);
+    Server server = server(ServerSetup.of("wildfly"), data);
     server.restoreDatabase(data.dataAfterKill());
     record(server, data.archive());
     Folders.copy(server.data(), saved().node().data());
@@ -73,9 +73,8 @@ class BackupRecorder {
     Folders.pack(folder, release.file(SavedBackup.PLAIN));
   }
 
-  @ParameterizedTest
-  @MethodSource("io.parley.released.Released#withContinuousBackup")
-  void encrypted(Released release) throws Exception {
+  @Test
+  void encrypted() throws Exception {
     if (Files.exists(release.file(SavedBackup.ENCRYPTED))) {
       return;
     }
@@ -87,7 +86,7 @@ class BackupRecorder {
       ServerSetup setup =
           ServerSetup.of("wildfly")
               .onPostgres(postgres.url(database), postgres.user(), postgres.password());
-      record(server(release, setup, data), data.archive());
+      record(server(setup, data), data.archive());
     }
     Folders.pack(folder, release.file(SavedBackup.ENCRYPTED));
   }
@@ -97,7 +96,7 @@ class BackupRecorder {
   }
 
   /** Only the backup of a node without other members has its archive. */
-  private Server server(Released release, ServerSetup setup, SavedFiles data) throws Exception {
+  private Server server(ServerSetup setup, SavedFiles data) throws Exception {
     Map<String, String> settings = new HashMap<>(setup.settings());
     settings.put("parley.admin-password-file", Admin.file().toString());
     settings.put("parley.archive.url", data.archive().toString());

@@ -16,8 +16,6 @@ import io.parley.postgres.PostgresServer;
 import io.parley.released.Folders;
 import io.parley.released.Released;
 import io.parley.released.SavedFiles;
-import io.parley.replica.ArchiveCell;
-import io.parley.replica.internal.MovedRange;
 import io.parley.run.Database;
 import io.parley.run.NodeSpec;
 import io.parley.run.ServerProduct;
@@ -31,17 +29,17 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Makes the files that {@link ReleasedDataIT} opens, where they are missing: runs two nodes of a
- * released WAR, writes {@link SampleData}, runs {@link SamplePrograms} and saves n1's database. It
- * is a tool and in no tier: {@code mvn verify -Dit.test=DataRecorder}. It needs Git and {@code
- * pg_dump}.
+ * Makes the files that {@link ReleasedDataIT} opens, where they are missing: runs two nodes of the
+ * newest released WAR, writes {@link SampleData}, runs {@link SamplePrograms} and saves n1's
+ * database. It is a tool and in no tier: {@code mvn verify -Dit.test=DataRecorder}. It needs Git
+ * and {@code pg_dump}.
  */
 class DataRecorder {
+  private final Released release = Released.newest();
   private final Map<String, ServerProcess> processes = new HashMap<>();
 
   @TempDir Path folder;
@@ -49,20 +47,16 @@ class DataRecorder {
   /** For the nodes' files that are not saved as they are. */
   @TempDir Path scratch;
 
-  @ParameterizedTest
-  @EnumSource
-  void h2(Released release) throws Exception {
+  @Test
+  void h2() throws Exception {
     if (Files.exists(release.file("h2.zip"))) {
       return;
     }
     Path data = scratch.resolve("data");
-    // Format 1 has no redo log: H2 writes its file at each commit.
-    int delay = release == Released.FORMAT_1 ? 0 : Integer.MAX_VALUE;
     String url = "jdbc:h2:file:%s/parley;WRITE_DELAY=%d;DB_CLOSE_ON_EXIT=FALSE";
     ServerSetup setup = ServerSetup.of("wildfly");
-    Map<String, String> settings = Map.of("parley.db.url", url.formatted(data, delay));
+    Map<String, String> settings = Map.of("parley.db.url", url.formatted(data, Integer.MAX_VALUE));
     record(
-        release,
         new ServerSetup(setup.product(), setup.installation(), settings),
         () -> copyAsAfterAKill(data));
     pack(release.file("h2.zip"));
@@ -76,9 +70,8 @@ class DataRecorder {
     Files.deleteIfExists(saved().data().resolve("parley.trace.db"));
   }
 
-  @ParameterizedTest
-  @EnumSource
-  void postgresql(Released release) throws Exception {
+  @Test
+  void postgresql() throws Exception {
     if (Files.exists(release.file("postgresql.zip"))) {
       return;
     }
@@ -86,7 +79,6 @@ class DataRecorder {
     try (PostgresServer postgres = PostgresServer.create()) {
       String database = postgres.createDatabase();
       record(
-          release,
           ServerSetup.of("wildfly")
               .onPostgres(postgres.url(database), postgres.user(), postgres.password()),
           () -> {});
@@ -104,33 +96,26 @@ class DataRecorder {
     Folders.pack(folder, zip);
   }
 
-  private void record(Released release, ServerSetup first, Check afterLastWrite) throws Exception {
-    NodeClient n1 = start("n1", release, first);
-    NodeClient n2 = start("n2", release, ServerSetup.of("wildfly"));
+  private void record(ServerSetup first, Check afterLastWrite) throws Exception {
+    NodeClient n1 = start("n1", first);
+    NodeClient n2 = start("n2", ServerSetup.of("wildfly"));
     awaitReady(n1);
     awaitReady(n2);
 
     String url = "http://127.0.0.1:" + Ports.of("n1", "http").number();
-    SampleData data = new SampleData(release, n1, url, n2, saved());
+    SampleData data = new SampleData(n1, url, n2, saved());
     SamplePrograms programs = new SamplePrograms(release, n1, url, saved());
-    boolean hasPrograms = Released.withCommandLine().contains(release);
     data.writeAtBothNodes();
-    if (hasPrograms) {
-      programs.runWithPeer();
-      data.awaitEqual();
-    }
+    programs.runWithPeer();
+    data.awaitEqual();
     processes.get("n2").kill();
     eventually("n2 is stale", () -> assertEquals("stale", n1.peer("n2").getString("state")));
-    if (release.speaks(MovedRange.SINCE)) {
-      // A node that starts without its peers marks this in its log.
-      processes.get("n1").kill();
-      awaitReady(start("n1", release, first));
-    }
+    // A node that starts without its peers marks this in its log.
+    processes.get("n1").kill();
+    awaitReady(start("n1", first));
     data.writeAlone();
-    if (hasPrograms) {
-      programs.exportAndAudit();
-      data.record().write(saved().earlierRecording());
-    }
+    programs.exportAndAudit();
+    data.record().write(saved().earlierRecording());
     data.writeLast();
     afterLastWrite.run();
     data.record().write(saved().recording());
@@ -138,24 +123,20 @@ class DataRecorder {
   }
 
   /** Unlike {@link Server}, passes only the settings that the release knows. */
-  private NodeClient start(String name, Released release, ServerSetup setup) throws Exception {
+  private NodeClient start(String name, ServerSetup setup) throws Exception {
     Map<String, String> settings = new HashMap<>(setup.settings());
     settings.put(
         "parley.hazelcast.members",
         Stream.of("n1", "n2")
             .map(member -> "127.0.0.1:" + Ports.of(member, "hazelcast").number())
             .collect(Collectors.joining(",")));
-    if (release != Released.FORMAT_1) {
-      settings.put("parley.admin-password-file", Admin.file().toString());
-      settings.put("parley.cluster.secret-file", Server.secret().toString());
-    }
-    if (release.has(ArchiveCell.KIND)) {
-      settings.put("parley.archive.url", Files.createDirectories(saved().archive()).toString());
-      settings.put("parley.retention.identities", "1s");
-      settings.put("parley.retention.tombstones", "1s");
-      if (setup.installation().database() == Database.H2) {
-        settings.put("parley.backup.folder", scratch.toString());
-      }
+    settings.put("parley.admin-password-file", Admin.file().toString());
+    settings.put("parley.cluster.secret-file", Server.secret().toString());
+    settings.put("parley.archive.url", Files.createDirectories(saved().archive()).toString());
+    settings.put("parley.retention.identities", "1s");
+    settings.put("parley.retention.tombstones", "1s");
+    if (setup.installation().database() == Database.H2) {
+      settings.put("parley.backup.folder", scratch.toString());
     }
     NodeSpec node =
         new NodeSpec(
@@ -166,7 +147,7 @@ class DataRecorder {
             true);
     ServerProduct product = setup.server();
     Server.delete(node.directory());
-    product.configure(release == Released.FORMAT_1 ? forFormat1(setup) : setup.scripts());
+    product.configure(setup.scripts());
     product.prepare(node);
     Files.copy(ReleasedWar.of(release), product.deployments(node).resolve("parley.war"));
     Files.createDirectories(node.console().getParent());
@@ -189,18 +170,6 @@ class DataRecorder {
           node.replica();
           node.health().expect(200);
         });
-  }
-
-  /** The WAR of format 1 uses the server's default data source. */
-  private static Path forFormat1(ServerSetup setup) throws IOException {
-    Path scripts = Nodes.folder().resolve("scripts");
-    Server.delete(scripts);
-    Folders.copy(setup.scripts(), scripts);
-    Files.writeString(
-        scripts.resolve("dedicated/99-default.cli"),
-        "/subsystem=ee/service=default-bindings"
-            + ":write-attribute(name=datasource, value=\"java:/jdbc/parley\")\n");
-    return scripts;
   }
 
   @AfterEach

@@ -111,7 +111,22 @@ public record Recording(Instant time, JsonObject responses, JsonObject keyed) {
     return differences;
   }
 
-  /** As above, for one JSON body that did not come over HTTP. */
+  /**
+   * As above, at a node that may have written cells since. Its digest may differ, and its own
+   * version may be higher, also within cursors. Its log and the other origins must be as recorded.
+   */
+  List<String> differencesBesideOwnCells(NodeClient node) {
+    OwnCells own = new OwnCells(node.origin());
+    List<String> differences = new ArrayList<>();
+    responses.forEach(
+        (path, recorded) -> {
+          JsonObject got = summary(node.call("GET", path, null, null));
+          compare(path + " $", recorded, own.undo(path, recorded.asJsonObject(), got), differences);
+        });
+    return differences;
+  }
+
+  /** As {@link #differences(NodeClient)}, for one JSON body that did not come over HTTP. */
   public List<String> differences(String path, JsonObject body) {
     List<String> differences = new ArrayList<>();
     compare(path + " $.json", json(path), body, differences);

@@ -11,7 +11,6 @@ import io.parley.it.api.ApiTest;
 import io.parley.it.api.SiteRequests;
 import io.parley.it.support.Admin;
 import io.parley.it.support.Tokens;
-import io.parley.released.Released;
 import jakarta.json.JsonObject;
 import java.util.Arrays;
 import java.util.List;
@@ -36,7 +35,7 @@ class ReleasedAdministrationApiIT extends ApiTest {
     drain(shapes);
     unfinishedErasure(shapes);
     sites(shapes);
-    shapes.assertCoverSince(Released.FORMAT_3, "responses-of-administration.txt");
+    shapes.assertCover("responses-of-administration.txt");
   }
 
   private static void rights(ResponseShapes shapes) {

@@ -13,7 +13,6 @@ import io.parley.it.api.ApiTest;
 import io.parley.it.support.Admin;
 import io.parley.it.support.CheckpointClient;
 import io.parley.it.support.EventStream;
-import io.parley.released.Released;
 import io.parley.released.ReleasedClient;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonString;
@@ -22,8 +21,6 @@ import java.net.URI;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Calls the released routes of one node. No response may have lost a header or a field. */
 @Tag(Tier.DEFAULT)
@@ -47,23 +44,15 @@ class ReleasedApiIT extends ApiTest {
     reverts();
     users();
     operations();
-    shapes.assertCoverSince(Released.FORMAT_2, "responses-of-a-node.txt");
+    shapes.assertCover("responses-of-a-node.txt");
   }
 
-  @Tag(Tier.FULL)
-  @ParameterizedTest
-  @MethodSource("io.parley.released.Released#withBuiltJars")
-  void aClientThatIsBuiltFromItsCommitWorks(Released release) throws Exception {
-    theReleasedClientAppendsCountsAndWatches(release);
-  }
-
-  @ParameterizedTest
-  @MethodSource("io.parley.released.Released#withStoredJars")
-  void theReleasedClientAppendsCountsAndWatches(Released release) throws Exception {
-    String name = RUN + ".client-" + release;
+  @Test
+  void theReleasedClientAppendsCountsAndWatches() throws Exception {
+    String name = RUN + ".client";
     AtomicReference<BigInteger> watched = new AtomicReference<>();
     try (ReleasedClient client =
-        new ReleasedClient(release, URI.create(server.url()), Admin.NAME, Admin.password())) {
+        new ReleasedClient(URI.create(server.url()), Admin.NAME, Admin.password())) {
       client.append(name);
       assertTrue(api.get("/log/latest?limit=1").text().contains(name));
       client.watch(name, watched::set);

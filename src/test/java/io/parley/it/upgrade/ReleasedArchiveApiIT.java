@@ -11,7 +11,6 @@ import io.parley.it.server.Ports;
 import io.parley.it.server.Server;
 import io.parley.it.server.ServerSetup;
 import io.parley.it.support.ArchivedStream;
-import io.parley.released.Released;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -62,7 +61,7 @@ class ReleasedArchiveApiIT {
           shapes, Server.archive().resolve(Layout.bodies(Origin.parse(origin), stream.name)));
       archived(shapes);
       expired(shapes);
-      shapes.assertCoverSince(Released.FORMAT_3, "responses-of-an-archive.txt");
+      shapes.assertCover("responses-of-an-archive.txt");
     } finally {
       if (server.isAlive()) {
         server.stop();

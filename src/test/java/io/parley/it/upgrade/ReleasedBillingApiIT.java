@@ -8,7 +8,6 @@ import io.parley.it.api.ApiTest;
 import io.parley.it.support.Admin;
 import io.parley.it.support.Receiver;
 import io.parley.it.support.SinkTargets;
-import io.parley.released.Released;
 import jakarta.json.JsonObject;
 import java.net.URLEncoder;
 import org.jspecify.annotations.NullMarked;
@@ -47,7 +46,7 @@ class ReleasedBillingApiIT extends ApiTest {
     }
     shapes.json("POST", "/streams/@/loads/undo", "{'load':'{load}'}").is(200);
     replacedLoad(shapes);
-    shapes.assertCoverSince(Released.FORMAT_5, "responses-of-billing.txt");
+    shapes.assertCover("responses-of-billing.txt");
   }
 
   private static void loads(ResponseShapes shapes) {

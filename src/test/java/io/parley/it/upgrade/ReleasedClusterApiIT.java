@@ -6,7 +6,6 @@ import io.parley.it.Tier;
 import io.parley.it.api.ApiTest;
 import io.parley.it.cluster.ClusterTest;
 import io.parley.it.support.NodeClient;
-import io.parley.released.Released;
 import java.io.IOException;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
@@ -38,7 +37,7 @@ class ReleasedClusterApiIT extends ClusterTest {
     shapes.get("/status");
     eventually("two logs are signed", () -> shapes.next("/tlog"));
     metricsWithAHold(shapes);
-    shapes.assertCoverSince(Released.FORMAT_2, "responses-of-a-cluster.txt");
+    shapes.assertCover("responses-of-a-cluster.txt");
   }
 
   /** Some metrics exist only for a group, or while it holds up a retention. Nothing expires. */

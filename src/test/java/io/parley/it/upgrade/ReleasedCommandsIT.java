@@ -14,7 +14,6 @@ import io.parley.it.support.Receiver;
 import io.parley.it.support.SinkTargets;
 import io.parley.it.support.Tokens;
 import io.parley.released.Observations;
-import io.parley.released.Released;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonReader;
@@ -68,7 +67,7 @@ class ReleasedCommandsIT extends ApiTest {
     sinks();
     sites();
     json("erase --key c --stream @ --reason asked");
-    seen.assertCover(Released.withCommandLine(), "commands-at-a-node.txt");
+    seen.assertCover("commands-at-a-node.txt");
   }
 
   @Test
@@ -107,7 +106,7 @@ class ReleasedCommandsIT extends ApiTest {
     json("tokens list", page -> ResponseShapes.only(id, page));
     run("tokens revoke", admin(), id);
     json("tokens revoke-all sso:leaver");
-    seen.assertCover(Released.withCorrections(), "commands-for-billing.txt");
+    seen.assertCover("commands-for-billing.txt");
   }
 
   private void appendAndTail() throws IOException {

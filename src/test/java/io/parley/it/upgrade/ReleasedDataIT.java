@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.parley.gossip.HeadMessage;
 import io.parley.it.Tier;
 import io.parley.it.cluster.Cluster;
 import io.parley.it.server.Ports;
@@ -16,23 +15,26 @@ import io.parley.it.support.Admin;
 import io.parley.it.support.LogEntry;
 import io.parley.it.support.NodeClient;
 import io.parley.it.support.SignedHeads;
+import io.parley.persistence.Address;
+import io.parley.persistence.Database;
 import io.parley.postgres.PostgresServer;
 import io.parley.released.OneRelease;
 import io.parley.released.Released;
 import io.parley.released.SavedFiles;
-import io.parley.replica.ArchiveCell;
-import io.parley.replica.ElementCell;
-import io.parley.replica.GroupCell;
-import io.parley.replica.UserCell;
+import io.parley.replica.Replica;
+import io.parley.replica.Replicas;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jboss.arquillian.container.test.api.ContainerController;
@@ -83,7 +85,7 @@ class ReleasedDataIT {
   @MethodSource("older")
   void anH2FolderOpensWithEverythingInIt(Released release) throws Exception {
     SavedFiles saved = SavedFiles.unpack(release.file("h2.zip"), folder);
-    Server server = server(ServerSetup.of("wildfly"), release, saved);
+    Server server = server(ServerSetup.of("wildfly"), saved);
     server.restoreDatabase(saved.dataAfterKill());
     assertOpensWhole(server, release, saved);
   }
@@ -94,12 +96,16 @@ class ReleasedDataIT {
   void aPostgresDatabaseOpensWithEverythingInIt(Released release) throws Exception {
     SavedFiles saved = SavedFiles.unpack(release.file("postgresql.zip"), folder);
     try (PostgresServer postgres = PostgresServer.create()) {
+      // Format 1 has another digest.
+      if (release != Released.FORMAT_1) {
+        assertACopyHasTheRecordedDigest(postgres, saved);
+      }
       String database = postgres.createDatabase();
       String url = postgres.url(database);
       Dumps.restoreInPlace(postgres, database, saved.dump());
       ServerSetup setup =
           ServerSetup.of("wildfly").onPostgres(url, postgres.user(), postgres.password());
-      assertOpensWhole(server(setup, release, saved), release, saved);
+      assertOpensWhole(server(setup, saved), release, saved);
     }
   }
 
@@ -109,12 +115,7 @@ class ReleasedDataIT {
   void anEmptyNodeImportsAnExportWithEverythingInIt(Released release) throws Exception {
     SavedFiles saved = SavedFiles.unpack(release.file("h2.zip"), folder);
     Recording recording = Recording.read(saved.earlierRecording());
-    ServerSetup setup = ServerSetup.of("wildfly");
-    Map<String, String> settings = new HashMap<>(setup.settings());
-    // Otherwise the node adds records of the sources' numbers, which change its digest and cursors.
-    settings.put("parley.gossip.max-protocol", Integer.toString(release.protocol()));
-    Server server =
-        server(new ServerSetup(setup.product(), setup.installation(), settings), release, saved);
+    Server server = server(ServerSetup.of("wildfly"), saved);
     server.wipe();
     setClock(server, release, recording);
     server.boot();
@@ -125,7 +126,7 @@ class ReleasedDataIT {
       if (Released.withViews().contains(release)) {
         SampleViews.awaitFilled(server.client());
       }
-      List<String> differences = new ArrayList<>(recording.differences(server.client()));
+      List<String> differences = new ArrayList<>(differences(release, recording, server.client()));
       differences.removeIf(NOT_EXPORTED.asPredicate());
       if (!Released.withTraces().contains(release)) {
         differences.removeIf(SampleTraces::needsTraces);
@@ -138,14 +139,35 @@ class ReleasedDataIT {
     }
   }
 
+  /** Opens the database without a node, which would add cells of its own. */
+  private static void assertACopyHasTheRecordedDigest(PostgresServer postgres, SavedFiles saved)
+      throws IOException, SQLException {
+    String copy = postgres.createDatabase();
+    Dumps.restoreInPlace(postgres, copy, saved.dump());
+    try (Database database =
+        Database.at(new Address(postgres.url(copy), postgres.user(), postgres.password()))) {
+      Replica replica =
+          Replica.open("n1", database.store(), 1, Replicas.MAX_AHEAD, new SplittableRandom(1));
+      assertEquals(
+          Recording.read(saved.recording()).json("/replica").getString("stateDigest"),
+          replica.digest().stateDigest().hex());
+    }
+  }
+
+  /**
+   * A node adds the cells that an earlier format lacks, such as traces and the sources' numbers. So
+   * {@code ReleasedStoreTest} and {@code ReleasedExportTest} check those formats' digests.
+   */
+  private static List<String> differences(Released release, Recording recording, NodeClient node) {
+    return release == Released.newest()
+        ? recording.differences(node)
+        : recording.differencesBesideOwnCells(node);
+  }
+
   /** A server without peers that takes its users from the database, not from a file. */
-  private Server server(ServerSetup setup, Released release, SavedFiles saved) throws IOException {
+  private Server server(ServerSetup setup, SavedFiles saved) throws IOException {
     Cluster.stopShared();
     Map<String, String> settings = new HashMap<>(setup.settings());
-    // Otherwise the node publishes what later versions add, such as the traces that 1.0.0 has kept
-    // to itself. That changes its digest and cursors.
-    int protocol = Math.max(release.protocol(), Released.FORMAT_5.protocol());
-    settings.putIfAbsent("parley.gossip.max-protocol", Integer.toString(protocol));
     settings.put("parley.admin-password-file", Admin.file().toString());
     settings.put("parley.archive.url", Files.createDirectories(saved.archive()).toString());
     settings.put("parley.hazelcast.members", "127.0.0.1:" + Ports.of("n1", "hazelcast").number());
@@ -198,7 +220,7 @@ class ReleasedDataIT {
       if (hasViews) {
         SampleViews.awaitFilled(node);
       }
-      assertEquals(List.of(), recording.differences(node));
+      assertEquals(List.of(), differences(release, recording, node));
       assertEquals(JsonValue.EMPTY_JSON_ARRAY, node.verify().get("mismatches"));
       if (server.clock().isPresent()) {
         assertRetriesChangeNothing(node, release, recording);
@@ -206,16 +228,16 @@ class ReleasedDataIT {
       if (release != Released.FORMAT_1) {
         getAs(Recording.USER, server, "/stats").expect(200);
       }
-      if (release.has(UserCell.KIND)) {
+      if (release.isAtLeast(Released.FORMAT_3)) {
         getAs(Recording.RESTRICTED_USER, server, "/streams/orders.berlin").expect(200);
         getAs(Recording.RESTRICTED_USER, server, "/streams/people").expect(403);
       }
-      if (!release.speaks(HeadMessage.SINCE)) {
+      if (!release.isAtLeast(Released.FORMAT_3)) {
         assertEveryLogIsSigned(node);
       }
       assertSnapshotsAreRead(node);
       assertWritesContinue(node);
-      if (release.has(GroupCell.KIND)) {
+      if (release.isAtLeast(Released.FORMAT_3)) {
         assertTheGroupContinues(node);
       }
       if (Released.withCommandLine().contains(release)) {
@@ -239,7 +261,7 @@ class ReleasedDataIT {
             new SampleLosses(node)::assertBillingContinues,
             new SampleCosts(node)::assertLoadsAreReplacedAgain);
       }
-      if (release.speaks(ElementCell.SINCE)) {
+      if (release.isAtLeast(Released.FORMAT_7)) {
         new SampleRecovery(node, server.url(), saved).assertTheSavepointLoads();
       }
     } finally {
@@ -271,10 +293,13 @@ class ReleasedDataIT {
 
   private static void assertRetriesChangeNothing(
       NodeClient node, Released release, Recording recording) {
-    String digest = node.digest();
+    // With an earlier format, the node may still be adding cells, which changes its digest.
+    Supplier<Object> state =
+        release == Released.newest() ? node::digest : () -> logsAndCounters(node);
+    Object before = state.get();
     JsonObject replayed = node.append(Recording.KEYED, Recording.KEY);
     recording.keyed().forEach((field, value) -> assertEquals(value, replayed.get(field), field));
-    if (release.has(ArchiveCell.KIND)) {
+    if (release.isAtLeast(Released.FORMAT_3)) {
       SampleData.writeWithKeys(node);
       SampleStreams.assertRetriesAreDuplicates(node);
     }
@@ -283,7 +308,16 @@ class ReleasedDataIT {
       SampleStreams.appendOnBothSides(node).expect(200);
       SampleViews.appendExpiring(node).expect(200);
     }
-    assertEquals(digest, node.digest());
+    assertEquals(before, state.get());
+  }
+
+  /** Each of the retries would append an entry or increment a counter. */
+  private static List<Object> logsAndCounters(NodeClient node) {
+    return List.of(
+        node.replica().getJsonArray("origins").getValuesAs(JsonObject.class).stream()
+            .map(origin -> origin.getString("logRoot"))
+            .toList(),
+        Calls.get(node, "/counters"));
   }
 
   private static NodeClient.Answer getAs(String user, Server server, String path) {

@@ -2,7 +2,6 @@ package io.parley.it.upgrade;
 
 import io.parley.it.Tier;
 import io.parley.it.api.ApiTest;
-import io.parley.released.Released;
 import jakarta.json.JsonObject;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
@@ -34,7 +33,7 @@ class ReleasedGroupsApiIT extends ApiTest {
       shapes.call("DELETE", "/groups/@.state", null, null);
       shapes.call("DELETE", "/groups/@.values", null, null);
     }
-    shapes.assertCoverSince(Released.FORMAT_3, "responses-of-groups.txt");
+    shapes.assertCover("responses-of-groups.txt");
   }
 
   private static void withoutState(ResponseShapes shapes) {

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.parley.it.Tier;
 import io.parley.it.server.Deployments;
+import io.parley.released.Breaks;
 import io.parley.released.JarChanges;
 import io.parley.released.LibraryJar;
-import io.parley.released.Released;
 import java.lang.module.ModuleDescriptor;
 import java.lang.module.ModuleFinder;
 import java.nio.file.Files;
@@ -31,31 +31,17 @@ class ReleasedJarsIT {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"CLIENT", "CORE"})
   void programsForAReleasedJarCompileAndLink(LibraryJar jar) throws Exception {
-    assertCompatible(
-        jar,
-        Released.withStoredJars().stream()
-            .dropWhile(release -> !Files.exists(release.file(jar.fileName())))
-            .toList());
+    Breaks.assertListed(
+        jar.fileName(), JarChanges.incompatible(jar, ReleasedWar.jar(jar), built(jar)));
   }
 
+  /** This jar is built from the release's commit, which takes minutes. */
   @Tag(Tier.FULL)
-  @ParameterizedTest
-  @EnumSource
-  void programsForAJarThatIsBuiltFromItsCommitCompileAndLink(LibraryJar jar) throws Exception {
-    assertCompatible(jar, Released.withBuiltJars());
-  }
-
-  private static void assertCompatible(LibraryJar jar, List<Released> releases) throws Exception {
-    assertFalse(releases.isEmpty(), "no release has " + jar.fileName());
-    for (Released release : releases) {
-      assertEquals(
-          List.of(),
-          JarChanges.incompatible(jar, ReleasedWar.jar(release, jar), built(jar)),
-          "Programs for %s of %s need these as they were. Add a new member instead"
-              .formatted(jar.fileName(), release));
-    }
+  @Test
+  void programsForTheReleasedTestingJarCompileAndLink() throws Exception {
+    programsForAReleasedJarCompileAndLink(LibraryJar.TESTING);
   }
 
   @Test

@@ -10,7 +10,6 @@ import io.parley.client.Codec;
 import io.parley.client.Parley;
 import io.parley.client.Processor;
 import io.parley.client.State;
-import io.parley.gossip.HeadMessage;
 import io.parley.it.Tier;
 import io.parley.it.cluster.Cluster;
 import io.parley.it.server.Deployments;
@@ -23,19 +22,17 @@ import io.parley.it.support.FeedConsumer;
 import io.parley.it.support.LogEntry;
 import io.parley.it.support.NodeClient;
 import io.parley.it.support.SignedHeads;
-import io.parley.released.OneRelease;
 import io.parley.released.Released;
-import io.parley.replica.ElementCell;
-import io.parley.replica.Entry;
-import io.parley.replica.UserCell;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jboss.arquillian.container.test.api.ContainerController;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.ArquillianExtension;
@@ -44,33 +41,26 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/** Upgrades a cluster of each released WAR node by node under load, and uses it at each step. */
-@ExtendWith({ArquillianExtension.class, OneRelease.class})
+/**
+ * Upgrades a cluster of the newest release node by node, while programs write at every node. The
+ * upgraded nodes and the others are two sides of a split, which the last upgrade heals.
+ */
+@ExtendWith(ArquillianExtension.class)
 @RunAsClient
 @Tag(Tier.FULL)
 class ReleasedNodesIT {
+  private static final String SPLIT = "split";
+
   @ArquillianResource private ContainerController containers;
 
   private Cluster cluster;
   private UpgradeLoad load;
   private int steps;
 
-  static List<Released> older() {
-    return Released.withApi().stream().filter(release -> release != Released.newest()).toList();
-  }
-
   @Test
-  void theNewestReleaseUpgradesNodeByNode() throws Exception {
-    releasedAndUpgradedNodesWorkInOneCluster(Released.newest());
-  }
-
-  @ParameterizedTest
-  @MethodSource("older")
-  void releasedAndUpgradedNodesWorkInOneCluster(Released release) throws Exception {
-    Path released = ReleasedWar.of(release);
+  void anUpgradeIsASplitThatLosesNothing() throws Exception {
+    Path released = ReleasedWar.of(Released.newest());
     cluster =
         Cluster.started(
             List.of(
@@ -78,39 +68,124 @@ class ReleasedNodesIT {
                 new Server("n2", withAccounts("payara"), containers).withWar(released),
                 new Server("n3", withAccounts("wildfly"), containers).withWar(released)));
     useEveryNode();
-    Optional<UpgradeBilling> billing =
-        Released.withViews().contains(release)
-            ? Optional.of(new UpgradeBilling(cluster, release))
-            : Optional.empty();
-    billing.ifPresent(UpgradeBilling::billAtEveryNode);
-    load = new UpgradeLoad(cluster, release);
-    for (Server server : cluster.servers()) {
-      String origin = server.client().origin();
-      load.start();
-      server.stop();
-      // The upgraded node has to catch up from its peers.
-      cluster.without(server).forEach(peer -> peer.client().append("{}"));
-      load.throttle();
-      server.withWar(Deployments.WAR).start();
-      load.finish();
-      cluster.awaitEqual();
-      load.check();
-      assertEquals(origin, server.client().origin(), "the incarnation of " + server);
-      useEveryNode();
-      billing.ifPresent(UpgradeBilling::billAtEveryNode);
-      assertWhoSigns(server, release);
-      if (server != cluster.server(2) && !release.has(ElementCell.SET)) {
-        assertCollectionsWaitForOldPeers(server.client());
-      }
-      if (server != cluster.server(2) && !release.has(UserCell.KIND)) {
-        String refusal = putUser(server, "the first password").expect(503).body();
-        assertTrue(refusal.matches(".*n[23].*"), refusal);
-        assertNewWritesWaitForOldPeers(server);
+    UpgradeBilling billing = new UpgradeBilling(cluster);
+    billing.billAtEveryNode();
+    load = new UpgradeLoad(cluster);
+    load.start();
+
+    upgrade(cluster.server(0));
+    load.startProcessor();
+    assertSplitAfter(1);
+    billing.sellAtEveryNode();
+
+    upgrade(cluster.server(1));
+    assertSplitAfter(2);
+    billing.sellAtEveryNode();
+    new CheckpointClient(cluster.server(2)).open(SPLIT, true, CheckpointClient.LONG);
+
+    upgrade(cluster.server(2));
+    load.finish();
+    cluster.servers().forEach(this::assertHealed);
+    cluster.awaitEqual();
+    load.check();
+    useEveryNode();
+    billing.billAtEveryNode();
+    useWhatWasUpgraded();
+  }
+
+  private void upgrade(Server server) {
+    String origin = server.client().origin();
+    server.stop();
+    load.throttle();
+    server.withWar(Deployments.WAR).start();
+    load.resume();
+    assertEquals(origin, server.client().origin(), "the incarnation of " + server);
+  }
+
+  /** The first nodes are upgraded, and the others are not. */
+  private void assertSplitAfter(int upgraded) {
+    List<Server> servers = cluster.servers();
+    List<List<Server>> sides =
+        List.of(servers.subList(0, upgraded), servers.subList(upgraded, servers.size()));
+    for (List<Server> side : sides) {
+      side.forEach(server -> awaitReportOfSplit(server, side));
+    }
+    String mark = SPLIT + "-" + upgraded + "-";
+    for (List<Server> side : sides) {
+      for (Server writer : side) {
+        writer.client().put(mark + writer, "");
+        for (Server reader : side) {
+          eventually(
+              "the write of " + writer + " at " + reader,
+              () -> reader.client().register(mark + writer),
+              Optional::isPresent);
+        }
       }
     }
-    if (!release.speaks(Entry.STREAMS_SINCE)) {
-      assertAllEntriesAreInDefault();
+    // Every node accepts writes, and has many rounds in which to send its mark to the other side.
+    load.awaitProgress();
+    for (List<Server> side : sides) {
+      for (Server reader : side) {
+        reader.client().health().expect(200);
+        assertEquals(
+            side,
+            servers.stream()
+                .filter(writer -> reader.client().register(mark + writer).isPresent())
+                .toList(),
+            "the nodes whose writes have reached " + reader);
+      }
     }
+  }
+
+  private void awaitReportOfSplit(Server server, List<Server> side) {
+    eventually(
+        server + " is ready, and names the other side",
+        () -> {
+          JsonObject status = Calls.get(server.client(), "/status");
+          assertTrue(status.getBoolean("ready"), status::toString);
+          List<String> warnings = warnings(status, "protocol-incompatible");
+          for (Server peer : cluster.without(server)) {
+            boolean apart = !side.contains(peer);
+            assertEquals(
+                apart,
+                warnings.stream().anyMatch(warning -> warning.contains(peer.name())),
+                peer + " in " + status);
+            assertEquals(
+                apart ? "stale" : "live", server.client().peer(peer.name()).getString("state"));
+          }
+          String log = server.log();
+          warnings.forEach(warning -> assertTrue(log.contains(warning), "not logged: " + warning));
+        });
+  }
+
+  private void assertHealed(Server server) {
+    eventually(
+        server + " is ready, and has no warning of a fork or protocol",
+        () -> {
+          JsonObject status = Calls.get(server.client(), "/status");
+          assertTrue(status.getBoolean("ready"), status::toString);
+          assertEquals(List.of(), warnings(status, ".*(fork|protocol).*"));
+        });
+    assertEquals(
+        new CheckpointClient(cluster.server(0)).await(SPLIT, "complete").getString("combinedRoot"),
+        new CheckpointClient(server).await(SPLIT, "complete").getString("combinedRoot"));
+    Map<String, JsonObject> logs = SignedHeads.awaitAll(server.client());
+    for (Server writer : cluster.servers()) {
+      assertEquals(
+          "writer", logs.get(writer.client().origin()).getString("role"), writer + " at " + server);
+    }
+  }
+
+  /** Returns the warnings whose codes match a regular expression. */
+  private static List<String> warnings(JsonObject status, String code) {
+    JsonArray codes = status.getJsonArray("warningCodes");
+    return IntStream.range(0, codes.size())
+        .filter(i -> codes.getString(i).matches(code))
+        .mapToObj(status.getJsonArray("warnings")::getString)
+        .toList();
+  }
+
+  private void useWhatWasUpgraded() {
     useStreams();
     useMap();
     useClusterUser();
@@ -138,94 +213,12 @@ class ReleasedNodesIT {
         Map.of("parley.admin-password-file", Admin.file().toString()));
   }
 
-  /** Upgraded nodes vouch for the logs of the others until those can sign. */
-  private void assertWhoSigns(Server upgraded, Released release) {
-    Map<String, JsonObject> logs = SignedHeads.awaitAll(upgraded.client());
-    for (Server writer : cluster.servers()) {
-      boolean signs =
-          release.speaks(HeadMessage.SINCE) || writer.name().compareTo(upgraded.name()) <= 0;
-      assertEquals(
-          signs ? "writer" : "custodian",
-          logs.get(writer.client().origin()).getString("role"),
-          writer + " at " + upgraded);
-    }
-  }
-
-  private static void assertCollectionsWaitForOldPeers(NodeClient node) {
-    for (NodeClient.Answer response :
-        List.of(
-            node.call("PUT", "/sets/online/members/ann", null, null),
-            node.call("PUT", "/maps/seats/entries/a1", "text/plain", "ann"),
-            Calls.send(
-                node,
-                "POST",
-                "/batch?atomic=true",
-                "[{'op':'add','name':'online','member':'ann'}]"),
-            Calls.send(
-                node, "POST", "/checkpoints", "{'series':'shop','expectedNodes':['till']}"))) {
-      String detail = response.expect(503).json().getString("detail");
-      assertTrue(detail.matches(".*n[23].*"), detail);
-    }
-    assertEquals(List.of(), Calls.items(Calls.get(node, "/sets")));
-  }
-
   private void useMap() {
     NodeClient.Answer claim =
         cluster
             .client(0)
             .call("PUT", "/maps/seats/entries/a1", "text/plain", "ann", "Parley-Nodes", "all");
     assertTrue(claim.expect(200).json().getBoolean("alone"));
-  }
-
-  private void assertNewWritesWaitForOldPeers(Server upgraded) {
-    NodeClient node = upgraded.client();
-    String old = upgraded == cluster.server(0) ? ".*n[23].*" : ".*n3.*";
-    int before = node.entries().size();
-    for (NodeClient.Answer response :
-        List.of(
-            putGroup(node),
-            node.call(
-                "PATCH", "/streams/default", NodeClient.JSON, "{\"retention\":{\"entries\":1}}"),
-            node.call("PATCH", "/streams/default", NodeClient.JSON, "{\"erasable\":false}"),
-            node.call(
-                "POST", "/log/erasures", NodeClient.JSON, "{\"key\":\"k\",\"reason\":\"asked\"}"),
-            eraseFirst(node),
-            node.call("DELETE", "/counters/upgraded", null, null),
-            node.call("DELETE", "/maxima/" + upgraded, null, null),
-            node.call("PUT", "/registers/session", NodeClient.JSON, "{}", "Parley-Expires", "PT1H"),
-            append(node, "orders"),
-            append(node, "default", "Parley-Key", "customer-42"),
-            append(node, "default", "Parley-Id", "order-1"),
-            append(node, "default", "Parley-Source", "till", "Parley-Source-Sequence", "1"))) {
-      String detail = response.expect(503).json().getString("detail");
-      assertTrue(detail.matches(old), detail);
-    }
-    assertEquals(before, node.entries().size());
-    node.call("GET", "/groups/audit", null, null).expect(404);
-    append(node, "default", "Parley-Nodes", "all").expect(201);
-  }
-
-  /** Each node migrated some of the entries, received others, and wrote the rest. */
-  private void assertAllEntriesAreInDefault() {
-    for (Server server : cluster.servers()) {
-      NodeClient node = server.client();
-      List<LogEntry> log = node.entries();
-      JsonArray streams =
-          node.call("GET", "/streams", null, null).expect(200).json().getJsonArray("items");
-      assertEquals(1, streams.size(), streams::toString);
-      JsonObject totals = streams.getJsonObject(0);
-      assertEquals("default", totals.getString("name"));
-      assertEquals(log.size(), totals.getInt("entries"), "entries at " + server);
-      assertEquals(
-          log.stream().mapToInt(entry -> entry.json().toString().length()).sum(),
-          totals.getInt("bytes"),
-          "bytes at " + server);
-      assertEquals(log.get(0).timestamp(), totals.getString("firstWrite"));
-      assertEquals(log.get(log.size() - 1).timestamp(), totals.getString("lastWrite"));
-      assertEquals(
-          new FeedConsumer("").drain(node).items(),
-          new FeedConsumer("stream=default").drain(node).items());
-    }
   }
 
   private void useStreams() {
@@ -376,12 +369,15 @@ class ReleasedNodesIT {
   }
 
   @AfterEach
-  void stop() {
-    if (load != null) {
-      load.close();
-    }
-    if (cluster != null) {
-      cluster.stop();
+  void stop() throws IOException {
+    try {
+      if (load != null) {
+        load.close();
+      }
+    } finally {
+      if (cluster != null) {
+        cluster.stop();
+      }
     }
   }
 }

@@ -6,7 +6,6 @@ import io.parley.it.server.Server;
 import io.parley.it.server.ServerSetup;
 import io.parley.it.support.Admin;
 import io.parley.node.oidc.MockProvider;
-import io.parley.released.Released;
 import io.parley.run.Secrets;
 import jakarta.json.JsonObject;
 import java.net.URI;
@@ -68,6 +67,6 @@ class ReleasedSignOnApiIT {
     String finish = "{'redirectUri':'@','code':'{code}','verifier':'{verifier}'}";
     shapes.json("POST", "/sign-on/finish", finish, anonymous).is(200);
     shapes.json("POST", "/sign-on/finish#again", finish, anonymous).is(403);
-    shapes.assertCoverSince(Released.FORMAT_5, "responses-of-sign-on.txt");
+    shapes.assertCover("responses-of-sign-on.txt");
   }
 }

@@ -4,7 +4,6 @@ import static io.parley.it.support.Eventually.eventually;
 import static io.parley.it.upgrade.Calls.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.parley.app.statement.Manifest;
 import io.parley.it.Tier;
 import io.parley.it.server.ServerSetup;
 import io.parley.it.support.SinkTargets;
@@ -58,7 +57,7 @@ class ReleasedSitesDataIT {
         programs
             .recompute("sales", SampleSales.DAY)
             .expect(0, "recomputed 5 of its 5 entries; every line and the summary match");
-        if (release.speaks(Manifest.SINCE)) {
+        if (Released.withTraces().contains(release)) {
           eventually(
               "the proof",
               () -> programs.requireComplete("sales", SampleSales.DAY).expect(0, "list 9 entries"));

@@ -6,7 +6,6 @@ import io.parley.it.Tier;
 import io.parley.it.api.ApiTest;
 import io.parley.it.support.Receiver;
 import io.parley.it.support.SinkTargets;
-import io.parley.released.Released;
 import io.parley.tlog.Tile;
 import jakarta.json.JsonObject;
 import java.util.List;
@@ -39,7 +38,7 @@ class ReleasedStreamsApiIT extends ApiTest {
     statements(shapes);
     sinks(shapes);
     erasures(shapes);
-    shapes.assertCoverSince(Released.FORMAT_3, "responses-of-streams.txt");
+    shapes.assertCover("responses-of-streams.txt");
   }
 
   private static void appends(ResponseShapes shapes) {

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.condition.OS;
 /** Builds a released WAR or distribution from the Git history, unless it is in the user's cache. */
 public final class ReleasedWar {
   private static final String WAR = "parley.war";
-  private static final List<String> JARS = List.of("parley-cli.jar", "parley-client.jar");
+  private static final List<String> KEPT =
+      List.of(WAR, "parley-cli.jar", "parley-client.jar", "parley-testing.jar");
 
   private ReleasedWar() {}
 
@@ -28,34 +29,22 @@ public final class ReleasedWar {
     return file(release, WAR);
   }
 
-  /**
-   * Returns a stored jar, or builds it if the release {@linkplain Released#withBuiltJars has none}.
-   */
-  public static Path jar(Released release, LibraryJar jar)
-      throws IOException, InterruptedException {
-    return Released.withBuiltJars().contains(release)
-        ? file(release, jar.fileName())
-        : release.file(jar.fileName());
+  /** Returns a jar of the newest release. The testing jar is too large to be among its files. */
+  public static Path jar(LibraryJar jar) throws IOException, InterruptedException {
+    return jar == LibraryJar.TESTING
+        ? file(Released.newest(), jar.fileName())
+        : Released.newest().file(jar.fileName());
   }
 
-  /** Returns the WAR, or the jar of the release's command line or client. */
+  /** Returns the WAR, or one of the release's jars. */
   public static Path file(Released release, String name) throws IOException, InterruptedException {
     Path file = release.cache().resolve(name);
     if (Files.notExists(file)) {
       Path folder = buildFolder(release);
-      // The Javadoc and the bill of materials take much time. The testing jar is one of the extras.
-      String extras = "-Dextras.skip=" + !Released.withBuiltJars().contains(release);
-      Path built = build(release, folder, "-Dcyclonedx.skip", extras);
-      keep(built.resolve(WAR), release.cache());
-      if (Released.withCommandLine().contains(release)) {
-        for (String jar : JARS) {
-          keep(built.resolve(jar), release.cache());
-        }
-      }
-      if (Released.withBuiltJars().contains(release)) {
-        for (LibraryJar jar : List.of(LibraryJar.CORE, LibraryJar.TESTING)) {
-          keep(built.resolve(jar.fileName()), release.cache());
-        }
+      // The bill of materials takes much time.
+      Path built = build(release, folder, "-Dcyclonedx.skip");
+      for (String kept : KEPT) {
+        keep(built.resolve(kept), release.cache());
       }
       Server.delete(folder);
     }

@@ -259,9 +259,9 @@ final class ResponseShapes {
     }
   }
 
-  /** Fails unless every line of the file was seen, for the release that began it and later ones. */
-  void assertCoverSince(Released first, String file) throws IOException {
-    assertCover(Observations.since(first), file);
+  /** Fails unless every line of the release's file was seen. */
+  void assertCover(String file) throws IOException {
+    seen.assertCover(file);
   }
 
   void assertCover(List<Released> releases, String file) throws IOException {

@@ -5,25 +5,13 @@ import static io.parley.it.support.NodeClient.JSON;
 import static io.parley.it.upgrade.Calls.send;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.parley.gossip.HeadMessage;
 import io.parley.it.support.Admin;
 import io.parley.it.support.NodeClient;
-import io.parley.released.Released;
 import io.parley.released.SavedFiles;
-import io.parley.replica.Absence;
-import io.parley.replica.ArchiveCell;
-import io.parley.replica.BarrierCell;
-import io.parley.replica.ElementCell;
-import io.parley.replica.MaxCell;
-import io.parley.replica.UserCell;
-import io.parley.replica.internal.Definition;
-import io.parley.replica.internal.Owners;
-import io.parley.replica.internal.Provenance;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -34,12 +22,11 @@ final class SampleData {
 
   private static final String UNICODE = "%C3%A4%2F%F0%9F%98%80";
 
-  private final Released release;
   private final NodeClient n1;
   private final String url;
   private final NodeClient n2;
-  private final Optional<SampleStreams> streams;
-  private final Optional<SampleViews> views;
+  private final SampleStreams streams;
+  private final SampleViews views;
   private final Responses responses;
   private final SavedFiles saved;
   private JsonObject keyed = JsonValue.EMPTY_JSON_OBJECT;
@@ -47,21 +34,14 @@ final class SampleData {
   /** The sequence at which n1's numbered entries in the default stream begin. */
   private int first;
 
-  SampleData(Released release, NodeClient n1, String url, NodeClient n2, SavedFiles saved) {
-    this.release = release;
+  SampleData(NodeClient n1, String url, NodeClient n2, SavedFiles saved) {
     this.n1 = n1;
     this.url = url;
     this.n2 = n2;
     this.saved = saved;
     this.responses = new Responses(n1);
-    this.views =
-        Released.withViews().contains(release)
-            ? Optional.of(new SampleViews(n1, n2))
-            : Optional.empty();
-    this.streams =
-        release.has(ArchiveCell.KIND)
-            ? Optional.of(new SampleStreams(n1, n2, saved.archive()))
-            : Optional.empty();
+    this.views = new SampleViews(n1, n2);
+    this.streams = new SampleStreams(n1, n2, saved.archive());
   }
 
   /** Writes at both nodes, and waits until n1 has everything. */
@@ -69,7 +49,7 @@ final class SampleData {
     eventually("n2 is live", () -> assertEquals("live", n1.peer("n2").getString("state")));
     eventually("n1 is live", () -> assertEquals("live", n2.peer("n1").getString("state")));
 
-    streams.ifPresent(SampleStreams::writeWhatIsArchived);
+    streams.writeWhatIsArchived();
     first = n1.append("{\"id\":\"first\"}").getInt("sequence") + 1;
     for (NodeClient node : List.of(n1, n2)) {
       node.appendLines(IntStream.range(0, ENTRIES).mapToObj(i -> "{\"n\":" + i + "}").toList());
@@ -86,52 +66,30 @@ final class SampleData {
     n2.put("empty", "");
     n2.put("deleted", "soon gone");
     n2.call("DELETE", "/registers/deleted", null, null).expect(200);
-    if (release.has(MaxCell.KIND)) {
-      n2.call("POST", "/maxima/high", JSON, "{\"value\":42}").expect(200);
-      String user = "{\"password\":\"%s\",\"roles\":[\"parley-reader\"]}";
-      n1.call("PUT", "/users/" + Recording.USER, JSON, user.formatted(Recording.PASSWORD))
-          .expect(201);
-    }
-    if (release.has(UserCell.KIND)) {
-      clusterUsers();
-    }
-    if (release.speaks(Owners.SINCE)) {
-      tenant();
-    }
-    if (release.speaks(Absence.SINCE)) {
-      resetsAndExpiry();
-    }
-    if (release.speaks(Definition.SINCE)) {
-      viewsAndPatterns();
-    }
-    if (release.speaks(Provenance.SINCE)) {
-      sites();
-    }
-    if (release.speaks(ElementCell.SINCE)) {
-      setsAndMaps();
-    }
-    if (release.speaks(BarrierCell.SERIES_SINCE)) {
-      series();
-    }
-    streams.ifPresent(SampleStreams::writeWhatStaysLocal);
+    n2.call("POST", "/maxima/high", JSON, "{\"value\":42}").expect(200);
+    String user = "{\"password\":\"%s\",\"roles\":[\"parley-reader\"]}";
+    n1.call("PUT", "/users/" + Recording.USER, JSON, user.formatted(Recording.PASSWORD))
+        .expect(201);
+    clusterUsers();
+    tenant();
+    resetsAndExpiry();
+    viewsAndPatterns();
+    sites();
+    setsAndMaps();
+    series();
+    streams.writeWhatStaysLocal();
     checkpoints();
-    streams.ifPresent(SampleStreams::writeGroups);
-    if (release.speaks(ElementCell.SINCE)) {
-      new SampleRecovery(n1, url, saved).write();
-    }
-    views.ifPresent(SampleViews::define);
-    streams.ifPresent(SampleStreams::expireAndErase);
-    if (Released.withCorrections().contains(release)) {
-      new SampleTraces(n1).write();
-      new SampleInvoices(n1).write();
-      new SampleCustomers(n1, url, saved).write();
-    }
-    if (Released.withTraces().contains(release)) {
-      new SampleLosses(n1).write();
-      new SampleCosts(n1).write();
-      new SampleCustomers(n1, url, saved).writeNarrowLinks();
-    }
-    views.ifPresent(SampleViews::writeAndClose);
+    streams.writeGroups();
+    new SampleRecovery(n1, url, saved).write();
+    views.define();
+    streams.expireAndErase();
+    new SampleTraces(n1).write();
+    new SampleInvoices(n1).write();
+    new SampleCustomers(n1, url, saved).write();
+    new SampleLosses(n1).write();
+    new SampleCosts(n1).write();
+    new SampleCustomers(n1, url, saved).writeNarrowLinks();
+    views.writeAndClose();
     n1.call("PATCH", "/checkpoints/policy", JSON, "{\"retain\":7}").expect(200);
     n1.call("PATCH", "/gossip", JSON, "{\"fanout\":2}").expect(200);
     n1.call("PUT", "/peers/retired", null, null).expect(200);
@@ -250,24 +208,20 @@ final class SampleData {
   void writeAlone() {
     n1.put("buried", "soon gone");
     n1.call("DELETE", "/registers/buried", null, null).expect(200);
-    if (release.speaks(Absence.SINCE)) {
-      n1.increment("reset", 3);
-      n1.call("DELETE", "/counters/reset", null, null).expect(204);
-    }
-    streams.ifPresent(SampleStreams::awaitWipe);
+    n1.increment("reset", 3);
+    n1.call("DELETE", "/counters/reset", null, null).expect(204);
+    streams.awaitWipe();
   }
 
   /** With a redo log, these writes are not yet in the database's file when it returns. */
   void writeLast() {
     keyed = n1.append(Recording.KEYED, Recording.KEY);
-    if (release.has(ArchiveCell.KIND)) {
-      writeWithKeys(n1);
-    }
+    writeWithKeys(n1);
     n1.increment("visits", 100);
     n1.put("motd", "the last one");
     n1.put("late", "written just before the kill");
-    streams.ifPresent(SampleStreams::writeLast);
-    views.ifPresent(SampleViews::writeLast);
+    streams.writeLast();
+    views.writeLast();
     n1.append("{\"id\":\"last\"}");
   }
 
@@ -281,9 +235,7 @@ final class SampleData {
 
   /** Reads everything. */
   Recording record() {
-    if (views.isPresent()) {
-      SampleViews.awaitFilled(n1);
-    }
+    SampleViews.awaitFilled(n1);
     recordLog(n1.feed(null, 2 * ENTRIES).getString("next"));
     for (String name : List.of("visits", "large", "events", "activity", "metered", "reset")) {
       responses.record("/counters/" + name);
@@ -299,52 +251,32 @@ final class SampleData {
       responses.record("/checkpoints/submitted/nodes/" + node + "/proofs/0");
       responses.record("/checkpoints/automatic/nodes/" + node + "/proofs/0");
     }
-    if (release.speaks(ElementCell.SINCE)) {
-      List.of("/sets", "/sets/online", "/maps", "/maps/cart/entries/tea/values", "/conflicts")
-          .forEach(responses::record);
-      responses.record("/counter-expiries");
-    }
-    if (release.speaks(BarrierCell.SERIES_SINCE)) {
-      responses.record("/checkpoints?series=shop");
-      responses.record("/checkpoints/shop-2/nodes/till/proofs/0");
-    }
+    List.of("/sets", "/sets/online", "/maps", "/maps/cart/entries/tea/values", "/conflicts")
+        .forEach(responses::record);
+    responses.record("/counter-expiries");
+    responses.record("/checkpoints?series=shop");
+    responses.record("/checkpoints/shop-2/nodes/till/proofs/0");
     responses.record("/gossip", "fanout");
     responses.record("/peers/n2", "node");
     responses.record("/peers/retired", "state");
-    if (release == Released.FORMAT_1) {
-      // Format 2 hashes cells differently, so digests and the roots of logs change.
-      responses.record("/replica", "origin");
-    } else {
-      List.of("/replica", "/maxima", "/users", "/audit?limit=1000", "/events?limit=1000")
-          .forEach(responses::record);
-    }
-    streams.ifPresent(sample -> sample.paths().forEach(responses::record));
-    if (release.speaks(Definition.SINCE)) {
-      SampleViews.PATHS.forEach(responses::record);
-      responses.record("/views/sales", "definition", "defined");
-      responses.record(
-          "/views/usage", "definition", "entries", "duplicates", "conflicts", "rejected");
-      List.of("/views/dropped", "/streams/books.*", "/streams/dropped.*")
-          .forEach(responses::record);
-    }
-    if (release.speaks(Provenance.SINCE)) {
-      List.of("/sites", "/site-templates").forEach(responses::record);
-    }
-    if (Released.withCorrections().contains(release)) {
-      Stream.of(SampleTraces.PATHS, SampleInvoices.PATHS, SampleCustomers.PATHS)
-          .flatMap(List::stream)
-          .forEach(responses::record);
-      responses.record("/views/bill", "definition", "defined", "entries");
-    }
-    if (Released.withTraces().contains(release)) {
-      Stream.of(SampleLosses.PATHS, SampleCosts.PATHS)
-          .flatMap(List::stream)
-          .forEach(responses::record);
-      responses.record(SampleCosts.VIEW, "definition", "entries", "formulas");
-    }
-    if (release.speaks(HeadMessage.SINCE)) {
-      responses.record("/tlog/keys");
-    }
+    List.of("/replica", "/maxima", "/users", "/audit?limit=1000", "/events?limit=1000")
+        .forEach(responses::record);
+    streams.paths().forEach(responses::record);
+    SampleViews.PATHS.forEach(responses::record);
+    responses.record("/views/sales", "definition", "defined");
+    responses.record(
+        "/views/usage", "definition", "entries", "duplicates", "conflicts", "rejected");
+    List.of("/views/dropped", "/streams/books.*", "/streams/dropped.*").forEach(responses::record);
+    List.of("/sites", "/site-templates").forEach(responses::record);
+    Stream.of(SampleTraces.PATHS, SampleInvoices.PATHS, SampleCustomers.PATHS)
+        .flatMap(List::stream)
+        .forEach(responses::record);
+    responses.record("/views/bill", "definition", "defined", "entries");
+    Stream.of(SampleLosses.PATHS, SampleCosts.PATHS)
+        .flatMap(List::stream)
+        .forEach(responses::record);
+    responses.record(SampleCosts.VIEW, "definition", "entries", "formulas");
+    responses.record("/tlog/keys");
     return responses.recording(keyed);
   }
 

@@ -50,18 +50,12 @@ record SamplePrograms(Released release, NodeClient node, String url, SavedFiles 
     download(node, entry + "/receipt?witnesses=1&wait=PT25S", saved.receipt());
     download(node, "/tlog/policy?quorum=1", saved.policy());
     download(node, "/tlog/policy?quorum=none", saved.policyWithoutWitnesses());
-    if (Released.withViews().contains(release)) {
-      for (int number : List.of(1, 2)) {
-        saveStatement("usage", number, saved.customerFile(number), "--entries");
-      }
+    for (int number : List.of(1, 2)) {
+      saveStatement("usage", number, saved.customerFile(number), "--entries");
     }
-    if (Released.withCorrections().contains(release)) {
-      saveStatement("bill", 2, saved.creditFile(), "--entries");
-    }
-    if (Released.withTraces().contains(release)) {
-      saveStatement("bill", 2, saved.correctionsFile(), "--entries", "--corrections");
-      saveStatement("bill", 2, saved.totalsFile(), "--totals-only");
-    }
+    saveStatement("bill", 2, saved.creditFile(), "--entries");
+    saveStatement("bill", 2, saved.correctionsFile(), "--entries", "--corrections");
+    saveStatement("bill", 2, saved.totalsFile(), "--totals-only");
   }
 
   private void saveStatement(String view, int number, Path file, String... contents)

@@ -6,7 +6,6 @@ import static io.parley.it.upgrade.Calls.get;
 import static io.parley.it.upgrade.Calls.send;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.parley.app.statement.Manifest;
 import io.parley.it.server.ServerSetup;
 import io.parley.it.support.NodeClient;
 import io.parley.it.support.SinkTargets;
@@ -22,25 +21,23 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.jboss.arquillian.container.test.api.ContainerController;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.jboss.arquillian.test.api.ArquillianResource;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * As {@link DataRecorder}, for the file that {@link ReleasedSitesDataIT} opens. It leaves the
  * {@link SampleSales} in these states:
  *
  * <ul>
- *   <li>Sales 1 to 4 are delivered everywhere, billed in two statements, and archived. From 1.1.0
- *       on, so are the manifests that list them.
+ *   <li>Sales 1 to 4 are delivered everywhere, billed in two statements, and archived. So are the
+ *       manifests that list them.
  *   <li>The webhook has parked sale 5.
  *   <li>Sale 6 has yet to reach the webhook and the view's tables.
  *   <li>Sales 7 and 8 and catalog item 2 have yet to cross the paused link.
@@ -54,9 +51,9 @@ class SitesRecorder {
   @TempDir Path folder;
   @TempDir Path scratch;
 
-  @ParameterizedTest
-  @MethodSource("io.parley.released.Released#withSites")
-  void sites(Released release) throws Exception {
+  @Test
+  void sites() throws Exception {
+    Released release = Released.newest();
     if (Files.exists(release.file(SavedSites.ZIP))) {
       return;
     }
@@ -68,7 +65,7 @@ class SitesRecorder {
         Dumps.restoreSinkTables("");
         servers.hq.withWar(ReleasedWar.of(release));
         servers.shop.withWar(ReleasedWar.of(release));
-        record(release, servers, new SampleSinks(servers.hq.client(), postgres), saved);
+        record(servers, new SampleSinks(servers.hq.client(), postgres), saved);
       }
       Dumps.save(postgres, database, saved.headquarters().dump());
       Dumps.save(postgres, "postgres", saved.tablesInPostgres());
@@ -77,27 +74,26 @@ class SitesRecorder {
     Folders.pack(folder, release.file(SavedSites.ZIP));
   }
 
-  private static void record(
-      Released release, LinkedServers servers, SampleSinks sinks, SavedSites saved)
+  private static void record(LinkedServers servers, SampleSinks sinks, SavedSites saved)
       throws Exception {
     SampleSales sales = servers.start();
     sales.enrol(servers.tokenFile);
     sinks.define();
-    billAndArchive(release, sales);
+    billAndArchive(sales);
     leaveUndelivered(sales, sinks);
     sales.pause();
     sales.sell(7, 8);
     recordShop(sales.shop(), saved.shop());
     servers.shop.kill();
     sales.publish(2);
-    recordHeadquarters(release, sales.hq(), saved.headquarters());
+    recordHeadquarters(sales.hq(), saved.headquarters());
     Folders.copy(servers.shop.data(), saved.shop().data());
     Files.deleteIfExists(saved.shop().data().resolve("parley.trace.db"));
     Files.copy(servers.tokenFile, saved.token());
     Files.write(saved.webhookIds(), sinks.webhookIds());
   }
 
-  private static void billAndArchive(Released release, SampleSales sales) {
+  private static void billAndArchive(SampleSales sales) {
     NodeClient hq = sales.hq();
     sales.publish(1);
     sales.sell(1, 3);
@@ -106,12 +102,12 @@ class SitesRecorder {
     sales.sell(4, 4);
     sales.assertEachArrivesOnce(4, 1);
     sales.assertStatementBills(2, 4, 4);
+    sales.assertOneChainOfManifests(2);
     List<String> streams =
-        new ArrayList<>(List.of("/streams/sales.berlin", "/streams/_statements.sales"));
-    if (release.speaks(Manifest.SINCE)) {
-      sales.assertOneChainOfManifests(2);
-      streams.add("/streams/" + StatementStreams.MANIFESTS);
-    }
+        List.of(
+            "/streams/sales.berlin",
+            "/streams/_statements.sales",
+            "/streams/" + StatementStreams.MANIFESTS);
     // Only full blocks are archived.
     hq.appendLines(Collections.nCopies(Tile.WIDTH, "{}"));
     for (String stream : streams) {
@@ -144,17 +140,12 @@ class SitesRecorder {
     responses.recording(JsonValue.EMPTY_JSON_OBJECT).write(saved.recording());
   }
 
-  private static void recordHeadquarters(Released release, NodeClient hq, SavedFiles saved)
-      throws IOException {
+  private static void recordHeadquarters(NodeClient hq, SavedFiles saved) throws IOException {
     Responses responses = new Responses(hq);
-    List<String> site =
-        new ArrayList<>(List.of("definition", "rules", "enrolled", "complete", "received"));
-    if (release.speaks(Manifest.SINCE)) {
-      site.add("listedUntil");
-      responses.record(SampleSales.MANIFESTS);
-      download(hq, "/tlog/policy?quorum=none&sites=true", saved.policyWithSites());
-    }
-    responses.record(SampleSales.SITE, site.toArray(String[]::new));
+    responses.record(SampleSales.MANIFESTS);
+    download(hq, "/tlog/policy?quorum=none&sites=true", saved.policyWithSites());
+    responses.record(
+        SampleSales.SITE, "definition", "rules", "enrolled", "complete", "received", "listedUntil");
     responses.record("/log/feed?stream=sales.berlin", "items");
     SampleSinks.ALL.forEach(sink -> responses.record(sink, "definition", "defined", "parked"));
     List.of(

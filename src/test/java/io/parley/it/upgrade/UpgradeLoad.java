@@ -1,10 +1,10 @@
 package io.parley.it.upgrade;
 
 import static io.parley.it.support.Eventually.eventually;
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.parley.client.AppendOptions;
 import io.parley.client.Codec;
 import io.parley.client.Parley;
 import io.parley.client.Processor;
@@ -14,20 +14,19 @@ import io.parley.it.server.Server;
 import io.parley.it.support.Admin;
 import io.parley.it.support.Eventually;
 import io.parley.it.support.FeedConsumer;
-import io.parley.it.support.LogEntry;
 import io.parley.it.support.NodeClient;
-import io.parley.released.Released;
-import io.parley.replica.GroupCell;
+import io.parley.released.ReleasedClient;
+import jakarta.json.JsonObject;
+import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -35,189 +34,229 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writers for each node, over plain HTTP and through the Java client, that outlast restarts. If the
- * release has groups, the writers use streams, keys and ids, and a processor counts their entries.
+ * Writers for each node that outlast restarts. Some use plain HTTP, and wait for their node. Others
+ * use the released client, which fails over. A processor counts the entries of the former.
  */
 @NullMarked
 final class UpgradeLoad implements AutoCloseable {
-  private static final int INTERVAL_MILLIS = 50;
-  private static final int INTERVALS_WHEN_THROTTLED = 40;
-
+  private static final int INTERVAL_MILLIS = 200;
+  private static final int INTERVALS_WHEN_THROTTLED = 10;
   private static final int WRITES_PER_PHASE = 20;
 
-  private static final String GROUP = "load";
+  /** Names the group, the stream, the counter, the set and the map. */
+  private static final String LOAD = "load";
+
+  private static final String HTTP = "http-";
+  private static final String CLIENT = "client-";
   private static final State<Long> COUNTS = State.of("counts", Codec.longs());
 
   private final Cluster cluster;
-  private final boolean streams;
-  private final List<Parley> clients = new ArrayList<>();
+  private final List<ReleasedClient> clients = new ArrayList<>();
   private final List<Writer> writers = new ArrayList<>();
-  private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
   private final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
   private final FeedConsumer consumer = new FeedConsumer("");
-  private ScheduledExecutorService threads = Executors.newScheduledThreadPool(0);
+  private final ScheduledExecutorService threads;
+  private @Nullable Parley parley;
   private @Nullable Processor processor;
   private volatile boolean throttled;
 
-  private record Writer(String name, Consumer<String> append, AtomicInteger writes) {}
+  /** Each turn makes several writes under a new id, and adds 1 to the counter. */
+  private record Writer(String name, Consumer<String> turn, AtomicInteger turns) {
+    String id(int turn) {
+      return name + "-" + turn;
+    }
+  }
 
-  UpgradeLoad(Cluster cluster, Released release) {
+  UpgradeLoad(Cluster cluster) throws Exception {
     this.cluster = cluster;
-    this.streams = release.has(GroupCell.KIND);
     for (Server server : cluster.servers()) {
-      URI[] others =
-          cluster.without(server).stream().map(peer -> URI.create(peer.url())).toArray(URI[]::new);
-      Parley client =
-          Parley.at(URI.create(server.url()), others)
-              .login(Admin.NAME, Admin.password())
-              .timeout(Eventually.DEADLINE)
-              .connect();
+      List<URI> nodes =
+          Stream.concat(Stream.of(server), cluster.without(server).stream())
+              .map(node -> URI.create(node.url()))
+              .toList();
+      ReleasedClient client =
+          new ReleasedClient(nodes, Admin.NAME, Admin.password(), Eventually.DEADLINE);
       clients.add(client);
-      add("client-" + server, id -> append(client, id));
-      add("http-" + server, id -> appendWithRetries(server.client(), id));
+      add(CLIENT + server, id -> write(client, id));
+      add(HTTP + server, id -> write(server, id));
     }
+    threads = Executors.newScheduledThreadPool(writers.size());
   }
 
-  private void add(String name, Consumer<String> append) {
-    writers.add(new Writer(name, append, new AtomicInteger()));
+  private void add(String name, Consumer<String> turn) {
+    writers.add(new Writer(name, turn, new AtomicInteger()));
   }
 
-  private void append(Parley client, String id) {
-    Map<String, String> value = Map.of("load", id);
-    if (streams) {
-      client.stream("load.client")
-          .append(value, Codec.json(Map.class), AppendOptions.DEFAULT.withKey(id).withId(id));
-    } else {
-      client.log().append(value, Codec.json(Map.class));
-    }
+  private static void write(ReleasedClient client, String id) {
+    client.append(id);
+    client.increment(LOAD);
   }
 
   /** The upgraded node has to recognise an id or idempotency key that the released one stored. */
-  private void appendWithRetries(NodeClient node, String id) {
-    String json = "{\"load\":\"" + id + "\"}";
-    if (streams) {
-      String[] headers = {"Parley-Key", id, "Parley-Id", id};
-      eventually(
-          id,
-          () -> node.call("POST", "/streams/load.http/entries", NodeClient.JSON, json, headers),
-          response -> response.status() == 200 || response.status() == 201);
-    } else {
-      eventually(id, () -> node.append(json, id), appended -> true);
-    }
+  private static void write(Server server, String id) {
+    NodeClient node = server.client();
+    String[] identity = {"Parley-Key", id, "Parley-Id", id};
+    String[] key = {"Idempotency-Key", id};
+    repeat(id, () -> node.call("POST", "/streams/load/entries", "text/plain", id, identity));
+    repeat(id, () -> Calls.send(node, "POST", "/counters/load/increments", "{'by':1}", key));
+    repeat(id, () -> node.call("PUT", "/sets/load/members/" + id, null, null));
+    repeat(id, () -> node.call("PUT", "/maps/load/entries/" + id, "text/plain", id));
+    repeat(id, () -> node.call("PUT", "/registers/" + HTTP + server, "text/plain", id));
   }
 
-  /** Returns once all writers are under way. */
+  private static void repeat(String id, Callable<NodeClient.Answer> request) {
+    eventually(id, request, response -> response.status() == 200 || response.status() == 201);
+  }
+
+  /** Returns once all writers are under way. They run until {@link #finish}. */
   void start() {
-    if (streams) {
-      processor =
-          clients
-              .get(0)
-              .processor(GROUP)
-              .streams("load.*")
-              .partitions(4)
-              .states(COUNTS)
-              .checkpointInterval(Duration.ofSeconds(1))
-              .start(
-                  (entry, partition) ->
-                      partition.state(COUNTS).merge(entry.key().orElseThrow(), 1L, Long::sum));
-    }
-    threads = Executors.newScheduledThreadPool(writers.size());
     for (Writer writer : writers) {
       AtomicInteger intervals = new AtomicInteger();
-      Runnable turn =
+      Runnable interval =
           () -> {
             if (!throttled || intervals.getAndIncrement() % INTERVALS_WHEN_THROTTLED == 0) {
-              write(writer);
+              takeTurn(writer);
             }
           };
-      var unused = threads.scheduleWithFixedDelay(turn, 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+      var unused =
+          threads.scheduleWithFixedDelay(interval, 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
     awaitProgress();
+    consumer.drain(cluster.client(2));
   }
 
-  /** Leaves processor time for a node that is starting, until {@link #finish}. */
+  /** It runs today's client at the first node, which must have been upgraded. */
+  void startProcessor() {
+    parley =
+        Parley.at(URI.create(cluster.server(0).url()))
+            .login(Admin.NAME, Admin.password())
+            .timeout(Eventually.DEADLINE)
+            .connect();
+    processor =
+        parley
+            .processor(LOAD)
+            .streams(LOAD)
+            .partitions(4)
+            .states(COUNTS)
+            .checkpointInterval(Duration.ofSeconds(1))
+            .start(
+                (entry, partition) ->
+                    partition.state(COUNTS).merge(entry.key().orElseThrow(), 1L, Long::sum));
+  }
+
+  /** Leaves processor time for a node that is starting, until {@link #resume}. */
   void throttle() {
     throttled = true;
   }
 
-  private void write(Writer writer) {
-    String id = writer.name() + "-" + writer.writes().get();
+  void resume() {
+    throttled = false;
+  }
+
+  private void takeTurn(Writer writer) {
     try {
-      writer.append().accept(id);
-      acknowledged.add(id);
+      writer.turn().accept(writer.id(writer.turns().get()));
     } catch (RuntimeException | AssertionError e) {
       failures.add(e);
     }
-    writer.writes().incrementAndGet();
+    writer.turns().incrementAndGet();
   }
 
-  private void awaitProgress() {
+  /** Waits until each writer has had some more turns, and fails if a write has ever failed. */
+  void awaitProgress() {
     // The writers run at the same time, so all goals are set before the first wait.
     Map<Writer, Integer> goals = new HashMap<>();
-    writers.forEach(writer -> goals.put(writer, writer.writes().get() + WRITES_PER_PHASE));
+    writers.forEach(writer -> goals.put(writer, writer.turns().get() + WRITES_PER_PHASE));
     goals.forEach(
-        (writer, goal) ->
-            eventually(writer.name(), writer.writes()::get, writes -> writes >= goal));
+        (writer, goal) -> eventually(writer.name(), writer.turns()::get, turns -> turns >= goal));
     if (!failures.isEmpty()) {
-      throw new AssertionError(failures.size() + " appends failed", failures.peek());
+      throw new AssertionError(failures.size() + " writes failed", failures.peek());
     }
   }
 
-  /** Lets each writer append some more, then stops them so that the nodes can be compared. */
+  /** Lets each writer write some more, then stops them so that the nodes can be compared. */
   void finish() throws InterruptedException {
-    throttled = false;
     awaitProgress();
     threads.shutdown();
     assertTrue(threads.awaitTermination(Eventually.DEADLINE_MINUTES, TimeUnit.MINUTES));
     assertEquals(List.of(), List.copyOf(failures));
   }
 
-  /** Each append is stored once, and reaches a consumer that moves between the releases once. */
+  /** Each write counts once at every node, and each append reaches the consumers once. */
   void check() {
-    if (processor != null) {
-      checkCounts(processor);
-    }
-    // The client retries an append with an id at another node, which may store a second copy.
-    // Once all nodes are upgraded, it gives plain appends an id too.
-    Set<String> seen = new HashSet<>();
-    assertEachOnce(
-        "stored",
-        cluster.client(0).entries().stream()
-            .filter(
-                entry ->
-                    entry.id().isEmpty()
-                        || !entry.text("load").startsWith("client-")
-                        || seen.add(entry.id()))
-            .toList());
-    consumer.drain(cluster.client(0), cluster.client(2), cluster.client(1));
-    assertEachOnce("consumed", consumer.items().stream().map(LogEntry::of).toList());
-  }
-
-  private void checkCounts(Processor running) {
-    running.awaitCaughtUp(Eventually.DEADLINE);
-    running.close();
+    requireNonNull(processor).awaitCaughtUp(Eventually.DEADLINE);
+    processor.close();
     cluster.awaitEqual();
     assertEquals(
-        acknowledged.stream().collect(Collectors.toMap(id -> id, id -> 1L)),
-        clients.get(0).group(GROUP).read(COUNTS, Long::sum));
+        ids(HTTP).stream().collect(Collectors.toMap(id -> id, id -> 1L)),
+        requireNonNull(parley).group(LOAD).read(COUNTS, Long::sum));
+    cluster.servers().forEach(server -> check(server.client()));
+    consumer.drain(cluster.client(0), cluster.client(2), cluster.client(1));
+    assertEquals(ids(""), idsAmong(consumer.items()), "consumed");
   }
 
-  private void assertEachOnce(String what, List<LogEntry> entries) {
-    Set<String> missing = new HashSet<>(acknowledged);
-    for (LogEntry entry : entries) {
-      String id = entry.text("load");
-      assertTrue(id.isEmpty() || missing.remove(id), id + " is " + what + " twice");
+  private void check(NodeClient node) {
+    assertEquals(ids("").size(), node.counter(LOAD), "the counter");
+    assertEquals(ids(HTTP), sorted(items(node, "/sets/load"), "member"), "the set");
+    List<JsonObject> map = items(node, "/maps/load");
+    assertEquals(ids(HTTP), sorted(map, "key"), "the map's keys");
+    map.forEach(entry -> assertEquals(entry.getString("key"), entry.getString("text")));
+    for (Writer writer : writers) {
+      if (writer.name().startsWith(HTTP)) {
+        assertEquals(
+            Optional.of(writer.id(writer.turns().get() - 1)), node.register(writer.name()));
+      }
     }
-    assertEquals(Set.of(), missing, "acknowledged, but not " + what);
+    // The client retries an append at another node, which may store a second copy.
+    List<String> stored = idsAmong(items(node, "/log/entries"));
+    assertEquals(ids(HTTP), stored.stream().filter(id -> id.startsWith(HTTP)).toList(), "stored");
+    assertEquals(ids(""), stored.stream().distinct().toList(), "stored");
+  }
+
+  /** The sorted ids of all turns of the writers whose names have this prefix. */
+  private List<String> ids(String prefix) {
+    return writers.stream()
+        .filter(writer -> writer.name().startsWith(prefix))
+        .flatMap(writer -> IntStream.range(0, writer.turns().get()).mapToObj(writer::id))
+        .sorted()
+        .toList();
+  }
+
+  private static List<String> idsAmong(List<JsonObject> entries) {
+    return sorted(entries, "text").stream()
+        .filter(text -> text.startsWith(HTTP) || text.startsWith(CLIENT))
+        .toList();
+  }
+
+  private static List<String> sorted(List<JsonObject> items, String field) {
+    return items.stream().map(item -> item.getString(field, "")).sorted().toList();
+  }
+
+  /** Reads all pages of a list. */
+  private static List<JsonObject> items(NodeClient node, String path) {
+    JsonObject page = Calls.get(node, path + "?limit=1000");
+    List<JsonObject> items = new ArrayList<>(Calls.items(page));
+    while (page.containsKey("next")) {
+      page = Calls.get(node, path + "?limit=1000&after=" + page.getString("next"));
+      items.addAll(Calls.items(page));
+    }
+    return items;
   }
 
   @Override
-  public void close() {
+  public void close() throws IOException {
     threads.shutdownNow();
-    clients.forEach(Parley::close);
+    if (parley != null) {
+      parley.close();
+    }
+    for (ReleasedClient client : clients) {
+      client.close();
+    }
   }
 }
