@@ -96,15 +96,12 @@ public final class Metering {
           cluster.defineView();
           double rate = load(cluster);
           query(cluster);
-          // Version 1.0.0 would take longer for this than for all other steps together.
-          if (war.equals(ServerNode.WAR)) {
-            atLeast(
-                "rows of a new table in PostgreSQL, beside the node's events",
-                events.count() / cluster.fillTable(events.count()),
-                rate,
-                "/s",
-                0.34);
-          }
+          atLeast(
+              "rows of a new table in PostgreSQL, beside the node's events",
+              events.count() / cluster.fillTable(events.count()),
+              rate,
+              "/s",
+              0.34);
         }
         restart(emptyStart);
       } catch (Exception | AssertionError e) {

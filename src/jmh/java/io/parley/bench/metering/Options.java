@@ -13,7 +13,7 @@ import java.util.Locale;
 /**
  * The system properties under {@code parley.bench}.
  *
- * @param other a WAR or a released commit; empty if there is none
+ * @param other a WAR or the newest release's commit; empty if there is none
  * @param close whether to close the month
  * @param kill whether to kill a node while it upgrades
  * @param backup whether to measure only a continuous backup and its restore
@@ -55,15 +55,16 @@ public record Options(
     };
   }
 
-  /** Returns a WAR by its path or its released commit, which is built if necessary. */
+  /**
+   * Returns a WAR by its path, or the newest release's by its commit. That one is built if
+   * necessary.
+   */
   public static Path war(String name) throws IOException, InterruptedException {
-    for (Released release : Released.withViews()) {
-      if (release.commit().equals(name)) {
-        return ReleasedWar.of(release);
-      }
+    if (Released.newest().commit().equals(name)) {
+      return ReleasedWar.of(Released.newest());
     }
     if (!Files.isRegularFile(Path.of(name))) {
-      throw invalid("other", name, "a WAR, or a commit of " + Released.withViews());
+      throw invalid("other", name, "a WAR, or " + Released.newest());
     }
     return Path.of(name);
   }

@@ -43,7 +43,7 @@ public final class Upgrade {
   public static List<Row> measure(Path folder) throws Exception {
     Options options = Options.read();
     Path war =
-        Options.war(options.other().isEmpty() ? Released.FORMAT_4.commit() : options.other());
+        Options.war(options.other().isEmpty() ? Released.newest().commit() : options.other());
     List<Row> rows = new ArrayList<>();
     for (Database database : options.databases()) {
       UsageEvents events = new UsageEvents(options.events());

@@ -17,7 +17,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Except for sets and maps, it runs with the client of version 1.1.0 too. */
+/** It runs with the newest release's client too. */
 record ParleyClient(Parley parley, HttpClient http, URI node, String authorization)
     implements StateClient {
   static ParleyClient at(int port, String password) {

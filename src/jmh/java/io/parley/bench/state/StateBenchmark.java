@@ -7,6 +7,7 @@ import io.parley.bench.Row;
 import io.parley.bench.ServerNode;
 import io.parley.bench.metering.Options;
 import io.parley.it.upgrade.ReleasedWar;
+import io.parley.released.LibraryJar;
 import io.parley.released.Released;
 import io.parley.run.Database;
 import java.io.IOException;
@@ -23,15 +24,17 @@ import java.util.Map;
  * Each is started and warmed alone. They then take {@link Turns}.
  */
 public final class StateBenchmark {
-  private static final Released RELEASE = Released.FORMAT_6;
+  private static final Released RELEASE = Released.newest();
   private static final Path CLIENT = ServerNode.WAR.resolveSibling("parley-client.jar");
   private static final int WATCHED_WRITES = 300;
 
+  /** The least ratio to the release. */
+  private static final double FLOOR = 0.95;
+
   /**
-   * @param floor the least ratio to the release
    * @param goal the wanted ratio to Hazelcast
    */
-  private record Load(String call, int threads, double floor, double goal) {
+  private record Load(String call, int threads, double goal) {
     String label() {
       return "`%s`, %d %s".formatted(call, threads, threads == 1 ? "thread" : "threads");
     }
@@ -39,12 +42,12 @@ public final class StateBenchmark {
 
   private static final List<Load> LOADS =
       List.of(
-          new Load("add", 64, 3, 0.5),
-          new Load("put", 64, 3, 1),
-          new Load("get", 64, 3, 0.5),
-          new Load("add", 1, 1.5, 0.25),
-          new Load("put", 1, 1.5, 0.25),
-          new Load("get", 1, 1.5, 0.25));
+          new Load("add", 64, 0.5),
+          new Load("put", 64, 1),
+          new Load("get", 64, 0.5),
+          new Load("add", 1, 0.25),
+          new Load("put", 1, 0.25),
+          new Load("get", 1, 0.25));
 
   private final Duration warmUp = Duration.parse(Options.get("warm", "PT3M"));
   private final int names = Integer.parseInt(Options.get("names", "1000000"));
@@ -63,7 +66,7 @@ public final class StateBenchmark {
 
   private void measure(Path folder, Database database) throws Exception {
     Path releasedWar = ReleasedWar.of(RELEASE);
-    Path releasedClient = ReleasedWar.file(RELEASE, CLIENT.getFileName().toString());
+    Path releasedClient = ReleasedWar.jar(LibraryJar.CLIENT).toAbsolutePath();
     String on = database == Database.H2 ? "H2: " : "PostgreSQL: ";
     try (Contender ours = new Contender("Parley", folder.resolve("ours"))) {
       ours.startParley(ServerNode.WAR, CLIENT, database);
@@ -108,7 +111,7 @@ public final class StateBenchmark {
     double remoteReads = 0;
     for (Load load : LOADS) {
       double[] rates = medians(all, load.call(), load.threads());
-      report(rates(on + load.label(), rates[0], release, rates[1], load.floor()));
+      report(rates(on + load.label(), rates[0], release, rates[1], FLOOR));
       report(rates(on + load.label(), rates[0], hazelcast, rates[2], load.goal()));
       remoteReads = load.call().equals("get") ? Math.max(remoteReads, rates[2]) : remoteReads;
     }

@@ -1,4 +1,4 @@
-/** Counters and registers through the Java client, beside Hazelcast and an earlier release. */
+/** Counters and registers through the Java client, beside Hazelcast and the newest release. */
 @NullMarked
 package io.parley.bench.state;
 
