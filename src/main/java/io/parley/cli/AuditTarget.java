@@ -72,11 +72,7 @@ record AuditTarget(
       String list = node.group(1) + "/api/v1/tlog";
       return list(http, list)
           .orElseThrow(
-              () ->
-                  new CommandException(
-                      Exit.UNAVAILABLE,
-                      list
-                          + ": not found; the node may be of a release without receipts. Check the URL, or upgrade the node"));
+              () -> new CommandException(Exit.UNAVAILABLE, list + ": not found; check the URL"));
     }
     // Any other URL is either a log of its own, or a server with Parley at /parley.
     LogSource plain = LogSource.at(http, url, null);

@@ -85,10 +85,7 @@ interface Bodies {
             return true;
           };
       if (source.fetch().stream(path + query, limit, gone, reader).isEmpty()) {
-        throw new CommandException(
-            Exit.UNAVAILABLE,
-            url
-                + ": not found; the node may be of a release without statements. Upgrade it, or use another node or the archive");
+        throw new CommandException(Exit.UNAVAILABLE, url + ": not found");
       }
       if (!left.isEmpty()) {
         throw damaged(url, "entry " + left.element().sequence() + " is missing");

@@ -9,7 +9,6 @@ import io.parley.cli.support.Exit;
 import io.parley.cli.support.OutputFile;
 import io.parley.cli.support.OutputOptions;
 import io.parley.cli.support.UserFiles;
-import io.parley.tlog.Leaf;
 import io.parley.tlog.Receipt;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
@@ -98,7 +97,7 @@ final class ReceiptCommand extends NodeCommand {
       query.add("of=original");
     }
     try {
-      return api().retrying(() -> download(entry, "/log/entries/" + entry + "/receipt" + query));
+      return api().retrying(() -> download("/log/entries/" + entry + "/receipt" + query));
     } catch (ApiException e) {
       if (e.is("not-signed")) {
         throw new CommandException(Exit.NOT_READY, CommandException.reason(e), e);
@@ -107,15 +106,11 @@ final class ReceiptCommand extends NodeCommand {
     }
   }
 
-  private String download(EntryName entry, String path) {
+  private String download(String path) {
     String text = api().text(api().request(path));
     try {
       // The receipt is parsed now, because its holder may not verify it for years.
-      Leaf leaf = Receipt.parse(text).leaf();
-      // An older node ignores of=original, and returns the receipt of the copy itself.
-      if (original && entry.toString().equals(leaf.origin() + "/" + leaf.sequence())) {
-        throw new CommandException(Exit.REFUSED, "--original: this node has no sites; upgrade it");
-      }
+      Receipt.parse(text);
       return text;
     } catch (IllegalArgumentException e) {
       throw new CommandException(

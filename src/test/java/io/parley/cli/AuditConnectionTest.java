@@ -65,7 +65,7 @@ class AuditConnectionTest extends AuditFixture {
         MockNode.response(404, ""));
     audit(node.url()).expect(3, "not a list of logs");
     audit(node.url()).expect(3, "/login is not followed");
-    audit(node.url() + "/parley/api/v1").expect(3, "release without receipts");
+    audit(node.url() + "/parley/api/v1").expect(3, "not found; check the URL");
   }
 
   @Test

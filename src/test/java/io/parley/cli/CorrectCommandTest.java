@@ -1,6 +1,5 @@
 package io.parley.cli;
 
-import static io.parley.client.testing.LoopbackCluster.problem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -224,14 +223,5 @@ class CorrectCommandTest extends CommandFixture {
     piped("null", "correct s --id 100-01 --reason r").expect(2, "requires op");
     parley("streams set s --no-require-op").expect(0);
     piped("null", "correct s --id 100-01 --reason r").expect(0, "warning: the new payload is null");
-  }
-
-  @Test
-  void aNodeThatKnowsNoOpGetsTheVoidWithoutIt() {
-    cluster.next(
-        "/streams/s/corrections",
-        problem(400, "invalid-request", "field op: unknown, want only [id]"));
-    // Only a request without op gets this warning from the newer node behind the script.
-    parley("correct s --id 100-03 --void --reason r").expect(0, "Voided", "has no payload");
   }
 }

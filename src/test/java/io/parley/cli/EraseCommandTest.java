@@ -50,20 +50,6 @@ class EraseCommandTest extends CommandFixture {
   }
 
   @Test
-  void whatAnOlderNodeCouldNotSearchIsNotFinishedEverywhere() {
-    for (String member : List.of("copiesUnknown", "correctionsUnknown")) {
-      cluster.next("/status", FINISHED, FINISHED);
-      cluster.next(
-          "/log/entries/o/1/payload",
-          problem(400, "invalid-request", "query parameter dryRun: unknown"),
-          json(200, "{'time':'2020-01-01T00:00:00Z','entries':1,'%s':true}".formatted(member)));
-      parley("erase --entry o/1 --reason r --wait")
-          .expect(
-              0, "warning: the node reports " + member, "except for what could not be searched");
-    }
-  }
-
-  @Test
   void anIncompleteSearchIsNamedByACheckButNotByAnotherErasure() {
     HttpHandler status =
         json(
@@ -72,7 +58,7 @@ class EraseCommandTest extends CommandFixture {
             {'erasures':{'finished':true,'incomplete':[
               {'time':'1999-01-01T00:00:00.000000Z','warning':'no body','warningCode':'x'}]}}
             """);
-    cluster.next("/status", status, status, status);
+    cluster.next("/status", status, status);
     assertEquals(
         List.of(
             "Finished, except for what could not be searched",
@@ -108,7 +94,7 @@ class EraseCommandTest extends CommandFixture {
   }
 
   @Test
-  void wrongArgumentsAndAnOlderNodeEraseNothing() {
+  void wrongArgumentsEraseNothing() {
     appendPeople("a");
     for (String wrong :
         List.of(
@@ -121,8 +107,6 @@ class EraseCommandTest extends CommandFixture {
             "--check --reason r")) {
       parley("erase " + wrong).expect(2);
     }
-    cluster.next("/status", json(200, "{'node':'n1'}"));
-    parley("erase --key ann --reason r --wait").expect(6, "release");
     assertTrue(payloads().contains("ann"));
   }
 
@@ -131,7 +115,7 @@ class EraseCommandTest extends CommandFixture {
     List<String> keys = new CopyOnWriteArrayList<>();
     HttpHandler lost =
         exchange -> keys.add(exchange.getRequestHeaders().getFirst("Idempotency-Key"));
-    cluster.next("/status", FINISHED, FINISHED);
+    cluster.next("/status", FINISHED);
     // The dry run fails too, which must not stop a script.
     cluster.next("/log/erasures", problem(503, "behind", "The view is behind"), lost, lost);
     parley("erase --key ann --reason r --wait").expect(0);
@@ -140,10 +124,10 @@ class EraseCommandTest extends CommandFixture {
 
   @Test
   void itWaitsForItsOwnErasureAndNamesWhoHoldsItUp() {
-    cluster.next("/status", FINISHED, heldSince("1999"));
+    cluster.next("/status", heldSince("1999"));
     parley("erase --key ann --reason r --wait 0s")
         .expect(7, "n1, n2: In the archive.", "n3: Unreachable.");
-    cluster.next("/status", FINISHED, heldSince("1999"), heldSince("2999"));
+    cluster.next("/status", heldSince("1999"), heldSince("2999"));
     Run run = parley("erase --key ann --reason r --wait --json").expect(0, "waiting for n3");
     assertTrue(Fields.parse(run.out()).orElseThrow().flag("finished"));
     cluster.next("/status", heldSince("2999"), heldSince("2999"), FINISHED);
@@ -165,7 +149,7 @@ class EraseCommandTest extends CommandFixture {
   void sitesThatHaveNotConfirmedAreNamedButNotAwaited() {
     HttpHandler two = unconfirmedBy("'berlin','bonn'");
     String named = "Not yet confirmed by 2 of 5 sites: berlin, bonn";
-    cluster.next("/status", two, two, two, two, unconfirmedBy(""));
+    cluster.next("/status", two, two, two, unconfirmedBy(""));
     cluster.next("/cluster", json(200, "{}"));
     assertEquals(
         List.of("Finished in this cluster", named),

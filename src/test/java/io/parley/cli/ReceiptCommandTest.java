@@ -82,9 +82,6 @@ class ReceiptCommandTest extends CommandFixture {
   @Test
   void onlyACopyHasAnOriginal() {
     parley("receipt --original", entry, "-o", saved).expect(2, "not a copy");
-    String own = parley("receipt", entry).expect(0).out();
-    cluster.next("/log/entries/" + entry + "/receipt", json(200, own));
-    parley("receipt --original", entry, "-o", saved).expect(6, "has no sites");
     assertFalse(Files.exists(saved));
   }
 }

@@ -237,12 +237,10 @@ class SinksCommandTest extends ScriptedFixture {
         SINK + "/check",
         unverified,
         unverified,
-        json(200, report.formatted("'unverified':false,")),
-        json(200, report.formatted("")));
+        json(200, report.formatted("'unverified':false,")));
     parley("sinks check crm").expect(0, "the table is unverified");
     parley("sinks check crm --repair").expect(1, "the table is unverified");
     parley("sinks check crm --repair --accept-expired").expect(0, "The table is verified");
-    parley("sinks check crm --repair").expect(6, "cannot repair a table");
     parley("sinks check crm --delete-lost").expect(2, "need --repair");
   }
 
@@ -288,11 +286,5 @@ class SinksCommandTest extends ScriptedFixture {
             "POST /sinks/crm/parked/replay {'refs':['r7']}",
             "POST /sinks/crm/parked/discard {'all':true}"),
         requests);
-  }
-
-  @Test
-  void anOlderNodeIsNamedAsTheCause() {
-    cluster.next("/sinks", problem(404, "no-such-path", "no such path"));
-    parley("sinks").expect(6, "too old");
   }
 }

@@ -132,7 +132,6 @@ class StatementCommandsTest extends CommandFixture {
             "berlin unknown 0 5 0 0 2 3 unknown",
             "(all) unknown 0 5 0 0 2 3 unknown"),
         rows(run));
-    run.expect(0, "the figures of 2020-01 may lack entries", "upgraded node");
     assertEquals(
         "2020-01 unknown 1 2 unknown 3 unknown unknown unknown",
         rows(parley("close usage 2020-01 --dry-run")).get(1));
@@ -308,14 +307,12 @@ class StatementCommandsTest extends CommandFixture {
   }
 
   @Test
-  void explainsWrongOptionsOldNodesAndHolds() {
+  void explainsWrongOptionsAndHolds() {
     parley("statement usage 2020-01 --receipt f").expect(2, "needs --key");
     parley("statement usage 2020-01 --key a --site b --receipt f").expect(2, "--site");
     parley("statement usage 2020-01 --entries").expect(2, "need --receipt");
     parley("statement usage 2020-01 1 --unbilled").expect(2, "takes no NUMBER");
     parley("statement usage January").expect(2, "want a month");
-    cluster.next("/views/usage/periods", problem(404, "no-such-path", "No"));
-    parley("periods usage").expect(6, "has no statements; upgrade it");
     cluster.next(
         "/streams/usage.eu",
         json(

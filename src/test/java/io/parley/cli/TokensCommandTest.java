@@ -25,9 +25,7 @@ class TokensCommandTest extends ScriptedFixture {
     assertEquals(List.of("usage.*"), lastBody().object("rights").texts("appendStreams"));
     assertEquals(
         "https://a/#token=parley_a.b\n",
-        parley("tokens link --view a,b --key acme,inc --expires-in 7d")
-            .expect(0, "release does not check links", "whole payloads")
-            .out());
+        parley("tokens link --view a,b --key acme,inc --expires-in 7d").expect(0).out());
     assertEquals(fields("{'views':['a','b'],'keys':['acme,inc'],'expiresIn':'7d'}"), lastBody());
   }
 

@@ -115,11 +115,7 @@ class ViewQueriesTest extends ViewFixture {
   }
 
   @Test
-  void anOlderNodesRefusalOfAnOptionIsExplained() {
-    cluster.next(
-        TOTALS,
-        problem(400, "invalid-request", "query parameter \\\"q\\\": unknown, want only [by]"));
-    assertEquals("", parley("totals usage -q tea").expect(2, "too old").out());
+  void aViewWithTheFirstRulesSaysSo() {
     viewIs(",'rules':1");
     parley("views show usage").expect(0, "rules       1");
   }

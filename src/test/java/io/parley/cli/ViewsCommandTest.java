@@ -145,7 +145,8 @@ class ViewsCommandTest extends ViewFixture {
 
   @Test
   void aViewIsDeletedByItsName() {
-    cluster.next(VIEW, receiving(exchange -> exchange.sendResponseHeaders(204, -1)), UNKNOWN);
+    cluster.next(VIEW + "/deletion", json(200, "{'name':'usage','warnings':[]}"), UNKNOWN);
+    cluster.next(VIEW, receiving(exchange -> exchange.sendResponseHeaders(204, -1)));
     parley("views delete usage").expect(0, "Deleted the view usage");
     assertEquals(List.of("DELETE "), sent);
     parley("views remove usage").expect(6, "unknown");
@@ -163,35 +164,6 @@ class ViewsCommandTest extends ViewFixture {
     piped(TEXT, "views define usage").expect(3, "parley-admin");
     cluster.next(VIEW, problem(404, "unknown-name", "unknown"), forbidden);
     piped(TEXT, "views define usage --if-absent").expect(3, "parley-admin");
-  }
-
-  @Test
-  void aNodeWithoutWarningsStillDeletesAView() {
-    HttpHandler older = problem(404, "no-such-path", "There is nothing at this path");
-    cluster.next(VIEW + "/deletion", older, older);
-    parley("views delete usage --dry-run").expect(6);
-    cluster.next(VIEW, receiving(exchange -> exchange.sendResponseHeaders(204, -1)));
-    parley("views delete usage").expect(0, "Deleted the view usage", "its unbilled entries");
-    assertEquals(List.of("DELETE "), sent);
-  }
-
-  @Test
-  void anOlderNodeIsNamedAsTheCause() {
-    HttpHandler older = problem(404, "no-such-path", "There is nothing at this path");
-    for (String command :
-        List.of(
-            "views",
-            "views show usage",
-            "views define usage",
-            "views define usage --dry-run",
-            "views delete usage",
-            "views rejected usage",
-            "totals usage --csv",
-            "search usage")) {
-      cluster.next("/views", older);
-      cluster.next(VIEW, older);
-      piped(TEXT, command).expect(6, "release has no views");
-    }
   }
 
   @Test

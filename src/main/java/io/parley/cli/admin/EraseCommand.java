@@ -108,22 +108,15 @@ public final class EraseCommand extends NodeCommand {
           preview,
           () -> {
             terminal().print("Dry run: nothing was erased");
-            if (preview.has("found")) {
-              terminal()
-                  .print(
-                      "Found %s to erase at this node"
-                          .formatted(Units.entries(preview.number("found"))));
-            }
+            terminal()
+                .print(
+                    "Found %s to erase at this node"
+                        .formatted(Units.entries(preview.number("found"))));
             ErasureImpact.warnings(preview, key).forEach(terminal()::warn);
           });
       return Exit.OK;
     }
     List<String> announced = announceFigures();
-    // --wait needs the node to report its progress. An older node cannot, and that must show before
-    // anything is erased.
-    if (limit != null) {
-      progress();
-    }
     Fields result = erase();
     if (!wantsJson()) {
       showErased(result);
@@ -147,15 +140,7 @@ public final class EraseCommand extends NodeCommand {
     if (!left.isEmpty()) {
       result.json().addProperty("incomplete", true);
     }
-    print(
-        result,
-        () ->
-            show(
-                progress,
-                finished,
-                result.flag("incomplete")
-                    || ErasureImpact.isIncompleteAtOlderNode(result, mentions),
-                left));
+    print(result, () -> show(progress, finished, result.flag("incomplete"), left));
     return finished ? Exit.OK : Exit.NOT_READY;
   }
 
@@ -176,9 +161,8 @@ public final class EraseCommand extends NodeCommand {
           asks ? preview() : api().send(request(Objects.requireNonNull(reason), true)).body();
       warnings.addAll(ErasureImpact.ofFigures(preview));
     } catch (ApiException e) {
-      // An older node has no dry run, and a failed one must not stop a script. The erasure itself
-      // reports any invalid request.
-      if (asks && e.status != 400) {
+      // A failed dry run must not stop a script. The erasure itself reports any invalid request.
+      if (asks) {
         throw e;
       }
     }
@@ -279,10 +263,6 @@ public final class EraseCommand extends NodeCommand {
   /** Reads the progress of erasures from the node's status, and updates {@link #keptFromSites}. */
   private Fields progress() {
     Fields status = api().get("/status");
-    if (!status.has("erasures")) {
-      throw new CommandException(
-          Exit.REFUSED, "this node's release cannot tell when an erasure is finished; upgrade it");
-    }
     keptFromSites =
         status.texts("warnings").stream()
             .filter(one -> one.startsWith("erasure at site "))

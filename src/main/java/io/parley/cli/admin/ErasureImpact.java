@@ -31,21 +31,6 @@ final class ErasureImpact {
   private static final Set<String> SUPERSEDED =
       Set.of("erasure-leaves-mentions", "erasure-mentions-unknown");
 
-  /** The members in which a node before 1.2.0 reports what later nodes word as warnings. */
-  private static final List<String> REPORTS =
-      List.of(
-          "skippedStreams",
-          "skippedPatterns",
-          "copiesUnknown",
-          "correctionsUnknown",
-          "incompleteViews",
-          "unbilled",
-          "uncredited",
-          "staysInTotals",
-          "remaining",
-          "otherCases",
-          "numberReadAs");
-
   private ErasureImpact() {}
 
   /** How often the key is still held in places that allow erasure. */
@@ -66,9 +51,7 @@ final class ErasureImpact {
     earlier.objects("remaining").stream()
         .filter(place -> place.flag("summaries") && !remaining.contains(place.json()))
         .forEach(place -> remaining.add(place.json()));
-    if (earlier.has("warnings") && later.has("warnings")) {
-      sumWarnings(earlier, later);
-    }
+    sumWarnings(earlier, later);
     return addEntries(earlier, later);
   }
 
@@ -123,11 +106,8 @@ final class ErasureImpact {
    * decimals.
    */
   static List<String> warnings(Fields result, @Nullable String key) {
-    Stream<String> given =
-        result.has("warnings")
-            ? withCode(result, code -> !code.equals("erasure-other-decimals")).stream()
-            : unexplained(result, REPORTS).stream();
-    return Stream.concat(given, otherDecimals(result, key)).toList();
+    List<String> given = withCode(result, code -> !code.equals("erasure-other-decimals"));
+    return Stream.concat(given.stream(), otherDecimals(result, key)).toList();
   }
 
   private static Stream<String> otherDecimals(Fields result, @Nullable String key) {
@@ -145,9 +125,6 @@ final class ErasureImpact {
 
   /** The warnings about figures that the erasure leaves too high. */
   static List<String> ofFigures(Fields result) {
-    if (!result.has("warnings")) {
-      return unexplained(result, List.of("uncredited", "staysInTotals"));
-    }
     return withCode(result, TOO_HIGH::contains);
   }
 
@@ -157,24 +134,5 @@ final class ErasureImpact {
         .filter(i -> wanted.test(codes.get(i)))
         .mapToObj(result.texts("warnings")::get)
         .toList();
-  }
-
-  /** A node before 1.2.0 gives only the members, which must not go unseen. */
-  private static List<String> unexplained(Fields result, List<String> members) {
-    return members.stream()
-        .filter(member -> result.has(member) && !new JsonArray().equals(result.json().get(member)))
-        .map(member -> "the node reports %s: %s".formatted(member, result.json().get(member)))
-        .toList();
-  }
-
-  /**
-   * Whether a node before 1.2.0 could not search everything. Such a node does not finish the search
-   * in the background.
-   */
-  static boolean isIncompleteAtOlderNode(Fields result, boolean mentions) {
-    return !result.has("warnings")
-        && (result.flag("copiesUnknown")
-            || result.flag("correctionsUnknown")
-            || (mentions && !result.texts("incompleteViews").isEmpty()));
   }
 }

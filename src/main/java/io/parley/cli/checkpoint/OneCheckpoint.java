@@ -79,9 +79,8 @@ abstract class OneCheckpoint extends NodeCommand {
       String path = path() + "/verification";
       Duration work = Duration.ofMinutes(10);
       Fields report = api().retrying(() -> api().send(api().post(path), work)).body();
-      // An older node calls a checkpoint without states valid.
       if (report.number("chunks") == 0 && api().get(path()).object("nodes").json().isEmpty()) {
-        print(report.with("valid", false), "The checkpoint " + id + " has no states to verify");
+        print(report, "The checkpoint " + id + " has no states to verify");
         return Exit.FAILED;
       }
       String verdict = report.flag("valid") ? "match" : "do not match";

@@ -2,12 +2,10 @@ package io.parley.cli.correct;
 
 import com.google.gson.JsonObject;
 import io.parley.cli.remote.Api;
-import io.parley.cli.remote.ApiException;
 import io.parley.cli.remote.DefinitionFile;
 import io.parley.cli.remote.EntryName;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.remote.NodeCommand;
-import io.parley.cli.remote.VoidOp;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
 import io.parley.cli.support.Terminal;
@@ -18,7 +16,6 @@ import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -104,23 +101,15 @@ public final class CorrectCommand extends NodeCommand {
 
   @Override
   protected Exit run() {
-    try {
-      if (list) {
-        checkListing();
-        new CorrectionList(api(), terminal(), wantsJson())
-            .print(path(), key, Objects.requireNonNullElse(lines, Integer.MAX_VALUE));
-      } else {
-        checkCorrection();
-        correct();
-      }
-      return Exit.OK;
-    } catch (ApiException e) {
-      if (e.is("no-such-path")) {
-        throw new CommandException(
-            Exit.REFUSED, "this node's release has no corrections; upgrade it", e);
-      }
-      throw e;
+    if (list) {
+      checkListing();
+      new CorrectionList(api(), terminal(), wantsJson())
+          .print(path(), key, Objects.requireNonNullElse(lines, Integer.MAX_VALUE));
+    } else {
+      checkCorrection();
+      correct();
     }
+    return Exit.OK;
   }
 
   private void checkListing() {
@@ -173,15 +162,11 @@ public final class CorrectCommand extends NodeCommand {
     if (key != null) {
       request.addProperty("key", key);
     }
-    Fields result = dryRun ? trial(request) : send(request, body -> api().postOnce(path(), body));
-    // An older node gives only the rejections, and only in a dry run.
-    (result.has("warning") ? List.of(result.text("warning")) : result.texts("rejections"))
-        .forEach(terminal()::warn);
+    Fields result = dryRun ? trial(request) : api().postOnce(path(), new Fields(request));
+    if (result.has("warning")) {
+      terminal().warn(result.text("warning"));
+    }
     print(result, describe(result));
-  }
-
-  private static Fields send(JsonObject request, UnaryOperator<Fields> post) {
-    return VoidOp.send(request.toString(), body -> post.apply(Fields.parse(body).orElseThrow()));
   }
 
   /** Names the event and the reason. */
@@ -230,7 +215,7 @@ public final class CorrectCommand extends NodeCommand {
 
   /** Sends a request as a dry run, and fails if the real request would. */
   private Fields trial(JsonObject request) {
-    Fields result = send(request, body -> api().change("POST", path() + "?dryRun=true", body));
+    Fields result = api().change("POST", path() + "?dryRun=true", new Fields(request));
     return switch (result.text("outcome")) {
       case "unknown" ->
           throw new CommandException(

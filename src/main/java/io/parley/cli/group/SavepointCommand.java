@@ -107,7 +107,7 @@ abstract class SavepointCommand extends OneGroup {
       try {
         verify(file);
         // This call makes a wrong login fail before the upload. It also lets the upload be retried,
-        // because Api retries a failed connection only after one call has succeeded.
+        // because Api retries a failed connection only after the node has answered once.
         api().find(path());
         group = api().retrying(() -> upload(key));
       } catch (InvalidInputException e) {

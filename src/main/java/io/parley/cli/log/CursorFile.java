@@ -13,8 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The file in which {@code parley tail} saves its cursor, and the {@link Selection} for which that
- * is valid. The selection is in a second file, because scripts and older commands expect only the
- * cursor in the first.
+ * is valid. The selection is in a second file, because scripts expect only the cursor in the first.
  */
 final class CursorFile {
   static final String BEGINNING = CursorText.encode(VersionVector.EMPTY);

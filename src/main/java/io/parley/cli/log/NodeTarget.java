@@ -5,7 +5,6 @@ import io.parley.app.site.proto.Failure;
 import io.parley.cli.remote.Api;
 import io.parley.cli.remote.ApiException;
 import io.parley.cli.remote.Fields;
-import io.parley.cli.remote.VoidOp;
 import io.parley.cli.site.LinkCommand;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
@@ -120,21 +119,14 @@ final class NodeTarget implements Target {
     String path = "/streams/" + stream + "/corrections";
     return dryRun
         ? json(
-            call(() ->
-                    VoidOp.send(
-                        lines,
-                        body -> api.send(api.request("POST", path + "?dryRun=true", LINES, body))))
-                .body())
-        : call(() -> VoidOp.send(lines, body -> send(path, LINES, body)));
+            call(() -> api.send(api.request("POST", path + "?dryRun=true", LINES, lines))).body())
+        : post(path, LINES, lines);
   }
 
   private JsonObject post(String path, String mediaType, String body) {
-    return call(() -> send(path, mediaType, body));
-  }
-
-  private JsonObject send(String path, String mediaType, String body) {
     HttpRequest.Builder request = api.request("POST", path, mediaType, body);
-    Api.Reply reply = api.send(nodes == null ? request : request.header("Parley-Nodes", nodes));
+    Api.Reply reply =
+        call(() -> api.send(nodes == null ? request : request.header("Parley-Nodes", nodes)));
     unconfirmed |= reply.status() == 202;
     return json(reply.body());
   }
@@ -145,7 +137,7 @@ final class NodeTarget implements Target {
       return api.get("/streams/" + stream + "/corrections?limit=1").objects("items").isEmpty()
           && api.get("/log/erasures?limit=1").objects("items").isEmpty();
     } catch (ApiException e) {
-      // The user may lack the right to see them, and the node may be too old.
+      // The user may lack the right to see them.
       return false;
     }
   }

@@ -55,7 +55,7 @@ public final class Api {
    */
   private volatile long lastActive;
 
-  /** Whether any call has succeeded, which shows that the URL is right. */
+  /** Whether a node has answered any call, which shows that the URL is right. */
   private volatile boolean reached;
 
   /** A successful response. The body is empty for 204, and for a 202 in its place. */
@@ -188,7 +188,7 @@ public final class Api {
       try {
         return calls.get();
       } catch (ApiException e) {
-        // If no call has succeeded, a wrong URL is likelier than a restart.
+        // If no node has answered yet, a wrong URL is likelier than a restart.
         if (!e.temporary || (!reached && (e.status == 0 || e.status == 404))) {
           throw e;
         }
@@ -294,8 +294,11 @@ public final class Api {
     try {
       HttpResponse<Void> response = await(result.applyToEither(call, same -> same));
       if (response.statusCode() / 100 != 2) {
-        throw new ApiException(
-            response, Fields.parse(problem.toString(UTF_8)).orElseGet(Fields::of));
+        Fields refusal = Fields.parse(problem.toString(UTF_8)).orElseGet(Fields::of);
+        if (refusal.has("type")) {
+          reached = true;
+        }
+        throw new ApiException(response, refusal);
       }
       return response;
     } finally {

@@ -85,10 +85,6 @@ public final class ApiException extends CommandException {
       hint = " (the node's release may be too old for this command)";
     } else if (problem.text("detail").contains("disk is full")) {
       hint = " (free some space there, and repeat the command)";
-    } else if (problem
-        .text("detail")
-        .matches("(query parameter \\S+|field \"?(atLeast|requireOp)\"?): unknown.*")) {
-      hint = " (the node's release is too old for one of these options)";
     }
     return (problem.has("detail")
             ? problem.text("detail")

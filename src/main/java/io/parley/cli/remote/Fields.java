@@ -17,10 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A JSON object of the API. An absent field reads as empty, zero or false, since older nodes lack
- * some.
- */
+/** A JSON object of the API. An absent field reads as empty, zero or false. */
 public record Fields(JsonObject json) {
   /**
    * Matches a whole string (group 1), or 20 or more digits (group 2 has the first two). Replacing a

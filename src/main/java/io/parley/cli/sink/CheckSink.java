@@ -52,12 +52,7 @@ final class CheckSink extends OneSink {
   private Fields repair() {
     String query =
         "?repair=true&deleteLost=%s&acceptExpired=%s".formatted(deleteLost, acceptExpired);
-    Fields report = api().send(api().post(path() + "/check" + query), LONGEST).body();
-    if (!report.has("unverified")) {
-      throw new CommandException(
-          Exit.REFUSED, "This node cannot repair a table. Upgrade it, or ask another node");
-    }
-    return report;
+    return api().send(api().post(path() + "/check" + query), LONGEST).body();
   }
 
   private String verdict(Fields report) {

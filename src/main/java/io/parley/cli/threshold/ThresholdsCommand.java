@@ -1,10 +1,8 @@
 package io.parley.cli.threshold;
 
 import io.parley.cli.remote.Api;
-import io.parley.cli.remote.ApiException;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.remote.NodeCommand;
-import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
 import io.parley.cli.support.Table;
 import io.parley.replica.internal.StatementStreams;
@@ -37,16 +35,8 @@ public final class ThresholdsCommand {
 
     @Override
     protected final Exit run() {
-      try {
-        execute();
-        return Exit.OK;
-      } catch (ApiException e) {
-        if (e.is("no-such-path")) {
-          throw new CommandException(
-              Exit.REFUSED, "this node's release has no thresholds; upgrade it", e);
-        }
-        throw e;
-      }
+      execute();
+      return Exit.OK;
     }
   }
 

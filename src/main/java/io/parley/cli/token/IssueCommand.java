@@ -48,7 +48,7 @@ abstract class IssueCommand extends NodeCommand {
         Fields saved = file.get().save(part -> save(noted(request.get()), field, part));
         print(saved, summary(saved));
       }
-      showWarnings(Objects.requireNonNull(response), field.equals("url"));
+      showWarnings(Objects.requireNonNull(response));
       return Exit.OK;
     } catch (CommandException e) {
       throw response == null
@@ -62,19 +62,13 @@ abstract class IssueCommand extends NodeCommand {
 
   /**
    * Prints the node's warnings. A {@code link-shows-} code only describes what a link reveals, so
-   * it is printed as a note. Every link reveals something, so a link without any code comes from an
-   * older node.
+   * it is printed as a note.
    */
-  private void showWarnings(Fields issued, boolean isLink) {
+  private void showWarnings(Fields issued) {
     List<String> codes = issued.texts("warningCodes");
     for (int i = 0; i < codes.size(); i++) {
       String kind = codes.get(i).startsWith("link-shows-") ? "note: " : "warning: ";
       terminal().error(kind + issued.texts("warnings").get(i));
-    }
-    if (isLink && codes.isEmpty()) {
-      terminal()
-          .warn(
-              "this node's release does not check links. Open this one to see what it shows; with --shows everything, the default, that includes whole payloads and formulas");
     }
   }
 

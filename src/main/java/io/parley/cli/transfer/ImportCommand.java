@@ -83,8 +83,6 @@ public final class ImportCommand extends TransferCommand {
               api()
                   .request("/replica/import?foreign=" + foreign)
                   .header("Content-Type", "application/octet-stream")
-                  // The body is sent in chunks and without a length, because on nodes up to 1.0.0
-                  // WildFly's max-post-size refuses a large announced length.
                   .POST(BodyPublishers.ofInputStream(() -> counted)))
           .body();
     } catch (IOException e) {

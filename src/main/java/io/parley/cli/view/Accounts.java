@@ -26,7 +26,7 @@ final class Accounts {
 
   private Accounts() {}
 
-  /** A period's account. A node of an earlier release sends none, but has three of its counts. */
+  /** A period's account. A customer's link gets none, but three of its counts. */
   static Fields ofPeriod(Fields period) {
     return period.has("account")
         ? period.object("account")
@@ -36,7 +36,7 @@ final class Accounts {
             "rejected", period.number("rejected"));
   }
 
-  /** A statement's account, or what a node of an earlier release tells of it. */
+  /** A statement's account, or the part of it that a customer's link can tell. */
   static Fields ofStatement(Fields statement) {
     return statement.has("account")
         ? statement.object("account")

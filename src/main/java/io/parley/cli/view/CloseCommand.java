@@ -87,8 +87,8 @@ public final class CloseCommand extends OnePeriod {
                       StatementTables.title(supplement),
                       StatementTables.values(supplement.object("values"), Fields.of())));
     }
-    List<String> shown = StatementTables.warnings(known);
-    StatementTables.warnings(statement).stream()
+    List<String> shown = known.texts("warnings");
+    statement.texts("warnings").stream()
         .filter(one -> !shown.contains(one))
         .forEach(terminal()::warn);
   }
@@ -115,7 +115,7 @@ public final class CloseCommand extends OnePeriod {
               "note: the next statement credits %s that a correction has voided or replaced"
                   .formatted(Units.entries(status.number("credits"))));
     }
-    StatementTables.warnings(status).forEach(terminal()::warn);
+    status.texts("warnings").forEach(terminal()::warn);
   }
 
   private Closed close() {

@@ -32,11 +32,6 @@ final class FormulaCommand extends OneView {
   boolean delete;
 
   @Override
-  String feature() {
-    return "stored formulas";
-  }
-
-  @Override
   void execute() {
     String[] parts = assignment.split("=", 2);
     if (delete == (parts.length == 2)) {

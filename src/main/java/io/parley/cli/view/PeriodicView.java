@@ -15,11 +15,6 @@ abstract class PeriodicView extends OneView {
 
   private @Nullable Filling filling;
 
-  @Override
-  final String feature() {
-    return "statements";
-  }
-
   final Filling filling() {
     if (filling == null) {
       filling = new Filling(api(), terminal(), path(), limit);

@@ -227,8 +227,7 @@ abstract class QueryCommand extends OneView {
 
   /**
    * Tells the user what the result leaves out. A page of totals counts that for its own selection.
-   * For a search, and with a node of an earlier release, only the counts of the whole view are
-   * known.
+   * For a search, only the counts of the whole view are known.
    */
   private void noteOmissions(Fields page, Fields view) {
     Fields omitted = page.object("omitted");

@@ -92,9 +92,7 @@ public final class StatementCommand extends OnePeriod {
   @Option(names = "--entries", description = "Add the key's entries to that file.")
   boolean entries;
 
-  @Option(
-      names = "--corrections",
-      description = "With --entries: show who signed each credit. Verifiers of 1.0.0 refuse that.")
+  @Option(names = "--corrections", description = "With --entries: show who signed each credit.")
   boolean corrections;
 
   @Option(
@@ -222,7 +220,13 @@ public final class StatementCommand extends OnePeriod {
             if (!first) {
               terminal().print("");
             }
-            terminal().print(StatementTables.title(statement) + "; " + identity(statement));
+            terminal()
+                .print(
+                    "%s; id %s, opened %s"
+                        .formatted(
+                            StatementTables.title(statement),
+                            statement.text("id"),
+                            statement.text("opened")));
             printContent(statement);
           });
       boolean lacksKey = key != null && statement.objects("items").isEmpty();
@@ -236,7 +240,7 @@ public final class StatementCommand extends OnePeriod {
    * is replaced by one with the count of all pages.
    */
   private void warn(Fields statement, long erasedLines) {
-    List<String> warnings = new ArrayList<>(StatementTables.warnings(statement));
+    List<String> warnings = new ArrayList<>(statement.texts("warnings"));
     int ofOnePage = statement.texts("warningCodes").indexOf("statement-lines-gone");
     if (ofOnePage >= 0) {
       warnings.remove(ofOnePage);
@@ -279,13 +283,6 @@ public final class StatementCommand extends OnePeriod {
       terminal().error("note: statement %s has this account:".formatted(statement.text("number")));
       recorded.report(terminal());
     }
-  }
-
-  /** Nodes of earlier releases do not send the time. */
-  private static String identity(Fields statement) {
-    return "id "
-        + statement.text("id")
-        + (statement.has("opened") ? ", opened " + statement.text("opened") : "");
   }
 
   private void printUnbilled() {

@@ -114,27 +114,6 @@ final class StatementTables {
   }
 
   /**
-   * The node's warnings about a period or a statement. A node of 1.1.0 or earlier gives none about
-   * the account and the flags, and its silence must not pass for a complete bill.
-   */
-  static List<String> warnings(Fields about) {
-    List<String> warnings = new ArrayList<>(about.texts("warnings"));
-    boolean doubtful =
-        about.flag("partial")
-            || about.number("rejected") > 0
-            || about.text("status").equals("provisional")
-            || (about.has("status") && !about.texts("missing").isEmpty())
-            || Stream.of("conflicts", "erased", "lost")
-                .anyMatch(count -> about.object("account").number(count) > 0);
-    if (doubtful && !about.has("warningCodes")) {
-      warnings.add(
-          "the figures of %s may lack entries or not be final, and this node's release does not say why. See --json, or ask an upgraded node"
-              .formatted(about.text("period")));
-    }
-    return warnings;
-  }
-
-  /**
    * Returns the totals over all keys as one line of text, with their units. A {@code latest} value
    * is left out, because it is one entry's value and no total.
    */

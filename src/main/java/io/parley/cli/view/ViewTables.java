@@ -42,7 +42,7 @@ final class ViewTables {
     facts.row("defined", Units.time(view.text("defined")));
     facts.row("state", state(view));
     if (view.number("rules") == 1) {
-      facts.row("rules", "1 (it reads payloads as earlier releases did)");
+      facts.row("rules", "1 (it does not understand JSON in strings, * in paths, or NULL)");
     }
     if (view.has("problem")) {
       facts.row("problem", view.text("problem"));

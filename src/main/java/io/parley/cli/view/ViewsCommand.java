@@ -1,6 +1,5 @@
 package io.parley.cli.view;
 
-import io.parley.cli.remote.ApiException;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.support.Json;
 import java.util.List;
@@ -89,7 +88,7 @@ public final class ViewsCommand extends ViewList {
 
     @Override
     void execute() {
-      Fields preview = preview();
+      Fields preview = api().get(path() + "/deletion");
       if (dryRun) {
         print(preview, "Dry run: nothing was deleted");
       } else {
@@ -97,23 +96,6 @@ public final class ViewsCommand extends ViewList {
         print(preview, "Deleted the view " + name);
       }
       preview.texts("warnings").forEach(terminal()::warn);
-      if (!preview.has("warnings")) {
-        terminal()
-            .warn(
-                "this node's release gives no warnings. Any thresholds of the view are deleted too, and retention no longer waits for its unbilled entries");
-      }
-    }
-
-    private Fields preview() {
-      try {
-        return api().get(path() + "/deletion");
-      } catch (ApiException e) {
-        // An older node lacks this path. The deletion itself reports an unknown view.
-        if (e.status == 404 && !dryRun) {
-          return Fields.of("name", name);
-        }
-        throw e;
-      }
     }
   }
 }
