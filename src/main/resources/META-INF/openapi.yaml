@@ -568,7 +568,7 @@ paths:
           default: false
       - name: pages
         in: query
-        description: '`true` sends the items in events named `page`, which mark the points between atomic batches, and no `synced`. Nodes before 1.2.0 refuse it'
+        description: '`true` sends the items in events named `page`, which mark the points between atomic batches, and no `synced`'
         schema:
           type: boolean
           default: false
@@ -608,7 +608,7 @@ paths:
       responses:
         '200':
           description: 'For each counter `{"counter":"visits","value":"7"}`. For each maximum `{"maximum":"peak","value":"9"}`. For each register its name as `register`, `stamp`, `origin`, `timestamp`,
-            `mediaType` and the value as `json`, `text` or `base64`; or `"deleted":true`, with `"expired":true` after its `expires`. An old deletion has an empty `stamp`, and no `origin` or `timestamp`.
+            `mediaType` and the value as `json`, `text` or `base64`; or `"deleted":true`, with `"expired":true` after its `expires`. A purged deletion has an empty `stamp`, and no `origin` or `timestamp`.
             For each member of a set and each entry of a map an `Element`; or `set` and `member`, or `map` and `key`, with `"deleted":true` and perhaps `"expired":true`.
             A reset counter has `"deleted":true` and the value 0; a reset maximum has it without a value. The event `synced` ends the current values. The event `reset` says to discard
             all values, because this node lacks a write that the client may have seen, or the client may have missed a deletion. Not every event has an id. A comment about every 15 s
@@ -954,7 +954,7 @@ paths:
       operationId: eraseEntry
       tags: [retention]
       summary: Erase an entry's payload and attributes on all nodes
-      description: Needs `parley-admin`, and is audited. It also erases the entry's equal copies, which have its identity, stream and content, and all versions of a corrected event. The header stays, so the entry remains provable. Erasing twice is harmless. While a registered peer is too old for this, the response is 503.
+      description: Needs `parley-admin`, and is audited. It also erases the entry's equal copies, which have its identity, stream and content, and all versions of a corrected event. The header stays, so the entry remains provable. Erasing twice is harmless.
       parameters:
       - $ref: '#/components/parameters/origin'
       - {name: sequence, in: path, required: true, schema: {type: integer, format: int64, minimum: 0}}
@@ -1000,7 +1000,7 @@ paths:
       operationId: eraseKey
       tags: [retention]
       summary: Erase all earlier entries with a key on all nodes
-      description: Needs `parley-admin`, and is audited without the key. It also erases earlier entries that arrive later, such as those of a disconnected site. While a registered peer is too old for this, the response is 503.
+      description: Needs `parley-admin`, and is audited without the key. It also erases earlier entries that arrive later, such as those of a disconnected site.
       parameters:
       - {name: dryRun, in: query, description: 'Erase nothing, and only report the effect on views and statements', schema: {type: boolean, default: false}}
       - {name: keepCredits, in: query, description: 'Erase nothing and respond with 409 if a period would lose a credit, or if a view cannot tell', schema: {type: boolean, default: false}}
@@ -1401,7 +1401,7 @@ paths:
       operationId: removeStream
       tags: [streams]
       summary: Remove a stream that has no entries left, and its policy
-      description: Needs `parley-admin`, and is audited. The stream then counts towards no limit, and the next entry creates it again. The response is 409 if it has entries, forbids erasure, would inherit lower limits or is `default`, and 503 while a registered peer is too old for this. For a pattern, it deletes the pattern's limits, and the body is a PatternPolicy.
+      description: Needs `parley-admin`, and is audited. The stream then counts towards no limit, and the next entry creates it again. The response is 409 if it has entries, forbids erasure, would inherit lower limits or is `default`. For a pattern, it deletes the pattern's limits, and the body is a PatternPolicy.
       parameters:
       - $ref: '#/components/parameters/streamOrPattern'
       - {name: confirm, in: query, description: 'For a pattern: accepts that another pattern then drops entries at once', schema: {type: boolean}}
@@ -1442,7 +1442,7 @@ paths:
       operationId: changeStream
       tags: [retention]
       summary: Change a stream's retention, or forbid erasure
-      description: Needs `parley-admin`, and is audited. The stream need not have entries yet. While a registered peer is too old for this, the response is 503. For a pattern, it sets the policy of all matching streams, also future ones, and the body is a PatternPolicy.
+      description: Needs `parley-admin`, and is audited. The stream need not have entries yet. For a pattern, it sets the policy of all matching streams, also future ones, and the body is a PatternPolicy.
       parameters:
       - $ref: '#/components/parameters/streamOrPattern'
       - {name: confirm, in: query, description: Accepts that the change drops entries at once, schema: {type: boolean}}
@@ -1489,7 +1489,7 @@ paths:
       tags:
       - streams
       summary: Append one entry to a stream, or one for each line
-      description: The first append creates the stream. While a registered peer is too old for streams, the response is 503. `ce-` headers and CloudEvents media types are refused.
+      description: The first append creates the stream. `ce-` headers and CloudEvents media types are refused.
       parameters:
       - $ref: '#/components/parameters/streamName'
       - $ref: '#/components/parameters/idempotencyKey'
@@ -2034,7 +2034,7 @@ paths:
       operationId: putGroup
       tags: [groups]
       summary: Create a group, or change its settings
-      description: Absent fields keep their value or take the default. `streams` and `partitions` cannot change (409). While a registered peer is too old for groups, the response is 503.
+      description: Absent fields keep their value or take the default. `streams` and `partitions` cannot change (409).
       parameters:
       - $ref: '#/components/parameters/group'
       - $ref: '#/components/parameters/nodes'
@@ -2969,7 +2969,7 @@ paths:
       operationId: resetCounter
       tags: [counters]
       summary: Reset and delete a counter
-      description: Removes the changes that this node has seen; concurrent ones survive. A later change starts from 0. While a registered peer is too old for this, the response is 503.
+      description: Removes the changes that this node has seen; concurrent ones survive. A later change starts from 0.
       parameters:
       - {name: name, in: path, required: true, description: Percent-encoded UTF-8, schema: {type: string, minLength: 1, maxLength: 200}}
       - $ref: '#/components/parameters/idempotencyKey'
@@ -3168,7 +3168,7 @@ paths:
       operationId: putCounterExpiry
       tags: [counters]
       summary: Let the idle counters under a prefix expire
-      description: Needs `parley-admin`, and is audited. A change that is concurrent with an expiry survives it. While a registered peer is too old for this, the response is 503.
+      description: Needs `parley-admin`, and is audited. A change that is concurrent with an expiry survives it.
       parameters:
       - {name: prefix, in: path, required: true, description: "The prefix of the counters' names, percent-encoded", schema: {type: string, minLength: 1, maxLength: 200}}
       - $ref: '#/components/parameters/nodes'
@@ -3544,7 +3544,7 @@ paths:
       operationId: resetMaximum
       tags: [maxima]
       summary: Reset and delete a maximum
-      description: Removes the values that this node has seen; concurrent ones survive. While a registered peer is too old for this, the response is 503.
+      description: Removes the values that this node has seen; concurrent ones survive.
       parameters:
       - {name: name, in: path, required: true, description: Percent-encoded UTF-8, schema: {type: string, minLength: 1, maxLength: 200}}
       - $ref: '#/components/parameters/idempotencyKey'
@@ -4001,7 +4001,7 @@ paths:
       operationId: addSetMember
       tags: [sets]
       summary: Add a member
-      description: The add survives a removal that has not seen it. While a registered peer is too old for this, the response is 503.
+      description: The add survives a removal that has not seen it.
       parameters:
       - $ref: '#/components/parameters/collection'
       - $ref: '#/components/parameters/setMember'
@@ -4197,7 +4197,7 @@ paths:
       operationId: putMapEntry
       tags: [maps]
       summary: Write a value
-      description: Replaces the values that this node has, or those in `Parley-Replaces`. Any other value stays as a rival. While a registered peer is too old for this, the response is 503.
+      description: Replaces the values that this node has, or those in `Parley-Replaces`. Any other value stays as a rival.
       parameters:
       - $ref: '#/components/parameters/collection'
       - $ref: '#/components/parameters/mapKey'
@@ -4356,7 +4356,7 @@ paths:
       tags:
       - checkpoints
       summary: Open a checkpoint
-      description: The other nodes learn of it by gossip. Nobody coordinates it; each node may die at any moment. Equal openings of one id count as one. In a series, a writer may open it whose `writeNames` cover the series, and it gets 503 while a node of protocol 18 or lower is registered. Without a series, it needs `parley-admin`. An id that exists in another series gets 409. A series can have 300 checkpoints, collecting or kept, and callers can have 1,000 without a series. Further ones are refused until some are ended or removed (507, `limit-reached`).
+      description: The other nodes learn of it by gossip. Nobody coordinates it; each node may die at any moment. Equal openings of one id count as one. In a series, a writer may open it whose `writeNames` cover the series. Without a series, it needs `parley-admin`. An id that exists in another series gets 409. A series can have 300 checkpoints, collecting or kept, and callers can have 1,000 without a series. Further ones are refused until some are ended or removed (507, `limit-reached`).
       parameters:
       - $ref: '#/components/parameters/idempotencyKey'
       - $ref: '#/components/parameters/nodes'
@@ -5983,7 +5983,7 @@ paths:
       tags:
       - users
       summary: Create a user, or change one
-      description: A new user needs both fields. An existing user keeps the fields that you omit. With `scope=cluster`, the node may refuse the write while a peer runs an older release.
+      description: A new user needs both fields. An existing user keeps the fields that you omit.
       parameters:
       - name: name
         in: path
@@ -6881,7 +6881,7 @@ paths:
       operationId: putView
       tags: [views]
       summary: Define a view, or try a definition
-      description: Needs `parley-admin`, and is audited. A changed view is built again. Once it has statements, only its grace can change. While a registered peer is too old for views, the response is 503.
+      description: Needs `parley-admin`, and is audited. A changed view is built again. Once it has statements, only its grace can change.
       parameters:
       - $ref: '#/components/parameters/view'
       - {name: dryRun, in: query, description: 'Stores nothing, and responds with what the definition makes of the latest entries', schema: {type: boolean}}
@@ -7162,7 +7162,7 @@ paths:
       operationId: putThreshold
       tags: [views]
       summary: Set a threshold
-      description: Needs `parley-admin`, and is audited. When a key's total for a period reaches it, the stream `_thresholds.VIEW` gets one notice. No append is refused. While a registered peer is too old, the response is 503.
+      description: Needs `parley-admin`, and is audited. When a key's total for a period reaches it, the stream `_thresholds.VIEW` gets one notice. No append is refused.
       parameters:
       - $ref: '#/components/parameters/view'
       - {name: threshold, in: path, required: true, description: The threshold's name, schema: {type: string, example: allowance}}
@@ -7245,7 +7245,7 @@ paths:
       operationId: putFormula
       tags: [views]
       summary: Store a formula over totals
-      description: Needs `parley-admin`, and is audited. The view's status lists it, and a query gets it by naming it in `values`. While a registered peer is too old, the response is 503.
+      description: Needs `parley-admin`, and is audited. The view's status lists it, and a query gets it by naming it in `values`.
       parameters:
       - $ref: '#/components/parameters/view'
       - {name: formula, in: path, required: true, description: The formula's name, schema: {type: string, example: rate}}
@@ -7554,7 +7554,7 @@ paths:
       - $ref: '#/components/parameters/period'
       - $ref: '#/components/parameters/statementNumber'
       - {name: key, in: query, required: true, schema: {type: string}}
-      - {name: corrections, in: query, description: 'With `entries`, adds `correctionReceipts` to a file with credits. Verifiers of 1.0.0 refuse that member', schema: {type: boolean}}
+      - {name: corrections, in: query, description: 'With `entries`, adds `correctionReceipts` to a file with credits', schema: {type: boolean}}
       - {name: totalsOnly, in: query, description: 'Gives a totals file, and excludes `entries`. A link that does not show everything always gets one', schema: {type: boolean}}
       - {name: entries, in: query, description: Adds the receipts of the key's entries that still exist. The response is then compressed if Accept-Encoding allows gzip, schema: {type: boolean}}
       - {name: witnesses, in: query, description: The minimum number of witnesses, schema: {type: integer, minimum: 0}}
@@ -8799,7 +8799,7 @@ components:
           description: The origin under which this node writes
         release:
           type: string
-          description: The version of Parley that this node runs. Absent before 1.0.0
+          description: The version of Parley that this node runs
         platform: {type: string, description: Only for administrators}
         settings: {type: object, additionalProperties: {type: string}, description: Only for administrators. Those that differ from their defaults. A text shows as `set`}
         address:
@@ -8819,7 +8819,7 @@ components:
                 description: Where clients reach that node, if it advertises an address
         features:
           type: array
-          description: 'What older nodes lack. `keys`: Idempotency-Key on every data write; `target`: Parley-Target; `watch-markers`: `synced` and `reset`; `streams`: streams, keys and identities; `groups`: consumer groups; `receipts`: signed heads, tiles and receipts; `retention`: retention, erasure, resets and expiry; `archive`: archive policies; `views`: views, and policies by pattern; `statements`: periods and their statements; `sinks`: delivery to webhooks and tables; `sites`: sites and their links; `reads`: POST /reads; `collections`: sets and maps; `series`: series of checkpoints'
+          description: 'What the node offers, which is always all of these. `keys`: Idempotency-Key on every data write; `target`: Parley-Target; `watch-markers`: `synced` and `reset`; `streams`: streams, keys and identities; `groups`: consumer groups; `receipts`: signed heads, tiles and receipts; `retention`: retention, erasure, resets and expiry; `archive`: archive policies; `views`: views, and policies by pattern; `statements`: periods and their statements; `sinks`: delivery to webhooks and tables; `sites`: sites and their links; `reads`: POST /reads; `collections`: sets and maps; `series`: series of checkpoints'
           items:
             type: string
         ready:
@@ -9608,7 +9608,7 @@ components:
         op:
           type: string
           enum: [replace, void]
-          description: What the request means. It gets 400 if `replace` has no payload, or `void` has one. A stream with `requireOp` needs it if the payload is absent or empty. A node of 1.0.0 refuses this field
+          description: What the request means. It gets 400 if `replace` has no payload, or `void` has one. A stream with `requireOp` needs it if the payload is absent or empty
         id: {$ref: '#/components/schemas/EntryText'}
         source: {$ref: '#/components/schemas/EntryText'}
         sourceSequence: {type: integer, format: int64, minimum: 1}
@@ -12104,7 +12104,7 @@ components:
         omissions: {type: array, items: {$ref: '#/components/schemas/LinkOmission'}, description: 'At most 200 ranges, from the entries in the database of the site. Absent if there are none'}
         hqCorrections:
           type: object
-          description: The voids and replacements that headquarters has made of this site's entries. Absent if that is unknown, as with a headquarters of 1.1.0 or earlier
+          description: The voids and replacements that headquarters has made of this site's entries. Absent if that is unknown
           required: [count, since]
           properties:
             count: {type: integer, format: int64}

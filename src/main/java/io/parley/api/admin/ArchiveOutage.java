@@ -14,10 +14,7 @@ import org.jspecify.annotations.NullMarked;
 final class ArchiveOutage {
   private ArchiveOutage() {}
 
-  /**
-   * Adds the outage as a hold, which is a reason why an erasure waits. A warning would not do,
-   * because the command line of earlier releases shows only the holds.
-   */
+  /** Adds the outage as a hold, which is a reason why an erasure waits. */
   static ErasureStatus addTo(ErasureStatus status, String node, ArchiveView view, Rights rights) {
     String problem = view.problem();
     if (status.unfinished() == 0 || !view.state().isFailure() || problem == null) {

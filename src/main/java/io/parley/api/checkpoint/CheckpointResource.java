@@ -102,10 +102,7 @@ public class CheckpointResource {
         json -> opened(json.build(), base));
   }
 
-  /**
-   * Identifies the request under an idempotency key. Without a series, the list must stay as
-   * earlier releases have stored it, so that a retry survives an upgrade.
-   */
+  /** Identifies the request under an idempotency key. Its hash is stored, so its form must stay. */
   private static List<String> fingerprint(
       CheckpointService.OpeningRequest opening, boolean visible) {
     List<String> parts =

@@ -92,7 +92,7 @@ public final class CounterType implements DataType<PnCounter> {
                 Json.bytes(Json.object().add(singular(), name).add("value", value.toString())));
   }
 
-  /** Adds the value 0, because older clients ignore {@code deleted} and read only the value. */
+  /** A counter that was reset has the value 0. */
   @Override
   public JsonObjectBuilder deletedEvent(String name) {
     return DataType.super.deletedEvent(name).add("value", "0");
@@ -153,10 +153,7 @@ public final class CounterType implements DataType<PnCounter> {
         });
   }
 
-  /**
-   * Identifies the request under an idempotency key. Without a floor the list is the same as in
-   * earlier releases, so a retry survives an upgrade.
-   */
+  /** Identifies the request under an idempotency key. Its hash is stored, so its form must stay. */
   private static List<?> request(String op, String name, long amount, Optional<Long> floor) {
     return floor.isEmpty() ? List.of(op, name, amount) : List.of(op, name, amount, floor.get());
   }

@@ -131,10 +131,7 @@ public final class RegisterType implements DataType<RegisterCell> {
         .map(cell -> withPayload(stamped(singular(), name, cell.stamp(), cell.expires()), cell));
   }
 
-  /**
-   * Adds an empty stamp, because older clients require the field. They report this deletion only if
-   * they have seen another stamp for the name.
-   */
+  /** Every event of a register has a stamp. That of a purged deletion is empty. */
   @Override
   public JsonObjectBuilder deletedEvent(String name) {
     return DataType.super.deletedEvent(name).add("stamp", "");

@@ -8,7 +8,6 @@ import io.parley.api.stream.WatchFilter;
 import io.parley.api.stream.WatchFormat;
 import io.parley.api.stream.Watchable;
 import io.parley.api.text.Json;
-import io.parley.crdt.VersionVector;
 import io.parley.node.DataServices;
 import io.parley.persistence.query.NamedCellReader;
 import io.parley.persistence.query.NamedPage;
@@ -85,8 +84,8 @@ public record WatchQuery(List<Selection> selections, WatchFormat format) {
 
   /**
    * Binds the query to a node's data, and also reports names as deleted whose tombstones have been
-   * purged. Older clients, which do not know the events {@code reset} and {@code synced}, would
-   * otherwise keep their values.
+   * purged. A purge can come between finding a tombstone and reading it, and the watcher would then
+   * keep the value.
    *
    * @param reader null for a node in memory, which purges nothing
    */
@@ -111,11 +110,6 @@ public record WatchQuery(List<Selection> selections, WatchFormat format) {
     @Override
     public NamedPage<String> names(String prefix, String after, int max) {
       return index.names(type, prefix, after, max);
-    }
-
-    @Override
-    public Optional<List<String>> purgedAfter(VersionVector position) {
-      return reader == null ? Optional.of(List.of()) : reader.purgedAfter(kind(), position);
     }
 
     @Override

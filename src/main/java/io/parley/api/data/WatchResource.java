@@ -70,7 +70,6 @@ public class WatchResource {
         after == null && (lastEventId == null || lastEventId.isEmpty())
             ? Optional.empty()
             : Optional.of(seen),
-        after != null,
         query.format(),
         request);
   }

@@ -146,7 +146,7 @@ public final class FeedPages {
 
   private static RequestException expired(CursorExpiredException e) {
     if (e.isForked()) {
-      // Released clients show only the detail of a type that they do not know.
+      // Clients show only the detail of a type that they do not know.
       return new RequestException(
           ProblemKind.CURSOR_FORKED,
           e.getMessage()

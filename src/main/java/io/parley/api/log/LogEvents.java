@@ -75,8 +75,8 @@ public final class LogEvents implements EventSource {
       lastId = at;
     }
     position = page.next();
-    // Without a filter, report skipped writes only if a whole page was duplicates. Older clients
-    // expect no event for writes that are not entries.
+    // Without a filter, report skipped writes only if a whole page was duplicates. Writes that are
+    // not entries get no event.
     boolean skips = !filter.equals(EntryFilter.ALL) || (events.isEmpty() && page.more());
     if (skips && lastId.lacks(position) >= MAX_SKIPPED) {
       events.add(Event.ofMarker("skipped", position, false));

@@ -36,10 +36,6 @@ import org.jspecify.annotations.Nullable;
  * read it, or this node missed the tombstone and removed the value by <b>reconciliation</b>, which
  * compares its cells with a peer's.
  *
- * <p>Older clients ignore {@code reset} and keep their values, so the deletions that they missed
- * are sent after it too. If this node cannot name them all, the stream clears the client's id and
- * ends. Every client discards its values when it reconnects without an id.
- *
  * <p><b>Consistency.</b> The client's values are consistent if they are those after one commit.
  * Reads of the store may see later commits than the stream's position, so the values are consistent
  * once the position covers all that those reads can have seen. The first cut after the reads
@@ -77,25 +73,13 @@ public final class CellEvents implements EventSource {
   /** Whether the {@code synced} event has data; see {@link WatchFormat}. */
   private final boolean syncedData;
 
-  /** Whether the client may ignore {@code reset}, but starts over if its id is cleared. */
-  private final boolean clearsId;
-
   /** The changes up to here have been found, but may still be pending. */
   private VersionVector position;
 
   /** The position up to which all changes were sent, apart from values yet to be listed. */
   private VersionVector sent;
 
-  /** The listing has the values up to here, so the scan needs only the deletions. */
-  private VersionVector listed = VersionVector.EMPTY;
-
-  /** The purges of tombstones that have already caused a reset, and must not cause another. */
-  private VersionVector purges = VersionVector.EMPTY;
-
   private Phase phase = Phase.CHANGES;
-
-  /** Whether a client that ignores resets may have a deleted value that this node cannot name. */
-  private boolean unnamedDeletions;
 
   /** The versions of all values that the client may have. This can be ahead of the position. */
   private VersionVector shown;
@@ -135,14 +119,12 @@ public final class CellEvents implements EventSource {
    *
    * @param watched at most one filter for each kind
    * @param after what the client has seen
-   * @param inUrl whether {@code after} is in the URL, where an empty id would not remove it
    * @param cells the stored cells, which include every write that {@code state} covers
    * @param pollSoon asks for another page in a moment, also when there are no more now
    */
   public CellEvents(
       List<WatchFilter> watched,
       Optional<VersionVector> after,
-      boolean inUrl,
       WatchFormat format,
       Supplier<ReplicaState> state,
       CellService cells,
@@ -156,8 +138,6 @@ public final class CellEvents implements EventSource {
     this.follower = WatchFilter.follower(feed, watched);
     this.pageItems = format == WatchFormat.PAGES ? LARGE_PAGE : PAGE;
     this.syncedData = format != WatchFormat.PLAIN;
-    // A client that asks for the data of "synced" knows "reset" too, so its id can stay.
-    this.clearsId = !syncedData && !inUrl;
     ReplicaState now = state.get();
     this.shown = now.version();
     this.unreconciled = !now.isReconciled();
@@ -170,41 +150,37 @@ public final class CellEvents implements EventSource {
     }
   }
 
+  /** For callers that still pass a flag, which has no effect. */
+  public CellEvents(
+      List<WatchFilter> watched,
+      Optional<VersionVector> after,
+      boolean inUrl,
+      WatchFormat format,
+      Supplier<ReplicaState> state,
+      CellService cells,
+      CellFeed feed,
+      Runnable pollSoon) {
+    this(watched, after, format, state, cells, feed, pollSoon);
+  }
+
   private void startOver(ReplicaState now, Phase next) {
     follower.detach();
     inCut = false;
     phase = next;
-    listed = now.version();
-    shown = listed;
+    position = now.version();
+    shown = position;
     synced = false;
     unreconciled = !now.isReconciled();
     removals = unreconciled ? removals(now) : -1;
-    scanUnfinished = !position.covers(listed);
+    scanUnfinished = false;
     entries = now.entries();
     pending.addAllWatched(watched.values());
   }
 
-  /** Starts over with all values. It queues the names of the purged deletions for older clients. */
+  /** Starts over with all values. */
   private void reset(ReplicaState now) {
     resetDue = true;
-    sent = sent.minimum(now.version());
-    position = position.minimum(now.version());
-    purges = CellScan.purges(now);
-    for (WatchFilter one : watched.values()) {
-      Optional<List<String>> purged = one.kind().purgedAfter(sent);
-      unnamedDeletions |= purged.isEmpty();
-      purged.orElse(List.of()).forEach(name -> pending.addIfWatched(one, name));
-    }
-    // Skip the scan for deletions if exact names are sent anyway, or if it could not find all.
-    if (!hasPrefixes() || unnamedDeletions) {
-      position = now.version();
-    }
     startOver(now, Phase.VALUES_AFTER_RESET);
-  }
-
-  /** A listing by prefix leaves out deleted items, whereas exact names are all sent. */
-  private boolean hasPrefixes() {
-    return watched.values().stream().anyMatch(one -> !one.prefixes().isEmpty());
   }
 
   /**
@@ -228,7 +204,7 @@ public final class CellEvents implements EventSource {
   @Override
   public EventPage next() {
     if (storeLostWrites() || reconciledMore()) {
-      unnamedDeletions |= hasPrefixes();
+
       reset(state.get());
     }
     List<String> page = nextValues();
@@ -254,10 +230,6 @@ public final class CellEvents implements EventSource {
         events.add(Event.ofMarker("synced", id(position), syncedData));
       }
     }
-    if (unnamedDeletions && synced && clearsId) {
-      events.add(Event.CLEAR_ID);
-      return new EventPage(events, false, true);
-    }
     return new EventPage(events, scanUnfinished || !complete || reconciledMore());
   }
 
@@ -276,15 +248,13 @@ public final class CellEvents implements EventSource {
     follower.close();
   }
 
-  /** An empty id makes a client that reconnects start over. */
+  /** No node can resume from the empty vector, so a client that reconnects with it is reset. */
   private VersionVector id(VersionVector reached) {
-    return unreconciled || (unnamedDeletions && clearsId)
-        ? VersionVector.EMPTY
-        : WatchIds.of(reached, shown);
+    return unreconciled ? VersionVector.EMPTY : WatchIds.of(reached, shown);
   }
 
   private VersionVector idOfSent() {
-    return phase == Phase.VALUES_AFTER_RESET ? WatchIds.duringReset(id(sent)) : id(sent);
+    return phase == Phase.VALUES_AFTER_RESET ? VersionVector.EMPTY : id(sent);
   }
 
   /** The next page of current values. */
@@ -299,7 +269,6 @@ public final class CellEvents implements EventSource {
     // Keep scanning during a long listing. Otherwise purges would overtake the position, and the
     // stream would reset for ever.
     if (room && pending.hasListings()) {
-      // A long listing would otherwise fall behind the purges, and start over for ever.
       scanTo(state.get());
     }
     List<String> page = new ArrayList<>();
@@ -369,10 +338,10 @@ public final class CellEvents implements EventSource {
     if (!scanned.isEmpty()) {
       // Check for purges after the scan, because a purge may have run during it.
       ReplicaState now = cells.visibleState();
-      VersionVector known = from.merge(purges);
+
       if (withdrawn
-          || scanned.stream().anyMatch(one -> CellScan.purged(now.of(one)) > known.get(one))) {
-        unnamedDeletions |= withdrawn && hasPrefixes();
+          || scanned.stream().anyMatch(one -> CellScan.purged(now.of(one)) > from.get(one))) {
+
         withdrawn = false;
         reset(now);
       }
@@ -382,8 +351,7 @@ public final class CellEvents implements EventSource {
   private void onCellFound(NamedCell cell) {
     withdrawn |= CellKinds.traits(cell.kind()).withdrawsWrites(cell);
     WatchFilter one = watched.get(cell.kind());
-    // Skip a live cell that the listing sends anyway.
-    if (one != null && !(cell.live() && cell.version() <= listed.get(cell.origin()))) {
+    if (one != null) {
       pending.addIfWatched(one, cell.name());
     }
   }

@@ -5,14 +5,12 @@ import io.parley.crdt.VersionVector;
 import io.parley.node.state.CellService;
 import io.parley.replica.NamedCell;
 import io.parley.replica.OriginState;
-import io.parley.replica.ReplicaState;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the cells between two version vectors in the store, a few reads at a time. */
@@ -64,13 +62,6 @@ final class CellScan {
     // Begin after the origin at which the last scan stopped. If there is none, this rotates by 0.
     Collections.rotate(turn, -(turn.indexOf(stopped) + 1));
     return turn;
-  }
-
-  /** The versions up to which a scan may miss tombstones. */
-  static VersionVector purges(ReplicaState now) {
-    return VersionVector.of(
-        now.origins().values().stream()
-            .collect(Collectors.toMap(OriginState::origin, CellScan::purged)));
   }
 
   /**

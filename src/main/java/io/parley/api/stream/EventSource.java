@@ -34,15 +34,8 @@ public interface EventSource {
    * @param marker the name of an event that carries no item; listeners for items do not get it
    */
   record Event(@Nullable VersionVector id, Supplier<String> data, @Nullable String marker) {
-    /** Has only an empty id, so that the client reconnects without one. */
-    public static final Event CLEAR_ID = new Event(null, () -> "");
-
     public Event(@Nullable VersionVector id, Supplier<String> data) {
       this(id, data, null);
-    }
-
-    public boolean clearsId() {
-      return equals(CLEAR_ID);
     }
 
     /**

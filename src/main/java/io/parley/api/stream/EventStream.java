@@ -205,9 +205,7 @@ final class EventStream {
   }
 
   private OutboundSseEvent event(EventSource.Event event) {
-    if (event.clearsId()) {
-      return new EventWithoutData(null, "");
-    }
+
     String id =
         event.id() == null || event.id().size() > MAX_ID_ORIGINS
             ? null

@@ -186,19 +186,17 @@ public class EventStreams {
    * Opens a stream of the watched items' current values and changes.
    *
    * @param after what the client has seen; empty: nothing
-   * @param inUrl whether {@code after} is in the URL
    */
   public void openWatch(
       SseEventSink sink,
       Sse sse,
       List<WatchFilter> watched,
       Optional<VersionVector> after,
-      boolean inUrl,
       WatchFormat format,
       HttpServletRequest request) {
     CellEvents events =
         new CellEvents(
-            watched, after, inUrl, format, node::state, cells.get(), feed.get(), this::wakeWatches);
+            watched, after, format, node::state, cells.get(), feed.get(), this::wakeWatches);
     if (format == WatchFormat.PAGES) {
       open(sink, sse, new PagedEvents(events, node::isCutOff), Pace.PROMPT, request);
     } else {

@@ -1,11 +1,8 @@
 package io.parley.api.stream;
 
-/** Which events a watcher has asked for. Older clients know only the earlier formats. */
+/** Which events a watcher has asked for. */
 public enum WatchFormat {
-  /**
-   * An event for each item. {@code synced} has no data, because an older client would take any data
-   * for an item.
-   */
+  /** An event for each item. {@code synced} has no data, so a browser does not report it. */
   PLAIN,
   /** The same, but {@code synced} has data. */
   SYNCED_DATA,

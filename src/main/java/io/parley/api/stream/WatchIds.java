@@ -11,19 +11,11 @@ import org.jspecify.annotations.NullMarked;
  * <p>An id is a version vector with two parts. The <b>position</b> says up to where the client has
  * all changes. Values are read after that position was taken and may be newer, so the id also has
  * the versions that the client may have been <b>shown</b>. A node that lacks those must reset the
- * client. They are stored under an alias of their origin, which earlier releases skip as unknown.
+ * client. They are stored under an alias of their origin.
  */
 @NullMarked
 final class WatchIds {
-  /** No node has this origin, so every node responds with a reset to an id that names it. */
-  private static final Origin NOWHERE = new Origin("reset", 0);
-
   private WatchIds() {}
-
-  /** The id during a reset's values, for a client that has every deletion up to a position. */
-  static VersionVector duringReset(VersionVector position) {
-    return position.with(NOWHERE, 1);
-  }
 
   /**
    * @param position the client has every change up to here

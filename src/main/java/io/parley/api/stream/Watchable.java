@@ -1,6 +1,5 @@
 package io.parley.api.stream;
 
-import io.parley.crdt.VersionVector;
 import io.parley.persistence.query.NamedPage;
 import io.parley.replica.CellKind;
 import io.parley.replica.NamedCell;
@@ -15,11 +14,6 @@ public interface Watchable {
 
   /** At most {@code max} names that begin with {@code prefix} and follow {@code after}. */
   NamedPage<String> names(String prefix, String after, int max);
-
-  /** The names whose tombstones above a position are purged; empty if this node cannot tell. */
-  default Optional<List<String>> purgedAfter(VersionVector position) {
-    return Optional.of(List.of());
-  }
 
   /** The names of the items that change with every log entry. */
   List<String> ofTheLog();

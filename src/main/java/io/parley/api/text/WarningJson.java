@@ -5,8 +5,8 @@ import jakarta.json.JsonObjectBuilder;
 import java.util.List;
 
 /**
- * Adds warnings to a response. Released clients expect each warning to be a plain string, so the
- * codes are in a member of their own.
+ * Adds warnings to a response. Each warning is a plain string, so the codes are in a member of
+ * their own.
  */
 public final class WarningJson {
   private WarningJson() {}

@@ -168,8 +168,7 @@ final class ErasureTracker {
       return List.of(new Hold(node, "unreachable", "The node is unreachable. Start or remove it."));
     }
     if (reported.isEmpty()) {
-      return List.of(
-          new Hold(node, "unreported", "The node has not reported. An older release never does."));
+      return List.of(new Hold(node, "unreported", "The node has not reported yet."));
     }
     return holds(
         node,

@@ -379,8 +379,8 @@ public final class PollService {
 
   /**
    * Whether the log has an entry above the cut that the group's filter has not found. Streams of
-   * statements are exempt: an earlier release delivered them for a pattern such as *.sales, so the
-   * group may have parked one that its filter no longer selects.
+   * statements are exempt: a stored group with a pattern such as *.sales may have parked one that
+   * its filter does not select.
    */
   private boolean isOfOtherStream(EntryRef ref) {
     return !ref.isCoveredBy(writer.state().cuts())

@@ -147,10 +147,9 @@ public record EventVersions(List<Version> all, boolean complete, boolean cutOffF
         switch (reach) {
           case EVENT -> all;
           case VERSION -> takenByKey(all.get(at), later);
-          // An erasure by release 1.0.0 has no recorded reach, and took only the corrections that
+          // A stored erasure without a recorded reach took only the corrections that
           // follow an original. A node that joins later runs all old erasures again, and must not
           // take more than they did then.
-
           case UNRECORDED ->
               isCorrection(erased)
                   ? List.of()

@@ -23,7 +23,7 @@ final class KeyedAppends {
   /**
    * Hashes a request, except for its writer. The hash covers the media types and the payloads. It
    * covers streams, keys and identities only if some entry is not {@link EventLog#isPlain plain},
-   * so that a plain request keeps the hash that earlier releases have stored.
+   * and the hash is stored, so both forms must stay.
    */
   static Hash fingerprint(List<NewEntry> entries) {
     List<String> types = entries.stream().map(NewEntry::mediaType).toList();

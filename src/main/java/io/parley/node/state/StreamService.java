@@ -115,7 +115,7 @@ public final class StreamService {
 
   /**
    * Whether the index has this source's numbers for each writer separately. It does not if all of
-   * the source's entries were stored by a release that did not tell writers apart.
+   * the source's entries were stored without telling writers apart.
    */
   public boolean knowsProducers(String source) {
     // The index notes this fact as the number 1 of a made-up source, the marker.

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param owner the user at the chain's beginning; null if it began with a login at an identity
  *     provider
  * @param scope what a link shows; null in any other token
- * @param binding null in a token of release 1.0.0
+ * @param binding null in a stored token that names no generation and no run
  */
 public record Claims(
     List<Step> chain,

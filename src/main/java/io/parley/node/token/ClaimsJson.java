@@ -21,9 +21,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The JSON of {@link Claims}. It is signed and stored, so it must stay readable. Release 1.0.0
- * refuses unknown members, so the binding is written as a last step of the chain, with the time 0.
- * That release takes it for a session: it honours its revocation, and passes it on.
+ * The JSON of {@link Claims}. It is signed and stored, so it must stay readable. The binding is a
+ * last step of the chain, with the time 0.
  */
 final class ClaimsJson {
   private static final String LASTING = " lasting-links";
@@ -60,7 +59,6 @@ final class ClaimsJson {
       add(json, "views", scope.views());
       add(json, "keys", scope.keys());
       add(json, "sites", scope.sites());
-      // Release 1.0.0 refuses a link with any of these, so it never shows more than was chosen.
       Scope.Display display = scope.display();
       add(json, "shows", display.shows() == Disclosure.EVERYTHING ? "" : display.shows().label());
       add(json, "sellerName", display.sellerName());

@@ -14,12 +14,12 @@ import java.util.List;
  * side of a split goes on issuing, whatever the clocks say, but spares the tokens that a node
  * issues after it has received the revocation.
  *
- * <p>Tokens of release 1.0.0 name no generation, so their time of issue decides.
+ * <p>A stored token may name no generation. Its time of issue then decides.
  */
 final class Generations {
   private static final Instant NEVER = Instant.parse("4000-01-01T00:00:00Z");
 
-  /** The generation of a chain that release 1.0.0 has begun. */
+  /** The generation of a chain whose first token names none. */
   static final TokenId NONE = id("", 0);
 
   /**
@@ -42,8 +42,8 @@ final class Generations {
   }
 
   /**
-   * A generation's id. It has the form of a session's id, so that release 1.0.0 honours its
-   * revocation too. The number takes the place of the random part.
+   * A generation's id. It has the form of a session's id. The number takes the place of the random
+   * part.
    */
   private static TokenId id(String account, long number) {
     return TokenId.of(TokenId.Kind.SESSION, NEVER, number, "generation of " + account);

@@ -212,7 +212,7 @@ final class Issuer {
         return Parent.of(claims);
       }
       // The new chain leaves out the session, but keeps its generation, so that revoking all of the
-      // account's tokens ends it too. A session of release 1.0.0 has none.
+      // account's tokens ends it too. A session without a binding has none.
       return binding == null
           ? root(caller.name(), null, Instant.MAX)
           : new Parent(List.of(), null, Instant.MAX, binding.generation());

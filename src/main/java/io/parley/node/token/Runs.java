@@ -65,8 +65,8 @@ final class Runs {
       if (lastExpiry.isAfter(parts.clock().instant())
           && lastExpiry.getEpochSecond() > records.now().runs().getOrDefault(parts.run(), 0L)
           && parts.writer().status().writable()) {
-        // The record is named like the id of a session, although it is no token. The sweep of
-        // every release deletes a record whose name is an expired id, even if it knows no runs.
+        // The record is named like the id of a session, although it is no token. The sweep
+        // deletes a record whose name is an expired id.
         TokenId id = TokenId.of(TokenId.Kind.SESSION, lastExpiry.plus(SPARE), parts.run(), "");
         String json = "{\"run\":" + parts.run() + "}";
         Operation<?> put = batch -> DefinitionService.record(batch, Records.TOKEN, id.text(), json);

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 
 /**
  * A token's text: the prefix, the signer's id and the claims in base64url, a dot, and the signature
- * of all that precedes the dot. A JWT has two dots, so no earlier release takes this for one.
+ * of all that precedes the dot. A JWT has two dots, so it cannot be mistaken for one.
  */
 final class SignedToken {
   /** Payara and common proxies allow 8 KiB of headers. */

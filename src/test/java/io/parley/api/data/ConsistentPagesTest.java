@@ -110,7 +110,6 @@ class ConsistentPagesTest {
               new CellEvents(
                   query.filters(node.data, node::names, node.reader),
                   Optional.empty(),
-                  false,
                   WatchFormat.PAGES,
                   () -> {
                     meanwhile.run();

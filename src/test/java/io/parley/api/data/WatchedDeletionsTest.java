@@ -33,7 +33,7 @@ class WatchedDeletionsTest {
   private Optional<VersionVector> lastId = Optional.empty();
   private ValuesNode node;
   private CellFeed feed;
-  private boolean syncedData = true;
+
   @TempDir private Path folder;
 
   @BeforeEach
@@ -84,14 +84,14 @@ class WatchedDeletionsTest {
     assertEquals(List.of(one("c1"), one("c2"), "synced"), read(lagging));
     write(batch -> Counters.reset(batch, "c1"));
     purge(node.replica);
-    List<String> again = List.of("reset", deleted("c1"), one("c2"), "synced");
+    List<String> again = List.of("reset", one("c2"), "synced");
     assertEquals(again, read(counters(lastId)));
     assertEquals(again, read(lagging));
     assertEquals(List.of(), read(lagging));
   }
 
   @Test
-  void aNodeThatHasForgottenAPurgedNameMakesAnOlderClientReconnectWithoutAnId() {
+  void resumingBelowAPurgeStartsOverAfterARestartToo() {
     write(batch -> List.of("c1", "c2").forEach(name -> batch.increment(name, 1)));
     read(counters(Optional.empty()));
     Optional<VersionVector> beforeThePurge = lastId;
@@ -102,33 +102,6 @@ class WatchedDeletionsTest {
 
     assertEquals(List.of("reset", one("c2"), "synced"), read(counters(beforeThePurge)));
     assertEquals(List.of("synced"), read(counters(lastId)));
-
-    syncedData = false;
-    List<String> ended = List.of("reset", one("c2"), "synced", "no id", "end");
-    assertEquals(ended, read(counters(beforeThePurge)));
-    // The connection may break before the id is cleared.
-    assertEquals(ended, read(counters(lastId)));
-    assertEquals(List.of(one("c2"), "synced"), read(counters(Optional.empty())));
-    assertEquals(List.of("synced"), read(counters(lastId)));
-  }
-
-  @Test
-  void reconciliationMakesAnOlderClientReconnectWithoutAnId() {
-    syncedData = false;
-    Replica peer = Replicas.open("n2");
-    Replicas.write(peer, batch -> batch.increment("c1", 1));
-    Replicas.merge(node.replica, peer, 1 << 16);
-    CellEvents live = counters(Optional.empty());
-    read(live);
-    Replicas.write(peer, batch -> Counters.reset(batch, "c1"));
-    purge(peer);
-    Replicas.merge(node.replica, peer, 1 << 16);
-    assertEquals(List.of("reset", one("c1"), "synced", "no id", "end"), read(live));
-
-    CellEvents again = counters(Optional.empty());
-    assertEquals(List.of(one("c1"), "synced"), read(again));
-    write(batch -> batch.pruner().dropDeleted(batch.named(CounterCell.KIND, "c1").get(0)));
-    assertEquals(List.of("reset", "synced", "no id", "end"), read(again));
   }
 
   @Test
@@ -190,10 +163,6 @@ class WatchedDeletionsTest {
     return "{'counter':'" + counter + "','value':'1'}";
   }
 
-  private static String deleted(String counter) {
-    return "{'counter':'" + counter + "','deleted':true,'value':'0'}";
-  }
-
   private void write(Consumer<WriteBatch> writes) {
     Replicas.write(node.replica, node.now, writes);
   }
@@ -210,9 +179,9 @@ class WatchedDeletionsTest {
 
   private CellEvents watch(Map<String, List<String>> query, Optional<VersionVector> after) {
     var filters = WatchQuery.of(query).filters(node.data, node::names, node.reader);
-    WatchFormat format = syncedData ? WatchFormat.SYNCED_DATA : WatchFormat.PLAIN;
+
     return new CellEvents(
-        filters, after, false, format, node::state, node.data.cells(), feed, () -> {});
+        filters, after, WatchFormat.SYNCED_DATA, node::state, node.data.cells(), feed, () -> {});
   }
 
   private List<String> read(CellEvents stream) {
@@ -223,14 +192,12 @@ class WatchedDeletionsTest {
     do {
       page = stream.next();
       for (EventSource.Event event : page.events()) {
-        String data = event.clearsId() ? "no id" : event.data().get().replace('"', '\'');
+        String data = event.data().get().replace('"', '\'');
         texts.add(event.marker() == null ? data : event.marker());
         lastId = event.id() == null ? lastId : Optional.of(event.id());
       }
     } while (page.more());
-    if (page.last()) {
-      texts.add("end");
-    }
+
     return texts;
   }
 }

@@ -1,6 +1,7 @@
 package io.parley.api.stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -38,8 +39,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A watcher ends up with the current state, even if it switches nodes or loses events. */
 class CellEventsTest {
@@ -123,7 +122,6 @@ class CellEventsTest {
             new WatchFilter(new Kind(at, CounterCell.KIND), Set.of("events", "c7"), Set.of("c1")),
             new WatchFilter(new Kind(at, RegisterCell.KIND), Set.of("r7"), Set.of("r1"))),
         after,
-        false,
         WatchFormat.PLAIN,
         at.node.writer::state,
         at.cells,
@@ -145,14 +143,14 @@ class CellEventsTest {
   /** A client that remembers what it got, and where to resume. */
   private final class Client {
     private final Random random;
-    private final boolean ignoresNamedEvents;
+
     private final Map<String, String> seen = new TreeMap<>();
     private VersionVector position;
     private CellEvents changes;
 
-    Client(Random random, boolean ignoresNamedEvents) {
+    Client(Random random) {
       this.random = random;
-      this.ignoresNamedEvents = ignoresNamedEvents;
+
       this.changes = watch(services.get("n1"), Optional.empty());
     }
 
@@ -165,8 +163,7 @@ class CellEventsTest {
         String data = event.data().get();
         if (event.marker() == null) {
           seen.put(data.substring(0, data.indexOf('=')), data);
-        } else if (ignoresNamedEvents) {
-          continue;
+
         } else if (event.marker().equals("reset")) {
           seen.clear();
         }
@@ -189,13 +186,11 @@ class CellEventsTest {
     }
   }
 
-  /** Programs written for commit 71668e5 ignore named events. */
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void whoeverWatchesEndsWithWhatIsThere(boolean ignoresNamedEvents) {
+  @Test
+  void whoeverWatchesEndsWithWhatIsThere() {
     Random random = new Random(1);
     for (int round = 0; round < Trials.of(6); round++) {
-      Client client = new Client(random, ignoresNamedEvents);
+      Client client = new Client(random);
       for (int i = 0; i < 150; i++) {
         write(services.get("n" + (1 + random.nextInt(2))), random);
         if (random.nextInt(10) == 0) {
@@ -262,14 +257,16 @@ class CellEventsTest {
   }
 
   @Test
-  void aResetIsFollowedByTheDeletionsThatTheClientMissedAlsoAfterABrokenConnection() {
+  void aConnectionThatBreaksDuringAResetIsResetAgain() {
     Services n1 = services.get("n1");
     Services n2 = services.get("n2");
-    n1.commit(n1.registers.putting("r10", "text/plain", new byte[1], Precondition.NONE));
+    for (String name : List.of("r10", "r11", "r12")) {
+      n1.commit(n1.registers.putting(name, "text/plain", new byte[1], Precondition.NONE));
+    }
     nodes.settle();
     nodes.node("n1").away(true);
     count("n1", "c1");
-    Client client = new Client(new Random(1), true);
+    Client client = new Client(new Random(1));
     client.readAll();
     assertEquals("r10=1", client.seen.get("r10"));
     n2.commit(n2.registers.deleting("r10", Precondition.NONE));
@@ -280,7 +277,7 @@ class CellEventsTest {
       client.seen.put("r10", "r10=1");
       client.changes = watch(n2, Optional.of(id));
       client.readAll();
-      assertEquals("r10=", client.seen.get("r10"));
+      assertFalse(client.seen.containsKey("r10"));
     }
   }
 
@@ -323,7 +320,6 @@ class CellEventsTest {
     return new CellEvents(
         List.of(new WatchFilter(counters, Set.of("c1"), Set.of())),
         after,
-        false,
         WatchFormat.PLAIN,
         at.node.writer::state,
         at.cells,

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.TestInfo;
 
 /**
  * Trackers whose reports are lost, doubled and late, whose nodes crash at any write, and one of
- * which may run an older release. No erasure counts as finished while any node has a copy.
+ * which may not report. No erasure counts as finished while any node has a copy.
  */
 class ErasureSimulationTest {
   private record Flight(Node from, Node to, NodeReport report) {}
@@ -53,7 +53,7 @@ class ErasureSimulationTest {
     final Set<ErasureCell> wiped = new HashSet<>();
     final Map<String, Long> marks = new HashMap<>();
     final Map<Node, NodeReport> heard = new HashMap<>();
-    boolean older;
+    boolean silent;
     ErasureTracker tracker;
 
     Node(String id) {
@@ -119,7 +119,7 @@ class ErasureSimulationTest {
       }
       assertEquals(status.unfinished() == 0, status.heldBy().isEmpty());
       NodeReport report =
-          new NodeReport("", 0, "", 0, 0, Hash.sha256(), 0, 2, older ? null : tracker.report());
+          new NodeReport("", 0, "", 0, 0, Hash.sha256(), 0, 2, silent ? null : tracker.report());
       others.forEach(to -> flights.add(new Flight(this, to, report)));
       return status;
     }
@@ -202,20 +202,20 @@ class ErasureSimulationTest {
   private void simulate(long seed) {
     begin(seed);
     faulty = true;
-    nodes.get(2).older = seed % 4 == 0;
+    nodes.get(2).silent = seed % 4 == 0;
     for (int i = 0; i < 1000; i++) {
       act(nodes.get(random.nextInt(3)));
     }
-    nodes.get(2).older = false;
+    nodes.get(2).silent = false;
     settle();
     nodes.forEach(node -> assertTrue(node.tick().finished()));
   }
 
   @Test
-  void anOlderPeerHoldsItUpUntilItIsOverdue() {
+  void aPeerThatDoesNotReportHoldsItUpUntilItIsOverdue() {
     begin(1);
     Node node = nodes.get(0);
-    nodes.get(2).older = true;
+    nodes.get(2).silent = true;
     erase(node, now);
     settle();
     ErasureStatus status = node.tick();
@@ -225,7 +225,7 @@ class ErasureSimulationTest {
     assertFalse(status.overdue());
     now += 61_000_000;
     assertTrue(node.tick().overdue());
-    nodes.get(2).older = false;
+    nodes.get(2).silent = false;
     settle();
     node.start();
     assertTrue(node.tick().finished(), "although no peer has reported since the start");

@@ -81,7 +81,7 @@ class TokensTest {
   }
 
   @Test
-  void onlyALinkWithChoicesHasMembersThatEarlierNodesRefuse() {
+  void onlyALinkWithChoicesHasMembersForThem() {
     String body = "{'views':['sales'],'keys':['acme']%s}";
     Function<String, JsonObject> signed =
         choices ->
@@ -89,9 +89,9 @@ class TokensTest {
                 SignedToken.parse(request(body.formatted(choices)).getString("token"))
                     .flatMap(SignedToken::claims)
                     .orElseThrow());
-    Set<String> released = Set.of("chain", "roles", "rights", "user", "userAt", "views", "keys");
-    assertEquals(released, signed.apply("").keySet());
-    assertEquals(released, signed.apply(",'shows':'everything'").keySet());
+    Set<String> plain = Set.of("chain", "roles", "rights", "user", "userAt", "views", "keys");
+    assertEquals(plain, signed.apply("").keySet());
+    assertEquals(plain, signed.apply(",'shows':'everything'").keySet());
     JsonObject narrow = signed.apply(",'shows':'totals','customerName':'Ada Lovelace'");
     assertEquals("totals", narrow.getString("shows"));
     assertEquals("Ada Lovelace", narrow.getString("customerName"));
@@ -219,7 +219,7 @@ class TokensTest {
     NodeKeys keys = TokenCluster.keys("n1", 0);
     assertEquals(text, SignedToken.sign("n1", json, keys));
     String[] parts = text.split("\\.", -1);
-    assertEquals(2, parts.length, "earlier releases accept only the three parts of a JWT");
+    assertEquals(2, parts.length, "a JWT has three parts");
     String other = SignedToken.sign("n1", json.replace("acme", "else"), keys);
     node.refuses(other.substring(0, other.indexOf('.') + 1) + parts[1], "not signed");
     node.refuses(SignedToken.sign("n1", json.replace("{", "{\"until\":1,"), keys), "later release");
