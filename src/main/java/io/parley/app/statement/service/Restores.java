@@ -80,7 +80,7 @@ final class Restores {
     }
   }
 
-  /** Lets the hold outlast a change of the view at an earlier release, which saves no time. */
+  /** Lets the hold outlast the settling of a conflict, which drops the definition that has lost. */
   private void saveGrace(View view) {
     if (!Graces.isSaved(parts.views(), view)) {
       long since = Graces.since(parts.views(), view);

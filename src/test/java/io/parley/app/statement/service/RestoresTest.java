@@ -7,8 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.app.view.EventTime;
-import io.parley.app.view.ViewDefinition;
-import io.parley.app.view.service.Views;
 import io.parley.local.LocalNetwork;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -106,14 +104,6 @@ class RestoresTest {
   }
 
   @Test
-  void aChangeAtAnEarlierReleaseDoesNotEndTheWait() {
-    restore();
-    pass(0);
-    b.node.write(b.node.views.definitions().putting(Views.KIND, VIEW, stored(COUNTING), 10));
-    assertWaits();
-  }
-
-  @Test
   void definingADeletedViewAgainDoesNotEndTheWait() {
     restore();
     network.round();
@@ -124,16 +114,28 @@ class RestoresTest {
 
   @Test
   void theSameDefinitionAtAnEmptyNodeDoesNotEndTheWait() {
+    defineAtAnEmptyNode(b.node.views.get(VIEW).stored().json());
+    assertWaits();
+  }
+
+  @Test
+  void settlingAConflictWithAnEmptyNodeDoesNotEndTheWait() {
+    defineAtAnEmptyNode(COUNTING);
+    assertWaits();
+    b.node.define(VIEW, COUNTING);
+    assertWaits();
+  }
+
+  private void defineAtAnEmptyNode(String json) {
     restore();
     network.split(List.of(Set.of("b")));
     StatementNode a = new StatementNode("a", network);
     network.split(List.of(Set.of("b")));
     IntStream.range(0, 60).forEach(round -> network.round());
-    a.node.define(VIEW, b.node.views.get(VIEW).stored().json());
+    a.node.define(VIEW, json);
     network.split(List.of());
     nodes.add(0, a);
     network.settle();
-    assertWaits();
   }
 
   @Test
@@ -145,10 +147,6 @@ class RestoresTest {
     pass(0);
     assertEquals(1, b.statements.held().size());
     assertFalse(b.statements.held().get(0).contains("later"));
-  }
-
-  private static String stored(String json) {
-    return ViewDefinition.parse(json.replace('\'', '"')).stored();
   }
 
   private void assertWaits() {
