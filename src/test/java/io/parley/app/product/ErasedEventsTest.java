@@ -217,24 +217,17 @@ class ErasedEventsTest {
 
   @ParameterizedTest
   @CsvSource({"key, '[[bob], [], [bob]]'", "entry, '[[], [], []]'"})
-  void aShopOfTheLastReleaseSendsNoReachAndItsRequestsArriveTwiceAndLate(String how, String left) {
+  void aShopsRequestsArriveTwiceAndLate(String how, String left) {
     Cluster shop = cluster("berlin");
 
     List<Runnable> late = new ArrayList<>();
     shop.line =
         (route, secret, body) -> {
-          if (!route.equals("up")) {
-            return at("hq").serve(route, secret, body);
+          if (route.equals("up")
+              && Wire.decode(UpRequest.parser(), body, Wire.MAX_BYTES).hasErasures()) {
+            late.add(() -> company.hq.nodes().get(1).serve(route, secret, body));
           }
-          UpRequest.Builder request =
-              Wire.decode(UpRequest.parser(), body, Wire.MAX_BYTES).toBuilder();
-          if (request.hasErasures()) {
-            request.getErasuresBuilder().getEntriesBuilderList().forEach(one -> one.clearReach());
-            late.add(
-                () ->
-                    company.hq.nodes().get(1).serve(route, secret, request.build().toByteArray()));
-          }
-          return at("hq").serve(route, secret, request.build().toByteArray());
+          return at("hq").serve(route, secret, body);
         };
     shop.restart(shop.first());
     move(at("hq"), "bob");

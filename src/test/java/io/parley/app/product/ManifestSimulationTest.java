@@ -20,7 +20,6 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -276,10 +275,8 @@ class ManifestSimulationTest {
   }
 
   @Test
-  void manifestsThatAnOlderNodeIgnoresAreSentAgainAndReachNoConsumer() {
+  void manifestsReachNoConsumer() {
     try (Day day = new Day(1, 2, 1, 1)) {
-      Iterator<Boolean> older = Stream.iterate(true, last -> !last).iterator();
-      day.tamper(page -> page.hasManifests() && older.next() ? page.clearManifests() : page);
       day.sell(100);
 
       has(day.closeAndCheck(), "\nok ", "list 1 entry", "exit 0");

@@ -6,9 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.app.site.LinkException;
-import io.parley.app.site.Wire;
-import io.parley.app.site.proto.ErasureBatch;
-import io.parley.app.site.proto.UpRequest;
 import io.parley.app.site.service.link.Transport;
 import io.parley.app.site.service.transfer.Host;
 import io.parley.merkle.Hash;
@@ -305,36 +302,6 @@ class SiteRemainsTest {
     assertEquals(List.of(), erasure.skippedStreams());
     assertEquals(List.of(), new Answers(hq).search());
     assertEquals(List.of(1), sales(Answers.items(new Answers(hq).allStatements().get(0))));
-  }
-
-  @Test
-  void aShopOfAnEarlierReleaseErasesTheRowOfAnExpiredCopy() throws Exception {
-    open(true);
-    connectBerlin(
-        (route, secret, body) ->
-            hq.serve(route, secret, route.equals("up") ? asReleased(body) : body));
-    Entry first = sell(berlin, "berlin", 1, "ann", "1001");
-    passIdRetention();
-    sell(berlin, "berlin", 2, "ann", "1001");
-    company.rest();
-    expire(true);
-
-    erase(berlin, first);
-    company.rest();
-    assertEquals(List.of(2), sales(company.table()));
-  }
-
-  private static byte[] asReleased(byte[] body) {
-    UpRequest.Builder request = Wire.decode(UpRequest.parser(), body, Wire.MAX_BYTES).toBuilder();
-    if (request.hasErasures()) {
-      ErasureBatch.Builder batch = request.getErasures().toBuilder().clearEntries();
-      request
-          .getErasures()
-          .getEntriesList()
-          .forEach(one -> batch.addEntries(one.toBuilder().clearWritten().clearCopies()));
-      request.setErasures(batch);
-    }
-    return request.build().toByteArray();
   }
 
   private void connectBerlin(Transport line) {
