@@ -11,11 +11,9 @@ import jakarta.json.JsonObjectBuilder;
  * content of the statement's first entry, the <b>opening</b>, and has no figures, so a customer may
  * see it.
  *
- * <p><b>Rules</b> are numbered versions of the billing algorithm. A statement names the lowest
- * version that gives its figures, so that verifiers of older releases accept as many statements as
- * possible. If no id was reused in January, its statement can name the {@link #FIRST_RULES}. If a
- * reused id counts again in February, that statement needs the {@link #REUSE_RULES}, and an older
- * verifier refuses it instead of reporting a wrong bill.
+ * <p><b>Rules</b> are numbered versions of the billing algorithm. A new statement names the {@link
+ * #CORRECTION_RULES} or the {@link #LENIENT_RULES}. Stored ones may name any, and recompute by
+ * those that they name.
  *
  * <p>{@code reading} is on another scale, that of {@link ViewDefinition#rules}. It says how times
  * and values are read from a payload, whereas {@code rules} says which entries count.
@@ -23,9 +21,9 @@ import jakarta.json.JsonObjectBuilder;
  * @param definition without the grace. It knows the period's bounds, whatever the zone's rules say
  *     now
  * @param number from 1 within the period. Those after the first are supplements
- * @param rules the lowest version of the billing rules that gives this statement's figures
- * @param reading the rules by which a verifier must read its entries. They are earlier than the
- *     view's own if those make no difference, so that released verifiers accept the statement
+ * @param rules the version of the billing rules that gives this statement's figures
+ * @param reading the rules by which a verifier must read its entries. They are the view's own,
+ *     except in stored statements that name earlier ones with the same results
  */
 public record Heading(
     String view, ViewDefinition definition, Period period, int number, int rules, int reading) {
@@ -37,53 +35,29 @@ public record Heading(
    */
   public static final int REUSE_RULES = 2;
 
-  /**
-   * As the {@link #REUSE_RULES}, for a statement whose definition or entries only a reader with the
-   * {@link ViewDefinition#LENIENT_RULES} understands.
-   */
+  /** As the {@link #REUSE_RULES}, with any definition and any {@link #reading}. */
   public static final int LENIENT_RULES = 3;
 
-  /** As the {@link #LENIENT_RULES}, for a period that a correction concerns. */
+  /**
+   * As the {@link #LENIENT_RULES}, for a period that a correction concerns. Only such a statement
+   * lists voided entries and replacements, so a search for those can skip all others.
+   */
   public static final int CORRECTION_RULES = 4;
 
-  /**
-   * Not billing rules, but what a summary with {@link Summary.Place#latestIn} names in their place.
-   * Earlier verifiers would take its null values for wrong, and this makes them refuse it instead.
-   */
+  /** Not billing rules, but what some stored summaries name in their place. */
   private static final int LATEST_IN_RULES = 5;
 
-  /**
-   * The member that holds the statement's real {@link #rules} in a summary with {@code latestIn}.
-   */
+  /** The member that holds the real {@link #rules} beside the {@link #LATEST_IN_RULES}. */
   private static final String OPENING_RULES = "openingRules";
 
-  /** The first protocol version whose nodes can read statements with the {@link #REUSE_RULES}. */
-  public static final int REUSE_SINCE = 17;
-
-  /**
-   * A member of the definition. Verifiers that know only the first rules refuse it and print its
-   * name, which is why the name is a phrase. It comes first, because they name only one unknown
-   * member.
-   */
+  /** The member of the definition that holds the {@link #rules}, unless they are the first. */
   public static final String RULES = "rules of a later release";
 
-  /** A member beside the definition, with the {@link #reading}. Earlier verifiers ignore it. */
+  /** A member beside the definition, with the {@link #reading}. */
   private static final String READING = "reading";
 
   /** The member that holds the view's own rules, if they are later than the {@link #reading}. */
   private static final String VIEW_RULES = "viewRules";
-
-  /** Raises the rules to those that the definition needs. */
-  public Heading {
-    rules =
-        (definition.usesLaterMembers() || reading > ViewDefinition.LENIENT_RULES)
-            ? Math.max(rules, LENIENT_RULES)
-            : rules;
-  }
-
-  public Heading(String view, ViewDefinition definition, Period period, int number) {
-    this(view, definition, period, number, FIRST_RULES);
-  }
 
   public Heading(String view, ViewDefinition definition, Period period, int number, int rules) {
     this(view, definition, period, number, rules, definition.rules());
@@ -99,19 +73,7 @@ public record Heading(
     return Records.object().add("view", view).add("period", period.name()).add("number", number);
   }
 
-  /**
-   * The heading for a summary with {@code latestIn}, which names the {@link #LATEST_IN_RULES}. The
-   * opening keeps the real rules, so earlier verifiers still accept a customer's file.
-   */
-  JsonObjectBuilder jsonWithLatestIn() {
-    return jsonNaming(LATEST_IN_RULES).add(OPENING_RULES, rules);
-  }
-
   JsonObjectBuilder json() {
-    return jsonNaming(rules);
-  }
-
-  private JsonObjectBuilder jsonNaming(int needed) {
     ClosedBounds.Bounds bounds = definition.bounds(period);
     JsonObjectBuilder signed = Records.object(definition.json());
     JsonObjectBuilder json = title();
@@ -125,7 +87,7 @@ public record Heading(
         .add("end", bounds.end())
         .add(
             "definition",
-            needed == FIRST_RULES ? signed : Records.object().add(RULES, needed).addAll(signed));
+            rules == FIRST_RULES ? signed : Records.object().add(RULES, rules).addAll(signed));
   }
 
   /** Reads an opening or a summary, within {@link Records#read}. */

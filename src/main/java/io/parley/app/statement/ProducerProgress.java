@@ -68,8 +68,8 @@ public final class ProducerProgress {
   }
 
   /**
-   * Warns of dead letters that may belong to a period, although its account lacks them. A producer
-   * of 1.1.0 reports only their number, so they may be of any period.
+   * Warns of dead letters that may belong to a period, although its account lacks them. If the
+   * register has only their number, they may be of any period.
    */
   public static Optional<Warning> deadLetters(String stream, byte[] value, long periodStart) {
     try {

@@ -47,9 +47,6 @@ public record Summary(
     boolean partial,
     @Nullable String by) {
 
-  /** The first protocol version whose nodes can read {@link Place#latestIn}. */
-  public static final int LATEST_IN_SINCE = 18;
-
   /** A log up to a version, which has so many entries and this Merkle root. */
   public record Log(Origin origin, long version, long size, Hash root) {}
 
@@ -187,7 +184,7 @@ public record Summary(
     if (!place.latestIn().isEmpty()) {
       JsonObjectBuilder lines = Records.object();
       new TreeMap<>(place.latestIn()).forEach((name, line) -> lines.add(name, line.longValue()));
-      json.addAll(heading.jsonWithLatestIn()).add("latestIn", lines);
+      json.add("latestIn", lines);
     }
     return figures.credited() == 0 ? json : json.add("credited", figures.credited());
   }

@@ -48,8 +48,7 @@ public final class Unbilled {
   /** Gets each row that the statement bills. */
   @FunctionalInterface
   public interface Observer {
-    /** The rules are the earliest by which the row counts; see {@link Heading#rules}. */
-    void accept(ViewRow row, int rules);
+    void accept(ViewRow row);
 
     /** Gets each row that the statement is the first to see voided. */
     default void voided(ViewRow row) {}
@@ -207,11 +206,7 @@ public final class Unbilled {
           repeats += verdict.elsewhere() ? 1 : 0;
           if (verdict.status() == Status.COUNTED) {
             requireSameCopies(row, copies);
-            observer.accept(
-                row,
-                billing.countsByFirstRules(row, copies)
-                    ? Heading.FIRST_RULES
-                    : Heading.REUSE_RULES);
+            observer.accept(row);
           }
         }
       }
@@ -256,8 +251,8 @@ public final class Unbilled {
         forEach(
             new Observer() {
               @Override
-              public void accept(ViewRow row, int rules) {
-                observer.accept(row, rules);
+              public void accept(ViewRow row) {
+                observer.accept(row);
                 tally.add(row);
               }
 

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.Window;
-import io.parley.crdt.InvalidInputException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -57,18 +56,34 @@ class HeadingTest {
   }
 
   @Test
-  void aVerifierThatLacksAStatementsRulesNamesALaterRelease() {
-    Heading reuse = parse(",\"rules of a later release\":2");
-    assertEquals(Heading.REUSE_RULES, reuse.rules());
-    // This is how a verifier of the first rules reads the definition.
-    String signed = reuse.opening().build().get("definition").toString();
-    assertTrue(
-        assertThrows(InvalidInputException.class, () -> ViewDefinition.parse(signed))
-            .getMessage()
-            .contains("later release"));
+  void unknownRulesNameALaterRelease() {
     assertTrue(
         assertThrows(IllegalArgumentException.class, () -> parse(",\"rules of a later release\":5"))
             .getMessage()
             .contains("later release"));
+  }
+
+  private static String stored(String members, int rules) {
+    return OPENING
+        .formatted("")
+        .replace("\"start\"", members + "\"start\"")
+        .replace("{\"streams\"", "{\"rules of a later release\":" + rules + ",\"streams\"");
+  }
+
+  @Test
+  void aStoredStatementKeepsTheRulesThatItNames() {
+    assertEquals(Heading.FIRST_RULES, heading.rules());
+    String opening = stored("\"reading\":2,\"viewRules\":3,", 2);
+    Heading reuse = Records.read(opening.getBytes(UTF_8), Heading::parse);
+    assertEquals(Heading.REUSE_RULES, reuse.rules());
+    assertEquals(ViewDefinition.LENIENT_RULES, reuse.reading());
+    assertEquals(ViewDefinition.CANONICAL_RULES, reuse.definition().rules());
+    assertEquals(opening, reuse.opening().build().toString());
+  }
+
+  @Test
+  void aStoredSummaryThatNamesRulesFiveHasThoseOfItsOpening() {
+    byte[] summary = stored("\"openingRules\":2,", 5).getBytes(UTF_8);
+    assertEquals(stored("", 2), Records.read(summary, Heading::parse).opening().build().toString());
   }
 }

@@ -35,9 +35,7 @@ public record Impact(
   public enum Holder {
     ENTRIES,
     STATEMENTS,
-    /**
-     * The summaries of statements, which up to release 1.0.0 held texts of {@code latest} values.
-     */
+    /** Stored summaries without {@code latestIn}, which hold the texts of {@code latest} values. */
     SUMMARIES
   }
 

@@ -48,8 +48,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A totals file leaves out the body of the opening, which has the view's formulas. The line and
  * the seal name their statement themselves, so they prove the totals without it. The opening's
  * header only dates the statement, and its salted digest lets nobody guess a formula. The file has
- * a format of its own, which released verifiers refuse. They refuse unknown members too, so a file
- * has the corrections behind its credits only on request.
+ * a format of its own.
  */
 public final class CustomerFile {
   private static final String FORMAT = "parley-statement@v1";
@@ -199,7 +198,6 @@ public final class CustomerFile {
         .add("status", StatementJson.status(statement))
         .add("key", key)
         .add("entries", line.entries())
-        // Earlier verifiers cannot check credits, and print the first unknown member.
         .addAll(
             StatementJson.count(
                 Heading.RULES, totalsOnly || line.credited() == 0 ? 0 : heading.rules()))

@@ -142,7 +142,7 @@ public final class Books implements VisibleBooks {
           Unbilled.Pass pass =
               ledger
                   .unbilled(rows, chain, period, ledger.view.cursor())
-                  .tally(after, limit, (row, rules) -> {});
+                  .tally(after, limit, row -> {});
           return new ResultPage<>(pass.lines().toList(), pass.tally().next());
         });
   }

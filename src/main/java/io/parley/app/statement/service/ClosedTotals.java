@@ -213,7 +213,7 @@ public final class ClosedTotals implements BilledPeriods.Totals {
     }
     ledger
         .unbilled(rows, chain, period, ledger.view.cursor())
-        .forEach((row, rules) -> looseRows.accept(row), row -> creditRow(row, cells));
+        .forEach(looseRows::accept, row -> creditRow(row, cells));
   }
 
   /**

@@ -14,8 +14,6 @@ import io.parley.app.statement.Unbilled;
 import io.parley.app.view.Fate;
 import io.parley.app.view.Measure;
 import io.parley.app.view.Period;
-import io.parley.app.view.ViewDefinition;
-import io.parley.app.view.index.Observations;
 import io.parley.app.view.index.PeriodRows;
 import io.parley.app.view.index.Sums;
 import io.parley.app.view.index.ViewReader;
@@ -43,8 +41,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A statement is written in several commits: its opening, the lists of billed identities, a line
  * for each key, and the summary. Only the summary makes it valid, so a crash leaves entries that
- * count for nothing. The opening names the version of the billing rules (see {@link Heading}). If a
- * later row needs a higher version, the statement is abandoned and written again.
+ * count for nothing.
  */
 final class Closing implements Unbilled.Observer {
   /**
@@ -59,48 +56,28 @@ final class Closing implements Unbilled.Observer {
   private final Chain chain;
   private final Order order;
   private final List<Statement> earlier;
+  private final Heading heading;
   private final Forgotten forgotten;
   private final Map<Kind, List<IdentityBlock.Listed>> identities = new EnumMap<>(Kind.class);
-
-  /** The lowest billing rules that fit the rows so far; see {@link Heading#rules}. */
-  private int rules = Heading.FIRST_RULES;
-
-  /** The lowest rules by which the entries can be read; see {@link Heading#reading}. */
-  private int reading = ViewDefinition.LENIENT_RULES;
 
   private @Nullable StatementWriter output;
   private long earliest = Long.MAX_VALUE;
 
-  /** Whether the opening that was written names rules that have turned out too early. */
-  private boolean abandoned;
-
-  private Closing(Statements.Parts parts, Ledger ledger, Chain chain, Order order) {
+  private Closing(
+      Statements.Parts parts, Ledger ledger, Chain chain, Order order, ViewReader rows) {
     this.writer = parts.writer();
     this.ledger = ledger;
     this.chain = chain;
     this.order = order;
     this.earlier = chain.of(order.period());
+    this.heading =
+        new Heading(
+            order.view(),
+            ledger.definition().at(order.period()).withoutGrace(),
+            order.period(),
+            earlier.isEmpty() ? 1 : earlier.get(earlier.size() - 1).heading().number() + 1,
+            rows.hasRevisedRows(order.period()) ? Heading.CORRECTION_RULES : Heading.LENIENT_RULES);
     this.forgotten = new Forgotten(ledger, parts.store(), chain, order.force());
-  }
-
-  /**
-   * The heading as of the rows so far. Its reading is the lowest by which the entries can be read,
-   * unless the formulas or the view's time rules need the view's own rules whatever the entries
-   * are.
-   */
-  private Heading heading() {
-    int number = earlier.isEmpty() ? 1 : earlier.get(earlier.size() - 1).heading().number() + 1;
-    ViewDefinition definition = ledger.definition().at(order.period()).withoutGrace();
-    return new Heading(
-        order.view(),
-        definition,
-        order.period(),
-        number,
-        rules,
-        definition.formulas().needCanonicalRules()
-                || definition.rules() >= ViewDefinition.TIME_RULES
-            ? definition.rules()
-            : Math.min(reading, definition.rules()));
   }
 
   /**
@@ -135,7 +112,8 @@ final class Closing implements Unbilled.Observer {
       // A supplement for owed credits can concern a period that has not ended yet.
       boolean forced = order.force() || parts.time().getAsLong() < period.end();
       Closing closing =
-          new Closing(parts, ledger, extended, new Order(order.view(), period, forced, order.by()));
+          new Closing(
+              parts, ledger, extended, new Order(order.view(), period, forced, order.by()), rows);
       Summary summary = closing.write(state, rows, missing).orElse(null);
       if (summary == null && period.equals(order.period())) {
         return Optional.empty();
@@ -163,24 +141,8 @@ final class Closing implements Unbilled.Observer {
   private Optional<Summary> write(ReplicaState state, ViewReader rows, List<String> missing) {
     Period period = order.period();
     VersionVector erasers = erasers(state);
-    if (Observations.needCanonicalRules(rows)) {
-      reading = ViewDefinition.CANONICAL_RULES;
-    }
-    if (rows.hasRevisedRows(period)) {
-      rules = Heading.CORRECTION_RULES;
-    } else if (rows.hasLenientRows(period)) {
-      rules = Heading.LENIENT_RULES;
-    }
     Unbilled unbilled = ledger.unbilled(rows, chain, period, state.version());
     Unbilled.Pass pass = unbilled.tally(null, Integer.MAX_VALUE, this);
-    // Start again with a new opening. The first pass has found the final rules, so once is enough.
-    if (abandoned) {
-      abandoned = false;
-      output = null;
-      identities.clear();
-      earliest = Long.MAX_VALUE;
-      pass = unbilled.tally(null, Integer.MAX_VALUE, this);
-    }
     Unbilled.Found found = pass.found();
     Unseen unseen = ledger.unseen(rows, chain);
     Account account =
@@ -193,13 +155,13 @@ final class Closing implements Unbilled.Observer {
       return Optional.empty();
     }
     writeIdentities();
-    List<Measure> values = heading().definition().values();
+    List<Measure> values = heading.definition().values();
     Sums total = new Sums(values);
     Sums credits = new Sums(values);
     long keys = writeLines(pass, total, credits);
     // Keys that did not fit into memory take further passes. The identities are listed already.
     while (pass.tally().next() != null) {
-      pass = unbilled.tally(pass.tally().next(), Integer.MAX_VALUE, (row, needed) -> {});
+      pass = unbilled.tally(pass.tally().next(), Integer.MAX_VALUE, row -> {});
       keys += writeLines(pass, total, credits);
     }
     // The account is from the first pass, and the lines are from all passes. They differ if rows
@@ -207,12 +169,12 @@ final class Closing implements Unbilled.Observer {
     if (total.count() != account.total().count(Fate.UNBILLED)
         || credits.count() != found.credits()) {
       throw new ReplicationException(
-          "Entries were removed while %s was written; try again".formatted(heading()));
+          "Entries were removed while %s was written; try again".formatted(heading));
     }
 
     Summary summary =
         new Summary(
-            heading(),
+            heading,
             output().place(),
             chain.last().map(last -> last.summary().serial()).orElse(0L) + 1,
             chain.last().map(last -> last.summary().place().opening()).orElse(null),
@@ -235,16 +197,13 @@ final class Closing implements Unbilled.Observer {
   }
 
   @Override
-  public void accept(ViewRow row, int needed) {
+  public void accept(ViewRow row) {
     if (earlier.isEmpty() && forgotten.mayHold(row)) {
       throw new MergeConflictException(
           "view \"%s\": statements that may hold entries of %s have expired, so closing could bill"
                   .formatted(order.view(), order.period().name())
               + " those again. Keep statements for longer than their entries");
     }
-    // The opening names the rules, and cannot be changed once it is written.
-    abandoned |= needed > rules && output != null;
-    rules = Math.max(rules, needed);
     earliest = Math.min(earliest, row.stamp().timestamp());
     if (row.identity() != null) {
       list(Kind.BILLED, row);
@@ -259,13 +218,10 @@ final class Closing implements Unbilled.Observer {
   }
 
   private void list(Kind kind, ViewRow row) {
-    if (!abandoned) {
-      List<IdentityBlock.Listed> block =
-          identities.computeIfAbsent(kind, first -> new ArrayList<>());
-      block.add(IdentityBlock.Listed.of(row));
-      if (block.size() == IdentityBlock.SIZE) {
-        writeIdentities();
-      }
+    List<IdentityBlock.Listed> block = identities.computeIfAbsent(kind, first -> new ArrayList<>());
+    block.add(IdentityBlock.Listed.of(row));
+    if (block.size() == IdentityBlock.SIZE) {
+      writeIdentities();
     }
   }
 
@@ -287,12 +243,7 @@ final class Closing implements Unbilled.Observer {
   /** Opens the statement when it has something to write. */
   private StatementWriter output() {
     if (output == null) {
-      if (rules == Heading.REUSE_RULES && writer.status().protocol() < Heading.REUSE_SINCE) {
-        throw new ReplicationException(
-            "%s would bill an id that was reused, which an older node cannot read. Upgrade all nodes first"
-                .formatted(heading()));
-      }
-      output = new StatementWriter(writer, heading(), chain.all().isEmpty(), forgotten::opened);
+      output = new StatementWriter(writer, heading, chain.all().isEmpty(), forgotten::opened);
     }
     return output;
   }

@@ -112,9 +112,7 @@ public final class ClosingNotes {
   private List<@Nullable String> supplement(ViewReader rows, Period period, List<Measure> values) {
     Sums billed = new Sums(values);
     Sums credited = new Sums(values);
-    ledger
-        .unbilled(rows, chain, period, ledger.view.cursor())
-        .forEach((row, rules) -> billed.add(row), credited::add);
+    ledger.unbilled(rows, chain, period, ledger.view.cursor()).forEach(billed::add, credited::add);
     return Sums.net(values, billed, credited);
   }
 

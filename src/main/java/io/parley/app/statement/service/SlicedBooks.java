@@ -159,7 +159,7 @@ final class SlicedBooks implements VisibleBooks {
         period.end(),
         rows -> {
           long[] count = {0};
-          long credits = unread(rows, period).forEach((row, rules) -> count[0]++).credits();
+          long credits = unread(rows, period).forEach(row -> count[0]++).credits();
           return Fates.of(Fate.UNBILLED, count[0]).plus(Fates.of(Fate.BILLED, -credits));
         });
   }
@@ -175,7 +175,7 @@ final class SlicedBooks implements VisibleBooks {
     return books.read(
         period.end(),
         rows -> {
-          Unbilled.Pass pass = unread(rows, period).tally(after, limit, (row, rules) -> {});
+          Unbilled.Pass pass = unread(rows, period).tally(after, limit, row -> {});
           // The rows are already those of the slice. Taking its part still removes the unique
           // values
           // if the slice names sites. In a supplement, those would depend on what other sites have

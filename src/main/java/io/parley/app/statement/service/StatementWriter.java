@@ -6,7 +6,6 @@ import io.parley.app.statement.Line;
 import io.parley.app.statement.Records;
 import io.parley.app.statement.RetentionExemption;
 import io.parley.app.statement.Summary;
-import io.parley.app.view.ViewDefinition;
 import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
 import io.parley.node.error.ReplicationException;
@@ -23,7 +22,6 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -144,15 +142,8 @@ final class StatementWriter {
     if (!pending.isEmpty()) {
       flush();
     }
-    // Nodes and verifiers of 1.0.0 need the texts in the summary, so views of their rules keep them
-    // there.
-    Map<String, Long> latestIn =
-        writer.status().protocol() < Summary.LATEST_IN_SINCE
-                || heading.definition().rules() < ViewDefinition.CANONICAL_RULES
-            ? Map.of()
-            : latest.versions();
     return new Summary.Place(
-        EntryRef.of(opening), opened(), linesAfter, Hash.of(hash.digest()), latestIn);
+        EntryRef.of(opening), opened(), linesAfter, Hash.of(hash.digest()), latest.versions());
   }
 
   /**

@@ -126,7 +126,7 @@ final class UnbilledCache {
             .forEach(
                 new Unbilled.Observer() {
                   @Override
-                  public void accept(ViewRow row, int rules) {
+                  public void accept(ViewRow row) {
                     hold.accept(row, row.stamp().timestamp());
                   }
 

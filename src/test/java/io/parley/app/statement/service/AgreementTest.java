@@ -39,7 +39,7 @@ class AgreementTest extends SalesFixture {
   void aReusedIdCountsWhateverBecameOfTheFirstEntry(String first) {
     define(DATED);
     Entry old = sale("1001", "2027-01-05", 10);
-    assertEquals(Heading.FIRST_RULES, close(JANUARY).heading().rules());
+    close(JANUARY);
     switch (first) {
       case "has expired" -> expire("use.a");
       case "is erased" -> erase(old);
@@ -50,12 +50,11 @@ class AgreementTest extends SalesFixture {
     assertEquals(first.equals("is erased") ? "500" : "510", total(a));
     Summary supplement = close(JANUARY);
     assertEquals("500", supplement.figures().values().get(0));
-    assertEquals(Heading.REUSE_RULES, supplement.heading().rules());
     assertEquals("billed 2", account(JANUARY));
   }
 
   @Test
-  void aReuseAfterTheFirstListOfIdentitiesIsWrittenBeginsTheStatementAgain() {
+  void aReuseCountsInAStatementWithSeveralListsOfIdentities() {
     define(DATED);
     sale("again", "2027-01-01", 1);
     pass(Duration.ofDays(1));
@@ -75,7 +74,6 @@ class AgreementTest extends SalesFixture {
                 .toList());
     Summary summary = close(JANUARY);
     assertEquals(IdentityBlock.SIZE + 2, summary.figures().entries());
-    assertEquals(Heading.REUSE_RULES, summary.heading().rules());
     assertEquals(
         Optional.of(summary.heading()),
         a.books()

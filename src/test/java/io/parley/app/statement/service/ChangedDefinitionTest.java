@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.parley.app.statement.Heading;
 import io.parley.app.statement.Summary;
+import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.http.ViewType;
 import io.parley.crdt.InvalidInputException;
 import io.parley.node.error.MergeConflictException;
@@ -61,7 +61,7 @@ class ChangedDefinitionTest extends SalesFixture {
     assertEquals(List.of("none 2", "acme@example.org 20"), byMonth(a));
     Summary supplement = close(JANUARY);
     assertEquals(List.of("1"), supplement.figures().values());
-    assertEquals(Heading.FIRST_RULES, supplement.heading().rules());
+    assertEquals(ViewDefinition.STRICT_RULES, supplement.heading().reading());
     assertEquals(List.of("20", "2"), close(FEBRUARY).figures().values());
     expire("use.a");
     assertEquals(0, stored("use.a"));

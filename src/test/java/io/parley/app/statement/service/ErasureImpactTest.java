@@ -4,12 +4,10 @@ import static io.parley.app.statement.service.StatementNode.VIEW;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.app.erasure.service.AssessedErasures;
 import io.parley.app.erasure.service.Impact;
 import io.parley.app.erasure.service.KeyRequest;
-import io.parley.app.statement.Heading;
 import io.parley.app.statement.Records;
 import io.parley.app.statement.Summary;
 import io.parley.app.view.EventTime;
@@ -19,7 +17,6 @@ import io.parley.replica.CellKinds;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
 import io.parley.retention.ErasureForbiddenException;
-import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -119,7 +116,7 @@ class ErasureImpactTest extends SalesFixture {
   }
 
   @Test
-  void aSummaryOfTheLastReleaseIsNamed() {
+  void aStoredSummaryThatHoldsTheTextIsNamed() {
     sell("'who':'annika','n':7,'note':'private'");
     Summary summary = close(JANUARY);
     JsonObjectBuilder released =
@@ -214,13 +211,13 @@ class ErasureImpactTest extends SalesFixture {
   }
 
   @Test
-  void onlyTheSummaryOfALatestTextNeedsALaterVerifier() {
-    Summary summary = close(JANUARY);
-    JsonObject stored = summary.json().build();
-    assertEquals(5, stored.getJsonObject("definition").getInt(Heading.RULES));
-    assertEquals(
-        Records.read(entriesWith("\"opening\"").get(0).payload(), json -> json),
-        Summary.parse(stored).heading().opening().build());
-    assertTrue(summary.heading().rules() <= Heading.CORRECTION_RULES);
+  void theSummaryOfAnyViewLeavesItsLatestTextToTheLine() {
+    define(
+        "{'streams':'use.*','rules':1,'time':'/t','period':'month','key':'/who',"
+            + "'values':{'note':{'latest':'/note'}}}");
+    sell("'who':'annika','n':7,'note':'private'");
+    assertEquals(List.of("private"), close(JANUARY).figures().values());
+    assertEquals(Map.of(), eraseKey("annika", null, true).remaining());
+    assertEquals(List.of(), entriesWith("private"));
   }
 }

@@ -14,21 +14,13 @@ import io.parley.app.view.http.DryRun;
 import io.parley.app.view.http.ViewType;
 import io.parley.crdt.InvalidInputException;
 import io.parley.it.support.JsonText;
-import io.parley.local.MemoryStore;
 import io.parley.node.error.MergeConflictException;
-import io.parley.replica.Compatibility;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
-import io.parley.replica.Replica;
-import io.parley.replica.Replicas;
-import io.parley.replica.UnknownKindException;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonString;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.Random;
-import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /** Formulas, averages, filters and the rules of reading, where they meet statements. */
@@ -111,14 +103,16 @@ class QuestionStatementsTest extends SalesFixture {
   }
 
   @Test
-  void onlyAStatementThatNeedsTheLenientRulesNamesThem() {
+  void aStatementNamesTheRulesOfItsViewWhateverItsEntriesAre() {
     assertEquals(ViewDefinition.CANONICAL_RULES, put(OPTIONAL));
     sale("1", "2027-01-05", 1);
     sale("2", "2027-02-05", "'NULL'");
-    assertEquals(Heading.FIRST_RULES, close(JANUARY).heading().rules());
-    Summary february = close(FEBRUARY);
-    assertEquals(Heading.LENIENT_RULES, february.heading().rules());
-    assertEquals(1, february.figures().entries());
+    for (String period : List.of(JANUARY, FEBRUARY)) {
+      Summary summary = close(period);
+      assertEquals(Heading.LENIENT_RULES, summary.heading().rules());
+      assertEquals(ViewDefinition.CANONICAL_RULES, summary.heading().reading());
+      assertEquals(1, summary.figures().entries());
+    }
     a.node.write(a.node.views.deleting(VIEW));
     assertEquals(ViewDefinition.CANONICAL_RULES, put(OPTIONAL));
   }
@@ -147,56 +141,6 @@ class QuestionStatementsTest extends SalesFixture {
     define(OPTIONAL);
     assertEquals(ViewDefinition.STRICT_RULES, put(OPTIONAL));
     assertEquals(ViewDefinition.LENIENT_RULES, put(OPTIONAL.replace("month", "day")));
-  }
-
-  @Test
-  void besideAnOlderNodeAPlainViewGetsTheStrictRulesAndAFormulaIsRefused() {
-    Replica replica = Replica.open("c", new MemoryStore(), 1, Replicas.MAX_AHEAD, new Random(1));
-    Compatibility older =
-        version -> version < ViewDefinition.LENIENT_SINCE ? Optional.empty() : Optional.of("old");
-    Function<String, String> stored =
-        json ->
-            type()
-                .putting(VIEW, json.replace('\'', '"'))
-                .operation()
-                .stage(replica.begin(1, older))
-                .definition()
-                .json();
-    assertEquals(ViewDefinition.STRICT_RULES, ViewDefinition.parse(stored.apply(OPTIONAL)).rules());
-    assertFalse(stored.apply(OPTIONAL).contains("rules"));
-    assertThrows(UnknownKindException.class, () -> stored.apply(MEANS));
-  }
-
-  @Test
-  void besideANodeWithoutTheCanonicalRulesNoViewGetsThem() {
-    Replica replica = Replica.open("c", new MemoryStore(), 1, Replicas.MAX_AHEAD, new Random(1));
-    Compatibility older =
-        version -> version < ViewDefinition.CANONICAL_SINCE ? Optional.empty() : Optional.of("old");
-    Function<String, String> stored =
-        json ->
-            type()
-                .putting(VIEW, json.replace('\'', '"'))
-                .operation()
-                .stage(replica.begin(1, older))
-                .definition()
-                .json();
-    assertEquals(
-        ViewDefinition.LENIENT_RULES, ViewDefinition.parse(stored.apply(OPTIONAL)).rules());
-    assertThrows(
-        UnknownKindException.class,
-        () -> stored.apply(OPTIONAL.replace("'period'", "'rules':3,'period'")));
-  }
-
-  @Test
-  void statementsNeedANewVerifierOnlyOnceANumberIsRespelled() {
-    put(DATED);
-    sale("1", "2027-01-05", 42);
-    assertEquals(2, close(JANUARY).heading().opening().build().getInt("reading"));
-    sale("2", "2027-02-05", "42.0");
-    pass(Duration.ZERO);
-    a.node.views.flush();
-    a.restart();
-    assertEquals(3, close(FEBRUARY).heading().opening().build().getInt("reading"));
   }
 
   @Test

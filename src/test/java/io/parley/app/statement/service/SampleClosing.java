@@ -12,7 +12,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public enum SampleClosing {
-  /** The only one that the verifiers of commit 9c5ddad3 can prove. */
   NOTHING_NEW(
       "2020-01",
       "'period':'month','where':{'/code':['200']},'values':{'x':{'sum':'/n'}}",

@@ -128,7 +128,7 @@ class StatementAccessTest {
     ViewDefinition view = a.books().definition();
     new StatementWriter(
             a.node,
-            new Heading(VIEW, view, view.periodNamed(PERIOD), 1),
+            new Heading(VIEW, view, view.periodNamed(PERIOD), 1, Heading.LENIENT_RULES),
             true,
             (batch, opening) -> {})
         .place();

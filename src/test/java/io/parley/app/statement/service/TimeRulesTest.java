@@ -6,18 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.parley.app.statement.Heading;
 import io.parley.app.statement.Summary;
-import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.http.ViewType;
 import io.parley.crdt.InvalidInputException;
-import io.parley.local.MemoryStore;
-import io.parley.replica.Compatibility;
 import io.parley.replica.EntryFilter;
-import io.parley.replica.Replica;
-import io.parley.replica.Replicas;
-import io.parley.replica.UnknownKindException;
 import java.time.Duration;
-import java.util.Optional;
-import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -45,20 +37,6 @@ class TimeRulesTest extends SalesFixture {
 
   private void call(String time, int minutes) {
     a.node.append("use.a", "acme", null, "{'t':'%s','n':%s}".formatted(time, minutes));
-  }
-
-  private int rulesBesideAReleasedNode(String json) {
-    Replica replica = Replica.open("c", new MemoryStore(), 1, Replicas.MAX_AHEAD, new Random(1));
-    Compatibility released =
-        version -> version < ViewDefinition.TIME_SINCE ? Optional.empty() : Optional.of("old");
-    return ViewDefinition.parse(
-            type(null)
-                .putting(VIEW, json)
-                .operation()
-                .stage(replica.begin(1, released))
-                .definition()
-                .json())
-        .rules();
   }
 
   @Test
@@ -94,13 +72,6 @@ class TimeRulesTest extends SalesFixture {
   void aViewGetsThemWithTheFirstFormulaThatTheyAffect() {
     assertEquals(3, put(view("n * 2", ""), null));
     assertEquals(4, put(view(PRICE, ""), FEBRUARY));
-  }
-
-  @Test
-  void besideAReleasedNodeNoViewGetsThem() {
-    assertEquals(3, rulesBesideAReleasedNode(view(PRICE, "")));
-    assertThrows(
-        UnknownKindException.class, () -> rulesBesideAReleasedNode(view(PRICE, ",'rules':4")));
   }
 
   @Test
