@@ -47,9 +47,6 @@ public record Manifest(
     long erased,
     long lost,
     List<Item> items) {
-  /** The first protocol version whose feeds leave manifests out. */
-  public static final int SINCE = 18;
-
   /** The size of an encoded item: three longs, an int, and a byte of flags. */
   private static final int ITEM_BYTES = 29;
 
