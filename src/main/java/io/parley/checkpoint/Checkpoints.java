@@ -59,9 +59,6 @@ import org.jspecify.annotations.Nullable;
  *       complete checkpoint is refused ({@link #floor}).
  *   <li>A cell arrives after its checkpoint was removed. The removal stays as a tombstone, and
  *       covers that cell too ({@link SharedRemovals}).
- *   <li>A node runs a release without series. An opening in a series is then refused. Headers,
- *       aborts and removals in a series are not refused, because that node cannot read the opening
- *       before them, and so could not catch up anyway.
  * </ul>
  */
 public final class Checkpoints {
@@ -132,7 +129,6 @@ public final class Checkpoints {
    * As {@link #open(WriteBatch, String, SortedSet, Duration, boolean)}, in a series.
    *
    * @param series null: none
-   * @throws io.parley.replica.UnknownKindException if another node would not understand a series
    */
   public static BarrierCell open(
       WriteBatch batch,
@@ -277,7 +273,7 @@ public final class Checkpoints {
   public static Ended end(WriteBatch batch, String id) {
     Checkpoint checkpoint = require(batch.checkpoints(), id);
     if (checkpoint.status(batch.nextTimestamp()) == Checkpoint.Status.COLLECTING) {
-      batch.writeImplied(
+      batch.write(
           stamp -> new AbortCell(stamp, id, checkpoint.latestOpened(), checkpoint.series()));
       return Ended.ABORTED;
     }
@@ -286,7 +282,7 @@ public final class Checkpoints {
   }
 
   static void remove(WriteBatch batch, Checkpoint checkpoint) {
-    batch.writeImplied(
+    batch.write(
         stamp ->
             new RemovalCell(
                 stamp, checkpoint.id(), checkpoint.latestOpened(), checkpoint.series()));

@@ -89,7 +89,7 @@ public final class Retention {
         .forEach(checkpoint -> Checkpoints.remove(batch, checkpoint));
     for (SharedRemovals.Shared one :
         SharedRemovals.of(batch.checkpoints(), batch.nextTimestamp())) {
-      batch.writeImplied(stamp -> new RemovalCell(stamp, one.ids(), one.opened(), one.series()));
+      batch.write(stamp -> new RemovalCell(stamp, one.ids(), one.opened(), one.series()));
     }
   }
 }

@@ -16,8 +16,6 @@ import java.util.TreeSet;
  * state. Not thread-safe.
  */
 final class StateHolders {
-  /** The protocol version that has these messages. */
-  static final int SINCE = 8;
 
   /** As many hashes as a message carries. */
   private static final int MAX_ROOTS = StateHead.MAX_CHUNKS;

@@ -25,11 +25,6 @@ public sealed interface TransferMessage {
    */
   long weight();
 
-  /** The lowest protocol version whose nodes can read this message. */
-  default int since() {
-    return 0;
-  }
-
   /** Asks which of these states the receiver holds whole. */
   record StatesRequest(long request, List<Hash> roots) implements TransferMessage {
     /** Copies the list. */
@@ -40,11 +35,6 @@ public sealed interface TransferMessage {
     @Override
     public long weight() {
       return 64 + (long) roots.size() * Hash.SIZE;
-    }
-
-    @Override
-    public int since() {
-      return StateHolders.SINCE;
     }
   }
 
@@ -58,11 +48,6 @@ public sealed interface TransferMessage {
     @Override
     public long weight() {
       return 64 + (long) roots.size() * Hash.SIZE;
-    }
-
-    @Override
-    public int since() {
-      return StateHolders.SINCE;
     }
   }
 

@@ -57,7 +57,7 @@ public enum ErasureReach {
     // Only the record's existence matters, so its content is a dummy byte. It replaces the records
     // of that name that this node has.
     List<? extends NamedCell> present = batch.named(RECORDS.kind(), name);
-    batch.writeImplied(stamp -> RECORDS.cell(stamp, name, present, new byte[] {1}));
+    batch.write(stamp -> RECORDS.cell(stamp, name, present, new byte[] {1}));
   }
 
   /** Returns the name under which the record is stored. */

@@ -13,7 +13,6 @@ import io.parley.replica.Page;
 import io.parley.replica.Refusal;
 import io.parley.replica.RefusedException;
 import io.parley.replica.ReplicaState;
-import io.parley.replica.UnknownKindException;
 import io.parley.replica.WriteBatch;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -234,8 +233,6 @@ final class PageMerger {
       throw e.reason() == Refusal.FORK
           ? history.contradiction(e.origin(), cause)
           : file.refusal(ExportException.Kind.CONFLICT, cause);
-    } catch (UnknownKindException e) {
-      throw file.refusal(ExportException.Kind.UNAVAILABLE, String.valueOf(e.getMessage()));
     }
   }
 

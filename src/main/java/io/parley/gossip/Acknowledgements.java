@@ -2,7 +2,6 @@ package io.parley.gossip;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
-import io.parley.replica.ElementCell;
 import io.parley.replica.Limits;
 import io.parley.replica.Replica;
 import io.parley.replica.ReplicaState;
@@ -23,7 +22,7 @@ import java.util.stream.Collectors;
  *
  * <p>An {@link AckRequest} is a lease: while it lasts, the peer sends an {@link Ack} after each
  * commit. So a cluster in which no write waits sends none. Digests confirm versions too, which
- * covers lost messages and older peers.
+ * covers lost messages .
  *
  * <p>A write of a set or map must also learn of its rivals, the concurrent writes of the same key
  * (I31). Its node then asks for <b>whole</b> acknowledgements, which list all origins as a digest
@@ -37,9 +36,6 @@ public final class Acknowledgements {
 
   /** Outlasts a few lost renewals. */
   private static final long LEASE_MICROS = 2_000_000;
-
-  /** The protocol version that has these messages. */
-  static final int SINCE = 8;
 
   private final Replica replica;
   private final ClusterView cluster;
@@ -94,14 +90,10 @@ public final class Acknowledgements {
   private void request(boolean whole) {
     ReplicaState state = replica.state();
     for (String peer : cluster.peers.members()) {
-      if (outgoing.speaks(peer, SINCE)) {
-        outgoing.send(
-            peer,
-            new AckRequest(
-                state.current(),
-                versions(state.version().above(confirmedBy(peer)).keySet()),
-                whole && outgoing.speaks(peer, ElementCell.SINCE)));
-      }
+      outgoing.send(
+          peer,
+          new AckRequest(
+              state.current(), versions(state.version().above(confirmedBy(peer)).keySet()), whole));
     }
   }
 
@@ -131,10 +123,7 @@ public final class Acknowledgements {
   }
 
   private void acknowledge(String peer, Set<Origin> origins) {
-    if (!outgoing.speaks(peer, SINCE)) {
-      // The peer has come back with an older release since it asked.
-      return;
-    }
+
     VersionVector all = replica.state().version();
     // With more origins than fit a message, only digests report them all.
     if (wholeLeases.getOrDefault(peer, Long.MIN_VALUE) >= turn.elapsed()

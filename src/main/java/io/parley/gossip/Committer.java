@@ -46,7 +46,7 @@ public final class Committer {
    */
   public WriteBatch begin(ClockReading reading) {
     refresh();
-    WriteBatch batch = replica.begin(gossip.cluster().clocks.time(reading), gossip.compatibility());
+    WriteBatch batch = replica.begin(gossip.cluster().clocks.time(reading));
     gossip.turns().begun(reading, batch);
     return batch;
   }
@@ -145,7 +145,7 @@ public final class Committer {
     }
     abandon();
     if (gossip.cluster().heads.isConnected()) {
-      replica.reissue(restamping, gossip.turns().newIncarnation(), gossip.compatibility());
+      replica.reissue(restamping, gossip.turns().newIncarnation());
     } else {
       replica.store().restamp(restamping);
     }

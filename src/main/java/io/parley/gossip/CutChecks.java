@@ -4,7 +4,6 @@ import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
 import io.parley.replica.LogStart;
 import io.parley.replica.Replica;
-import io.parley.replica.internal.MovedRange;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
@@ -64,11 +63,9 @@ final class CutChecks {
   private boolean mayFollow(RetentionPeers.Cut cut) {
     Origin origin = cut.start().origin();
     long size = replica.state().of(origin).log().size();
-    // No check is needed or possible: there are no entries to lose, the cut comes from a file and
-    // not from a peer, or some node is too old to keep marks.
-    if (size == 0
-        || gossip.cluster().importedCuts.contains(cut)
-        || gossip.compatibility().without(MovedRange.SINCE).isPresent()) {
+    // No check is needed or possible: there are no entries to lose, or the cut comes from a file
+    // and not from a peer.
+    if (size == 0 || gossip.cluster().importedCuts.contains(cut)) {
       return true;
     }
     Check check = checks.get(origin);

@@ -87,12 +87,7 @@ final class DeltaHandler {
             ? null
             : pages.join(
                 from,
-                new PageRun(
-                    needs,
-                    page.deltas(),
-                    outgoing.effective(page.end()),
-                    page.more(),
-                    turn.elapsed()),
+                new PageRun(needs, page.deltas(), page.end(), page.more(), turn.elapsed()),
                 batch.result().version());
     if (run == null) {
       turn.refuse(Refusal.GAP);

@@ -84,33 +84,17 @@ final class DigestHandler {
     String from = message.sender().node();
     boolean wasSlow = cluster.trips.isSlow(from);
     measureClock(from, message.exchange(), message.wall());
-    if (outgoing.speaksBuckets(from)) {
-      Optional<DigestMessage> full =
-          digests.expand(message, replica.digest(), turn.elapsed(), this::requestBuckets);
-      if (full.isPresent()) {
-        compareAndRespond(full.get(), /* senderKeepsDigest= */ true, batch);
-      } else if (isProbe(from, message.want(), message.answer())) {
-        // The comparison must wait for buckets. A probe measures the round trip, so its response
-        // must not wait with it.
-        sendDigest(from, message.exchange(), Want.NOTHING, Answer.NEVER);
-      }
-      resumeRequests(from, wasSlow);
-      return;
+
+    Optional<DigestMessage> full =
+        digests.expand(message, replica.digest(), turn.elapsed(), this::requestBuckets);
+    if (full.isPresent()) {
+      compareAndRespond(full.get(), /* senderKeepsDigest= */ true, batch);
+    } else if (isProbe(message.want(), message.answer())) {
+      // The comparison must wait for buckets. A probe measures the round trip, so its response
+      // must not wait with it.
+      sendDigest(from, message.exchange(), Want.NOTHING, Answer.NEVER);
     }
-    // An older node serves no buckets, so its digest can be expanded only if the origins that it
-    // leaves out are as they are here. Otherwise this node sends its own digest, which the peer
-    // answers if it is behind.
-    message
-        .digest()
-        .inFullByFlatHash(replica.digest())
-        .ifPresentOrElse(
-            full -> compareAndRespond(message.with(full), /* senderKeepsDigest= */ false, batch),
-            () ->
-                sendDigest(
-                    from,
-                    message.exchange(),
-                    wantInReturn(from, message.want()),
-                    Answer.IF_BEHIND));
+    resumeRequests(from, wasSlow);
   }
 
   /**
@@ -147,10 +131,8 @@ final class DigestHandler {
   /**
    * Whether a digest is one of the {@link Probes}, which gets a response even if nothing differs.
    */
-  private boolean isProbe(String from, Want want, Answer answer) {
-    return want == Want.NOTHING
-        && answer == Answer.IF_BEHIND
-        && outgoing.speaks(from, Probes.SINCE);
+  private static boolean isProbe(Want want, Answer answer) {
+    return want == Want.NOTHING && answer == Answer.IF_BEHIND;
   }
 
   void onBuckets(BucketAnswer answer, WriteBatch batch) {
@@ -177,7 +159,7 @@ final class DigestHandler {
       // ALWAYS is treated as a restart, because a node sends it when it has just started, perhaps
       // from an older disk, or is about to restamp. It may then no longer have the cells that it
       // sent, and would issue their versions again. So its held pushes and pages are dropped, and
-      // its forks forgotten. Polls use ALWAYS too; see Probes.poll.
+      // its forks forgotten. Polls use ALWAYS too; see Rounds.poll.
       recovery.holdback().take(push -> push.sender().node().equals(from));
       recovery.restarted(from, message.exchange());
       faults.restarted(from);
@@ -221,9 +203,7 @@ final class DigestHandler {
               ? Want.NOTHING
               : wantInReturn(from, message.want());
       // A paused node begins no exchange, so its peers hear from it only by such responses.
-      if (want != Want.NOTHING
-          || isProbe(from, message.want(), message.answer())
-          || cluster.isPaused()) {
+      if (want != Want.NOTHING || isProbe(message.want(), message.answer()) || cluster.isPaused()) {
         sendDigest(from, message.exchange(), want, Answer.NEVER);
       }
     }

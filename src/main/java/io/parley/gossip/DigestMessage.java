@@ -48,10 +48,7 @@ public record DigestMessage(
   public enum Answer {
     /** Never: this digest is itself an answer, or only asks for the next page. */
     NEVER,
-    /**
-     * If the sender has something that the receiver lacks; from version 15, also if it wants
-     * nothing.
-     */
+    /** If the sender has something that the receiver lacks, or if it wants nothing. */
     IF_BEHIND,
     /** Always: the sender has just started and must learn what its peers know about it. */
     ALWAYS

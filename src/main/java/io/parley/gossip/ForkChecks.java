@@ -4,13 +4,9 @@ import io.parley.crdt.InvalidInputException;
 import io.parley.crdt.PnCounter;
 import io.parley.gossip.ForkRefusedException.Reason;
 import io.parley.gossip.ForkResolver.Request;
-import io.parley.replica.Compatibility;
-import io.parley.replica.Entry;
 import io.parley.replica.ForkComparison;
 import io.parley.replica.RepairStore;
 import io.parley.replica.Replica;
-import io.parley.replica.internal.MovedRange;
-import io.parley.replica.internal.Readers;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -110,28 +106,5 @@ final class ForkChecks {
           "amounts: this node cannot tell what its side added to some counters (%d in all): %s; state that in \"amounts\""
               .formatted(missing.size(), missing.stream().limit(10).toList()));
     }
-  }
-
-  static void requireUpgraded(Compatibility peers, boolean rewrites, Readers readers) {
-    if (rewrites) {
-      requireUpgraded(peers, Entry.STREAMS_SINCE, "the copies; upgrade or remove it");
-    }
-    if (readers != Readers.NONE) {
-      requireUpgraded(
-          peers,
-          MovedRange.SINCE,
-          "the record that keeps consumers from skipping entries; upgrade or remove it, or state \"readers\":\"none\" if no consumer has read this side");
-    }
-  }
-
-  private static void requireUpgraded(Compatibility peers, int since, String what) {
-    peers
-        .without(since)
-        .ifPresent(
-            node -> {
-              throw new ForkRefusedException(
-                  Reason.UNSAFE,
-                  "peer %s: runs an older release, which cannot read %s".formatted(node, what));
-            });
   }
 }

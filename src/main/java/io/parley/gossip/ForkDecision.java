@@ -128,7 +128,7 @@ final class ForkDecision {
       return Next.STEP;
     }
     // If the versions differ and neither node has found a fork, gossip still exchanges this origin.
-    // The peer may then take this side's last writes, as one with an older release does, and
+    // The peer may then take this side's last writes, and
     // writing them again would double them.
     boolean mayStillConverge =
         rewrites
@@ -143,7 +143,7 @@ final class ForkDecision {
     if (rewrites) {
       compared.checks().requireAmounts(request, 0);
     }
-    ForkChecks.requireUpgraded(gossip.compatibility(), rewrites, request.readers());
+
     // Two signed heads that contradict each other are the evidence of the fork. The removal
     // withdraws this side's head, so give the nodes time to exchange them first.
     if (found.logsDiffer() && !hasEvidence.test(origin) && idleTicks < EVIDENCE_TICKS) {

@@ -91,10 +91,10 @@ final class ForkSides {
   }
 
   void requireReadable(String peer) {
-    if (gossip.version(peer).orElse(0) < RepairMessage.SINCE) {
+    if (!gossip.cluster().peers.isMember(peer)) {
       throw new ForkRefusedException(
           Reason.UNAVAILABLE,
-          "peer %s: is away or runs an older release; start or upgrade it, or name another \"peer\""
+          "peer %s: is away or speaks another protocol; start or upgrade it, or name another \"peer\""
               .formatted(peer));
     }
   }

@@ -13,7 +13,6 @@ import io.parley.replica.StoreException;
 import io.parley.replica.WriteBatch;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -67,7 +66,6 @@ public final class Gossip {
   private final Outgoing outgoing;
   private final Incoming incoming;
   private final SendPause sendPause = new SendPause();
-  private final PeerVersions compatibility;
   private final Roster roster;
   private final Rounds rounds;
   private final RestampingPlanner planner;
@@ -87,13 +85,13 @@ public final class Gossip {
     Incarnations incarnations = new Incarnations(random);
     this.joining = new Joining(random.nextLong());
     this.cluster = new ClusterView(replica.maxAhead(), random.nextLong(), () -> this.settings);
-    this.compatibility = new PeerVersions(replica, transport, cluster.peers);
+
     this.outgoing =
         new Outgoing(replica, transport, cluster, sendPause, settings.maxMessageBytes());
     this.incoming =
         new Incoming(replica, cluster, joining, incarnations, sendPause, outgoing, turn);
-    this.roster = new Roster(replica, transport, cluster, outgoing, incoming.acks);
-    this.rounds = new Rounds(replica, random, cluster, roster, joining, outgoing, incoming);
+    this.roster = new Roster(replica, cluster, incoming.acks);
+    this.rounds = new Rounds(replica, random, cluster, joining, outgoing, incoming);
     this.planner = new RestampingPlanner(replica, random, cluster, sendPause, outgoing);
     this.turns =
         new TurnCycle(
@@ -171,11 +169,7 @@ public final class Gossip {
   /** What retention must know of the peers. Use the result within a turn. */
   public RetentionPeers retention() {
     return new RetentionPeers(
-        state(),
-        cluster,
-        compatibility,
-        incoming.bodies,
-        cluster.peers.all(settings, rounds.number()));
+        state(), cluster, incoming.bodies, cluster.peers.all(settings, rounds.number()));
   }
 
   /** Sets what handles the messages of {@link Repairs}; otherwise they are ignored. */
@@ -204,6 +198,14 @@ public final class Gossip {
     roster.up(node, address, rounds.number());
   }
 
+  /**
+   * Records that a node with another version of the {@link Protocol} joined the transport. It
+   * counts as a peer that is cut off, until {@link #peerUp} reports it.
+   */
+  public void peerIncompatible(String node, String address, int protocol) {
+    roster.incompatible(node, address, protocol, rounds.number());
+  }
+
   /** Records that a node has left the transport. */
   public void peerDown(String node) {
     roster.down(node, rounds.number());
@@ -212,16 +214,6 @@ public final class Gossip {
   /** Restores an unregistered peer that was a member before this node started. */
   public void remember(String node) {
     roster.remember(node);
-  }
-
-  /** The highest version of the protocol that a peer has said it speaks; 0: none yet. */
-  public int highestVersion(String node) {
-    return cluster.peers.highestVersion(node);
-  }
-
-  /** Restores the protocol version that a peer announced before this node started. */
-  public void spoke(String node, int highestVersion) {
-    cluster.peers.spoke(node, highestVersion);
   }
 
   /** Registers a peer for an administrator, even if it was removed before. */
@@ -251,16 +243,9 @@ public final class Gossip {
     return roster.all(settings, rounds.number());
   }
 
-  /** Members that share no protocol version with this node, or are too old for its data. */
+  /** The nodes that the transport reaches, but that speak another protocol. */
   public List<Incompatible> incompatible() {
     return roster.incompatible();
-  }
-
-  /**
-   * The protocol version used with a member; empty if there is none or the node is not a member.
-   */
-  public OptionalInt version(String node) {
-    return roster.version(node);
   }
 
   // ---- messages, restamping and rounds ----
@@ -338,10 +323,6 @@ public final class Gossip {
   }
 
   // ---- for the other classes of this package ----
-
-  PeerVersions compatibility() {
-    return compatibility;
-  }
 
   TurnCycle turns() {
     return turns;

@@ -2,6 +2,7 @@ package io.parley.gossip;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.replica.Limits;
 import io.parley.replica.ReplicaState;
 import java.util.List;
 import java.util.Map;
@@ -11,15 +12,13 @@ import java.util.Set;
  * The status of gossip at one moment. Immutable; any thread may read it.
  *
  * @param writable whether this node takes writes, which it does once it has joined
- * @param incompatible members that cannot receive this node's data
+ * @param incompatible the nodes that speak another protocol
  * @param forks by the peer with which they were found, or that reported them
  * @param contradicted origins on which more live nodes contradict this node than agree with it,
  *     unless they all belong to one other node
  * @param clock how this node's clock compares with the others'
- * @param maxOrigins the bound on origins that applies now
  * @param stable what every peer has, as of reports that this node has caught up with. Empty while a
  *     peer is not a member, because it may have lost its database
- * @param protocol the highest version whose kinds of writes the peers allow
  * @param importing whether a file is partly imported
  * @param paused whether this node's rounds and pushes are off
  */
@@ -31,9 +30,7 @@ public record GossipStatus(
     Map<String, List<Fork>> forks,
     Set<Origin> contradicted,
     ClockStatus clock,
-    int maxOrigins,
     VersionVector stable,
-    int protocol,
     boolean importing,
     boolean paused) {
   /** The status of a node that is not paused. */
@@ -45,9 +42,7 @@ public record GossipStatus(
       Map<String, List<Fork>> forks,
       Set<Origin> contradicted,
       ClockStatus clock,
-      int maxOrigins,
       VersionVector stable,
-      int protocol,
       boolean importing) {
     this(
         writable,
@@ -57,14 +52,12 @@ public record GossipStatus(
         forks,
         contradicted,
         clock,
-        maxOrigins,
         stable,
-        protocol,
         importing,
         false);
   }
 
-  /** A status in which nothing is stable, and all nodes speak the newest protocol. */
+  /** A status in which nothing is stable. */
   public GossipStatus(
       boolean writable,
       GossipStatistics statistics,
@@ -72,8 +65,7 @@ public record GossipStatus(
       List<Incompatible> incompatible,
       Map<String, List<Fork>> forks,
       Set<Origin> contradicted,
-      ClockStatus clock,
-      int maxOrigins) {
+      ClockStatus clock) {
     this(
         writable,
         statistics,
@@ -82,9 +74,7 @@ public record GossipStatus(
         forks,
         contradicted,
         clock,
-        maxOrigins,
         VersionVector.EMPTY,
-        ProtocolVersions.ALL.highest(),
         false);
   }
 
@@ -109,8 +99,8 @@ public record GossipStatus(
   }
 
   /**
-   * Whether most live nodes hold {@link #maxOrigins} other origins, and so refuse this one for
-   * good. This node counts as one that has room, so a single peer cannot stop its writes (I12).
+   * Whether most live nodes hold {@link Limits#MAX_ORIGINS} other origins, and so refuse this one
+   * for good. This node counts as one that has room, so a single peer cannot stop its writes (I12).
    */
   public boolean hasNoRoomFor(Origin own) {
     // The margin is the nodes without room minus those with room, beginning with this node.
@@ -118,7 +108,7 @@ public record GossipStatus(
     for (Peer peer : peers) {
       if (peer.state() == Peer.State.LIVE) {
         VersionVector known = peer.known();
-        margin += known.size() >= maxOrigins && known.get(own) == 0 ? 1 : -1;
+        margin += known.size() >= Limits.MAX_ORIGINS && known.get(own) == 0 ? 1 : -1;
       }
     }
     return margin > 0;

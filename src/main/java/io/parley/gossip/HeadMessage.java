@@ -11,8 +11,6 @@ import java.util.List;
  * are not cells, so that signing changes no version or digest.
  */
 public sealed interface HeadMessage extends Message {
-  /** The first protocol version with these messages. */
-  int SINCE = 12;
 
   /** The limit on heads, origins or proofs in one message. */
   int MAX_ITEMS = 128;

@@ -122,7 +122,7 @@ public final class Heads {
     ReplicaState state = replica.get();
     Set<String> members = new TreeSet<>();
     status.get().peers().stream()
-        .filter(this::exchangesHeads)
+        .filter(Heads::exchangesHeads)
         .forEach(peer -> members.add(peer.node()));
     queues.keySet().retainAll(members);
     waiting.keySet().retainAll(members);
@@ -313,12 +313,8 @@ public final class Heads {
     return queues.computeIfAbsent(peer, unused -> new HeadQueue(state(), random.nextLong()));
   }
 
-  /** Whether the peer is connected, and its release knows the messages for heads. */
-  private boolean exchangesHeads(Peer peer) {
-    return peer.member()
-        && peer.state() != Peer.State.REMOVED
-        && transport.versions().common(transport.versions(peer.node())).orElse(0)
-            >= HeadMessage.SINCE;
+  private static boolean exchangesHeads(Peer peer) {
+    return peer.member() && peer.state() != Peer.State.REMOVED;
   }
 
   private Optional<Peer> peer(String node) {

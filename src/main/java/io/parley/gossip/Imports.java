@@ -9,7 +9,6 @@ import io.parley.replica.LogStart;
 import io.parley.replica.NamedCell;
 import io.parley.replica.Refusal;
 import io.parley.replica.RefusedException;
-import io.parley.replica.UnknownKindException;
 import io.parley.replica.WriteBatch;
 import java.util.HashMap;
 import java.util.List;
@@ -147,23 +146,9 @@ public final class Imports {
     }
   }
 
-  /**
-   * As {@link WriteBatch#apply}.
-   *
-   * @throws UnknownKindException if a peer is too old for the deltas
-   */
+  /** As {@link WriteBatch#apply}. */
   public WriteBatch.Applied apply(List<Delta> deltas, WriteBatch batch) throws RefusedException {
-    List<String> peers = peers();
     for (Delta delta : deltas) {
-      int since = delta.to() > batch.version(delta.origin()) ? delta.since() : 0;
-      for (String peer : peers) {
-        int spoken = gossip.highestVersion(peer);
-        // 0 means that the peer has never stated its version. It does not block the import, because
-        // it may be the very node that wrote the file.
-        if (spoken > 0 && spoken < since) {
-          throw new UnknownKindException(peer, since);
-        }
-      }
       leaveIfOutgrown(delta.origin(), delta.to(), batch);
     }
     return batch.apply(deltas, Set.of(), origin -> Long.MAX_VALUE);

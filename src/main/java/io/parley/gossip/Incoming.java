@@ -47,7 +47,7 @@ final class Incoming {
     this.bodies = new MissingBodies(replica, cluster, outgoing, turn);
     this.reconciliation = new Reconciliation(replica, cluster, outgoing, turn);
     this.feeder = new PageFeeder(replica, cluster, outgoing, turn);
-    this.probes = new Probes(cluster, outgoing, feeder);
+    this.probes = new Probes(cluster, outgoing);
     this.digests =
         new DigestHandler(
             replica,

@@ -1,25 +1,16 @@
 package io.parley.gossip;
 
 /**
- * A member that shares no protocol version with this node, or is too old for the data here.
+ * A node that the transport reaches, but that speaks another version of the {@link Protocol}.
  *
- * @param needed the version that the data needs; 0 if no version is shared
+ * @param protocol the version that it has stated; 0 if it has stated none
  */
-public record Incompatible(
-    String node, ProtocolVersions theirs, ProtocolVersions ours, int needed) {
-  /** A member that shares no version. */
-  public Incompatible(String node, ProtocolVersions theirs, ProtocolVersions ours) {
-    this(node, theirs, ours, 0);
-  }
-
+public record Incompatible(String node, int protocol) {
   /** A description for people to read. */
   @Override
   public String toString() {
-    if (needed > 0) {
-      return "%s speaks version %s and cannot catch up, because the data needs version %d; upgrade it"
-          .formatted(node, theirs, needed);
-    }
-    return "%s speaks version %s, this node %s, and they exchange nothing"
-        .formatted(node, theirs, ours);
+    return "%s speaks version %d and this node %d, so they exchange nothing. Both accept writes, and merge them once you have upgraded %s"
+        .formatted(
+            node, protocol, Protocol.VERSION, protocol < Protocol.VERSION ? node : "this node");
   }
 }

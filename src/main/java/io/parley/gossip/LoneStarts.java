@@ -15,7 +15,6 @@ import io.parley.replica.Refusal;
 import io.parley.replica.RefusedException;
 import io.parley.replica.Replica;
 import io.parley.replica.WriteBatch;
-import io.parley.replica.internal.MovedRange;
 import io.parley.replica.internal.StartMark;
 import io.parley.replica.internal.StartMarks;
 import java.util.List;
@@ -95,8 +94,7 @@ final class LoneStarts {
 
   private boolean isMarkDue() {
     return replica.state().version(started.origin()) == started.version()
-        && (!startedEmpty || isAlone())
-        && allUnderstandMarks();
+        && (!startedEmpty || isAlone());
   }
 
   /**
@@ -120,7 +118,6 @@ final class LoneStarts {
         CounterBaselines.mark(batch, mark.at(batch.version(own)).reminder(last));
       }
     } else if (needsReminders(own)
-        && allUnderstandMarks()
         && batch.changes().put().stream().anyMatch(cell -> isShare(cell, own))) {
       marks
           .lastStart(own)
@@ -136,7 +133,7 @@ final class LoneStarts {
   void remindFirstPeer(WriteBatch batch) {
     Origin own = batch.current();
     Optional<StartMark> owed = owedReminder(own);
-    if (owed.isEmpty() || !mayRemind(batch) || !allUnderstandMarks()) {
+    if (owed.isEmpty() || !mayRemind(batch)) {
       return;
     }
     try {
@@ -255,20 +252,6 @@ final class LoneStarts {
   private boolean isAlone() {
     ClusterView cluster = gossip.cluster();
     return !cluster.faults.hasCompared(cluster.peers.expected());
-  }
-
-  /**
-   * Whether all peers can read marks, which came with the same protocol version as moved ranges. A
-   * peer whose version is unknown counts as too old only until the origin has a mark. It would have
-   * to fetch that one anyway, so further ones do no harm.
-   */
-  private boolean allUnderstandMarks() {
-    if (gossip.compatibility().without(MovedRange.SINCE).isEmpty()) {
-      return true;
-    }
-    Origin own = replica.state().current();
-    return replica.removals().starts().latest(own).isPresent()
-        && !gossip.compatibility().isKnownToLack(MovedRange.SINCE);
   }
 
   /** Whether every expected peer has had exactly this node's history, including the mark. */

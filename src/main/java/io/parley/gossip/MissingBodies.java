@@ -193,7 +193,7 @@ final class MissingBodies {
     Message request = new RepairMessage.Request(replica.state().current(), origin, true, sequence);
     for (String peer : cluster.peers.members()) {
       Retry retry = search.requests.computeIfAbsent(peer, unused -> new Retry(cluster.trips, peer));
-      if (outgoing.speaks(peer, RepairMessage.SINCE) && !retry.isPending(0)) {
+      if (!retry.isPending(0)) {
         retry.sent();
         turn.afterCommit(() -> outgoing.send(peer, request));
       }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param damaged rows of its database that are damaged and not repaired yet
  * @param peers how many peers it expects. A node that knows fewer must not drop what the others may
  *     need
- * @param erasures how far it has carried out the erasures; null from an older release
+ * @param erasures how far it has carried out the erasures; null if it does not say
  * @param paused whether its rounds and pushes are off
  */
 public record NodeReport(

@@ -11,19 +11,16 @@ import io.parley.replica.Delta;
 import io.parley.replica.Digest;
 import io.parley.replica.Limits;
 import io.parley.replica.Page;
-import io.parley.replica.PageEnd;
 import io.parley.replica.Replica;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.WriteBatch;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Builds and sends this node's pushes, digests and pages. They contain only committed state (I1).
- * It fits each message to the size limit, and to the protocol version that its receiver speaks.
+ * It fits each message to the size limit.
  */
 final class Outgoing {
   /**
@@ -47,9 +44,6 @@ final class Outgoing {
   private final Faults faults;
   private final HeadChannel heads;
   private final SendPause sendPause;
-
-  /** By peer, the protocol version that it lacks for a page which was therefore not sent. */
-  private final Map<String, Integer> needed = new HashMap<>();
 
   private int maxMessageBytes;
   private @Nullable NodeReport report;
@@ -127,16 +121,6 @@ final class Outgoing {
     digests.round(replica.digest(), elapsed, trips.allowance());
   }
 
-  /** Whether this node and the other one both exchange digests by buckets. */
-  boolean speaksBuckets(String node) {
-    return speaks(node, Limits.BUCKETS_SINCE);
-  }
-
-  /** Whether this node and the other one both speak a protocol version, or a later one. */
-  boolean speaks(String node, int version) {
-    return transport.versions().common(transport.versions(node)).orElse(0) >= version;
-  }
-
   /** A digest that this node sent in brief; empty if that was long ago. */
   Optional<Digest> sentDigest(Hash root) {
     return digests.find(root);
@@ -182,7 +166,6 @@ final class Outgoing {
     Origin self = replica.state().current();
     Digest digest = replica.digest();
     if (digest.size() > MAX_FULL_ORIGINS
-        && speaksBuckets(node)
         && !(want == Want.ALL && needsFullVector(node, digest.size()))) {
       send(
           node,
@@ -232,7 +215,7 @@ final class Outgoing {
     // A page names what it builds on. The hash stands for the peer's digest, but not for held
     // pages.
     VersionVector listed = basis == null ? has : held;
-    boolean offers = want == Want.LOST && speaksBuckets(node);
+    boolean offers = want == Want.LOST;
     int room = maxMessageBytes - Message.ENVELOPE_BYTES - PushMessage.vectorBytes(listed);
     Page page =
         Page.read(
@@ -242,7 +225,7 @@ final class Outgoing {
             faults.apart(node),
             offers ? OFFER_BYTES : Math.min(PAGE_BYTES, room));
     // A peer that holds pages gets even an empty one, which tells it that it can commit them.
-    if ((page.deltas().isEmpty() && held.size() == 0) || isTooNew(page, node)) {
+    if (page.deltas().isEmpty() && held.size() == 0) {
       return Optional.empty();
     }
     Origin self = replica.state().current();
@@ -251,46 +234,14 @@ final class Outgoing {
       send(node, PageMessage.offer(self));
       return Optional.empty();
     }
-    List<PrefixProof> proofs =
-        speaks(node, HeadMessage.SINCE) ? heads.prove(page.deltas()) : List.of();
+    List<PrefixProof> proofs = heads.prove(page.deltas());
     if (!proofs.isEmpty()) {
       send(node, new HeadMessage.Proofs(self, proofs));
     }
     PageMessage message =
-        new PageMessage(self, listed, basis, page.deltas(), page.more(), effective(page.end()));
+        new PageMessage(self, listed, basis, page.deltas(), page.more(), page.end());
     send(node, message);
     return Optional.of(message);
-  }
-
-  /**
-   * The page's end as this node treats it. A node whose protocol has no page requests commits each
-   * page alone. Only its own version counts, because the peer's may not be known yet.
-   */
-  PageEnd effective(PageEnd end) {
-    return transport.versions().highest() >= PageRequest.SINCE ? end : PageEnd.CLEAN;
-  }
-
-  /**
-   * Whether the page has cells that the peer's release cannot read. The peer would refuse it as
-   * malformed, so it is not sent, and the status names the version that is needed.
-   */
-  private boolean isTooNew(Page page, String node) {
-    ProtocolVersions theirs = transport.versions(node);
-    int since = page.deltas().stream().mapToInt(Delta::since).max().orElse(0);
-    if (since <= theirs.highest() || theirs.equals(ProtocolVersions.UNSTATED)) {
-      return false;
-    }
-    needed.merge(node, since, Math::max);
-    return true;
-  }
-
-  /** The protocol version that a member lacks for its next page; 0: none. */
-  int needed(String node) {
-    return needed.getOrDefault(node, 0);
-  }
-
-  void forget(String node) {
-    needed.remove(node);
   }
 
   void requestPage(String node, VersionVector held) {

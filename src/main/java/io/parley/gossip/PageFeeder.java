@@ -4,7 +4,6 @@ import io.parley.crdt.VersionVector;
 import io.parley.gossip.DigestMessage.Want;
 import io.parley.gossip.Outgoing.PageBase;
 import io.parley.replica.Delta;
-import io.parley.replica.PageEnd;
 import io.parley.replica.Replica;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -29,9 +28,6 @@ final class PageFeeder {
   /** The most pages for one request. The peer may commit them in one turn. */
   private static final int MAX_WINDOW = 8;
 
-  /** More than a peer holds before it commits, and less than its inbox takes by default. */
-  private static final int MAX_PAGES_FOR_OLDER_PEER = 80;
-
   /**
    * A page that was sent.
    *
@@ -39,7 +35,6 @@ final class PageFeeder {
    * @param end the last version of each origin in the page
    * @param held where it and the held pages before it end
    * @param large whether it is worth finding out that the page is lost before sending it again
-   * @param mayBeHeld whether the peer may have to hold it, or already holds the page before it
    */
   private record Sent(
       VersionVector has,
@@ -47,7 +42,6 @@ final class PageFeeder {
       VersionVector held,
       boolean more,
       boolean large,
-      boolean mayBeHeld,
       long elapsed) {
 
     /**
@@ -218,7 +212,6 @@ final class PageFeeder {
     VersionVector end =
         VersionVector.of(
             page.deltas().stream().collect(Collectors.toMap(Delta::origin, Delta::to)));
-    boolean mayBeHeld = held.size() > 0 || (page.more() && !page.end().equals(PageEnd.CLEAN));
     feed.sent =
         new Sent(
             feed.base.has().merge(held),
@@ -226,25 +219,13 @@ final class PageFeeder {
             held.merge(end),
             page.more(),
             page.more() || page.weight() > LARGE_BYTES,
-            mayBeHeld,
             trips.now());
     feed.retry.sent();
     yieldsToWrites = hadLocalWrites && page.more();
     feed.pages++;
-    if (page.more()
-        && feed.pages < (mayBeHeld && dropsPages(peer) ? MAX_PAGES_FOR_OLDER_PEER : feed.window)) {
+    if (page.more() && feed.pages < feed.window) {
       streamed.add(peer);
     }
-  }
-
-  /**
-   * Whether the peer would drop its held pages before a request for the next one could be served.
-   * An older release drops them after a fixed time, however long messages take. Such a peer gets up
-   * to {@link #MAX_PAGES_FOR_OLDER_PEER} pages without asking, or it would never commit any.
-   */
-  private boolean dropsPages(String peer) {
-    return !outgoing.speaks(peer, Probes.SINCE)
-        && trips.delay(peer) >= LossRecovery.HOLD_MICROS / 2;
   }
 
   /**
@@ -259,15 +240,6 @@ final class PageFeeder {
         && trips.now() - feed.sent.elapsed() >= LossRecovery.LOST_MICROS) {
       send(peer, feed, feed.sent.held(), Want.ALL);
     }
-  }
-
-  /** Whether the peer may hold pages of this node that it has not committed yet. */
-  boolean mayHoldPages(String peer) {
-    Feed feed = feeds.get(peer);
-    return feed != null
-        && feed.sent != null
-        && feed.sent.mayBeHeld()
-        && !feed.base.has().covers(feed.sent.held());
   }
 
   private void forget(String peer) {

@@ -12,8 +12,6 @@ import java.util.Objects;
  * @param held where those pages end, for each origin in them
  */
 public record PageRequest(Origin sender, VersionVector held) implements Message {
-  /** The protocol version that has this message. */
-  static final int SINCE = 8;
 
   /** Refuses nulls. */
   public PageRequest {

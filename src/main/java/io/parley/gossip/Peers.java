@@ -33,13 +33,8 @@ final class Peers {
    */
   static final int MAX_PEERS = Limits.MAX_EXPECTED_NODES - 1;
 
-  private record Member(String address, int highestVersion) {}
-
   private static final class PeerRecord {
     private String address = "";
-
-    /** The highest version of the protocol that it has said it speaks; 0: none yet. */
-    private int highestVersion;
 
     private boolean registered;
 
@@ -65,8 +60,8 @@ final class Peers {
   private final Map<String, PeerRecord> entries = new TreeMap<>();
   private final RemovedPeers removed = new RemovedPeers();
 
-  /** All members that the transport knows, by node id, including those without a place. */
-  private final Map<String, Member> members = new LinkedHashMap<>();
+  /** By node id, the addresses of all members, including those without a place. */
+  private final Map<String, String> members = new LinkedHashMap<>();
 
   private final Consumer<String> onEvicted;
   private long touches;
@@ -78,13 +73,9 @@ final class Peers {
     this.onEvicted = onEvicted;
   }
 
-  /**
-   * Records that a node joined the transport. If no place is free, the node waits for one.
-   *
-   * @param highestVersion of the protocol that it speaks
-   */
-  void up(String node, String address, int highestVersion, long round) {
-    members.put(node, new Member(address, highestVersion));
+  /** Records that a node joined the transport. If no place is free, the node waits for one. */
+  void up(String node, String address, long round) {
+    members.put(node, address);
     PeerRecord entry = removed.contains(node) ? null : place(node);
     if (entry != null) {
       markUp(node, entry, round);
@@ -92,20 +83,19 @@ final class Peers {
   }
 
   private void markUp(String node, PeerRecord entry, long round) {
-    Member member = Objects.requireNonNull(members.get(node), node);
-    entry.address = member.address();
-    entry.highestVersion = member.highestVersion();
+    entry.address = Objects.requireNonNull(members.get(node), node);
     entry.freshRound = round;
     entry.touched = ++touches;
     // Its last report may have come from an earlier process.
     entry.report = null;
   }
 
-  /** Marks a member as stale at once, because no message will come from it. */
-  void unheard(String node) {
-    PeerRecord entry = entries.get(node);
+  /** Makes a node that is no member an expected peer, unless it is removed or no place is free. */
+  void expect(String node, String address) {
+    PeerRecord entry = removed.contains(node) ? null : place(node);
     if (entry != null) {
-      entry.freshRound = Long.MIN_VALUE;
+      entry.address = address;
+      remember(node);
     }
   }
 
@@ -144,20 +134,6 @@ final class Peers {
     entry.registered = true;
     if (!known && members.containsKey(node)) {
       markUp(node, entry, round);
-    }
-  }
-
-  /** The highest version of the protocol that it has said it speaks; 0: none yet. */
-  int highestVersion(String node) {
-    PeerRecord entry = entries.get(node);
-    return entry == null ? 0 : entry.highestVersion;
-  }
-
-  /** Restores the protocol version that a peer announced before this node started. */
-  void spoke(String node, int highestVersion) {
-    PeerRecord entry = entries.get(node);
-    if (entry != null) {
-      entry.highestVersion = highestVersion;
     }
   }
 
@@ -282,28 +258,9 @@ final class Peers {
         .anyMatch(e -> !e.getKey().equals(peer) && e.getValue().known.get(origin) > 0);
   }
 
-  /** The most origins that any peer has said it has. */
-  int maxOrigins() {
-    return entries.values().stream().mapToInt(entry -> entry.known.size()).max().orElse(0);
-  }
-
   /** The peers that were heard from recently. */
   List<String> live(GossipSettings settings, long round) {
     return select(e -> !stale(e, round, settings));
-  }
-
-  /**
-   * A peer that does not know this version of the protocol, or has not said so since this node
-   * started.
-   */
-  Optional<String> without(int version) {
-    // A loop and not a stream, because every append calls this.
-    for (var peer : entries.entrySet()) {
-      if (peer.getValue().highestVersion < version) {
-        return Optional.of(peer.getKey());
-      }
-    }
-    return Optional.empty();
   }
 
   /** The peers that are {@link Peer#expected}. */
@@ -359,7 +316,7 @@ final class Peers {
                 node,
                 new Peer(
                     node,
-                    members.containsKey(node) ? members.get(node).address() : "",
+                    members.getOrDefault(node, ""),
                     Peer.State.REMOVED,
                     members.containsKey(node),
                     false,

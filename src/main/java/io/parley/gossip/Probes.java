@@ -9,17 +9,13 @@ import io.parley.gossip.DigestMessage.Want;
  * lost. {@link RoundTrips} says when one is due.
  */
 final class Probes {
-  /** From this protocol version on, a node responds to every digest that wants nothing. */
-  static final int SINCE = 15;
 
   private final ClusterView cluster;
   private final Outgoing outgoing;
-  private final PageFeeder feeder;
 
-  Probes(ClusterView cluster, Outgoing outgoing, PageFeeder feeder) {
+  Probes(ClusterView cluster, Outgoing outgoing) {
     this.cluster = cluster;
     this.outgoing = outgoing;
-    this.feeder = feeder;
   }
 
   /**
@@ -29,10 +25,8 @@ final class Probes {
    */
   void send(ClockReading now, long round, boolean paused) {
     for (String peer : cluster.trips.takeDue()) {
-      // A peer from before SINCE may need Answer.ALWAYS (see poll), which makes it forget its
-      // forks with this node and stop reporting them. So such a peer is not probed while
-      // faults.apart lists a fork with it. A peer that is not probed gets the fixed timeouts.
-      if (paused || !(outgoing.speaks(peer, SINCE) || cluster.faults.apart(peer).isEmpty())) {
+      // A peer that is not probed gets the fixed timeouts.
+      if (paused) {
         cluster.trips.assumeFast(peer);
       } else if (cluster.live(round).contains(peer)) {
         poll(peer, cluster.trips.probe(peer), now);
@@ -41,23 +35,11 @@ final class Probes {
   }
 
   /**
-   * Asks a peer for its digest, in a way that makes it respond.
-   *
-   * <p>From protocol version {@link #SINCE} on, a peer responds to {@link Answer#IF_BEHIND}
-   * whenever the digest wants nothing. An older peer does so only if it lacks some of this node's
-   * writes, so it is normally asked with {@link Answer#ALWAYS}.
-   *
-   * <p>But a peer takes {@code ALWAYS} for a sign that the sender has restarted. Suppose that n1 is
-   * sending an older n2 a large batch in several {@linkplain PageMessage pages}, which n2 holds in
-   * memory until it can commit them together. {@code ALWAYS} would make n2 drop those pages. So n1
-   * sends {@code IF_BEHIND} in this case. That is enough, because n2 has not committed the pages'
-   * writes, and so is behind.
+   * Asks a peer for its digest, which it sends even if nothing differs.
    *
    * @param exchange the number that the peer's response will repeat
    */
   void poll(String peer, long exchange, ClockReading now) {
-    boolean respondsAnyway = outgoing.speaks(peer, SINCE) || feeder.mayHoldPages(peer);
-    outgoing.digest(
-        peer, exchange, now, Want.NOTHING, respondsAnyway ? Answer.IF_BEHIND : Answer.ALWAYS);
+    outgoing.digest(peer, exchange, now, Want.NOTHING, Answer.IF_BEHIND);
   }
 }

@@ -156,10 +156,9 @@ final class RelayCheck {
         checked = proof.size();
       }
     }
-    // Accept the entries if heads have covered them all, or if the sender's release cannot send
-    // proofs. Otherwise they wait if another peer has offered a head beyond them, and so could
-    // prove them.
-    if (checked == end || !outgoing.speaks(from, HeadMessage.SINCE)) {
+    // Accept the entries if heads have covered them all. Otherwise they wait if another peer has
+    // offered a head beyond them, and so could prove them.
+    if (checked == end) {
       return Optional.empty();
     }
     List<String> holders =

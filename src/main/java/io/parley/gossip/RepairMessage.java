@@ -14,8 +14,6 @@ import java.util.List;
  * to compare the sides of a fork. A page cannot do that, because it brings only new versions.
  */
 public sealed interface RepairMessage extends Message {
-  /** The first protocol version with these messages. */
-  int SINCE = 8;
 
   /**
    * Asks for some of an origin's entries, or some of its named cells.
@@ -68,9 +66,9 @@ public sealed interface RepairMessage extends Message {
 
   /**
    * Copies of all named cells that the sender has in a range of versions. An empty range with a
-   * {@link Delta#start} says that the requested entries are cut. From protocol version 15 on,
-   * {@code has} then holds the requested sequence plus one, and {@code hash} covers the origin's
-   * lone starts before that entry.
+   * {@link Delta#start} says that the requested entries are cut. In that case, {@code has} holds
+   * the requested sequence plus one, and {@code hash} covers the origin's lone starts before that
+   * entry.
    *
    * @param has the sender's versions of recently written origins, which replaced the other cells
    * @param hash of all named cells of that origin at the sender

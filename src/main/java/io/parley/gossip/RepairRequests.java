@@ -63,10 +63,9 @@ final class RepairRequests {
   void ask(Origin origin, boolean entries, long from) {
     List<String> peers =
         gossip.peers().stream()
-            .filter(peer -> peer.state() != Peer.State.REMOVED)
+            .filter(peer -> peer.member() && peer.state() != Peer.State.REMOVED)
             .map(Peer::node)
             .filter(node -> !awaited.contains(node))
-            .filter(node -> gossip.version(node).orElse(0) >= RepairMessage.SINCE)
             .toList();
     if (!peers.isEmpty()) {
       String peer = peers.get(random.nextInt(peers.size()));

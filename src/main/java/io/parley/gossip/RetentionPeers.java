@@ -3,8 +3,6 @@ package io.parley.gossip;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.gossip.internal.Coverage;
-import io.parley.replica.Absence;
-import io.parley.replica.Compatibility;
 import io.parley.replica.LogStart;
 import io.parley.replica.OriginState;
 import io.parley.replica.ReplicaState;
@@ -34,22 +32,17 @@ public final class RetentionPeers {
 
   private final ReplicaState state;
   private final ClusterView cluster;
-  private final Compatibility versions;
   private final MissingBodies bodies;
   private final List<Peer> peers;
 
   /** The number of all peers, including removed ones. */
   private final int known;
 
-  RetentionPeers(
-      ReplicaState state,
-      ClusterView cluster,
-      Compatibility versions,
-      MissingBodies bodies,
-      List<Peer> all) {
+  RetentionPeers(ReplicaState state, ClusterView cluster, MissingBodies bodies, List<Peer> all) {
+
     this.state = state;
     this.cluster = cluster;
-    this.versions = versions;
+
     this.bodies = bodies;
     this.known = all.size();
     this.peers =
@@ -86,11 +79,6 @@ public final class RetentionPeers {
         : peers.stream()
             .flatMap(peer -> peer.report().stream())
             .anyMatch(report -> report.peers() > known);
-  }
-
-  /** Whether every node speaks a protocol with pruning. */
-  public boolean allKnowPruning() {
-    return versions.without(Absence.SINCE).isEmpty();
   }
 
   /** The peers for which a write is not stable yet. */
@@ -174,7 +162,6 @@ public final class RetentionPeers {
             peer ->
                 peer.state() == Peer.State.LIVE
                     && peer.node().compareTo(state.current().node()) < 0
-                    && cluster.peers.highestVersion(peer.node()) >= Absence.SINCE
                     && peer.report().map(NodeReport::problem).orElse("").isEmpty());
   }
 

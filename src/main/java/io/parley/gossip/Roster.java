@@ -4,7 +4,8 @@ import io.parley.crdt.InvalidInputException;
 import io.parley.crdt.Origin;
 import io.parley.replica.Replica;
 import java.util.List;
-import java.util.OptionalInt;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Handles nodes that join, leave, are registered or are removed. It updates {@link Peers}, and
@@ -13,23 +14,18 @@ import java.util.OptionalInt;
  */
 final class Roster {
   private final Replica replica;
-  private final Transport transport;
   private final ClusterView cluster;
   private final Peers peers;
-  private final Outgoing outgoing;
   private final Acknowledgements acks;
+  private final Map<String, Incompatible> incompatible = new TreeMap<>();
 
-  Roster(
-      Replica replica,
-      Transport transport,
-      ClusterView cluster,
-      Outgoing outgoing,
-      Acknowledgements acks) {
+  Roster(Replica replica, ClusterView cluster, Acknowledgements acks) {
+
     this.replica = replica;
-    this.transport = transport;
+
     this.cluster = cluster;
     this.peers = cluster.peers;
-    this.outgoing = outgoing;
+
     this.acks = acks;
   }
 
@@ -38,14 +34,29 @@ final class Roster {
       cluster.faults.restarted(node);
       cluster.reset(node);
       forgetReports(node);
-      peers.up(Origin.requireNodeId(node), address, transport.versions(node).highest(), round);
-      if (version(node).isEmpty()) {
-        peers.unheard(node);
-      }
+      incompatible.remove(node);
+      peers.up(Origin.requireNodeId(node), address, round);
     }
   }
 
+  /**
+   * The node is no member, so nothing is asked of it, and joining does not wait for it. But it
+   * takes writes that will arrive after the upgrade, so nothing becomes stable without it.
+   */
+  void incompatible(String node, String address, int protocol, long round) {
+    if (!isSelf(Origin.requireNodeId(node))) {
+      down(node, round);
+      peers.expect(node, address);
+      incompatible.put(node, new Incompatible(node, protocol));
+    }
+  }
+
+  List<Incompatible> incompatible() {
+    return incompatible.values().stream().filter(one -> !peers.isRemoved(one.node())).toList();
+  }
+
   void down(String node, long round) {
+    incompatible.remove(node);
     peers.down(node, round);
     cluster.reset(node);
     forgetReports(node);
@@ -78,7 +89,6 @@ final class Roster {
   private void forgetReports(String node) {
     acks.reset(node);
     cluster.changed(node);
-    outgoing.forget(node);
   }
 
   private boolean isSelf(String node) {
@@ -90,21 +100,5 @@ final class Roster {
     return peers.all(settings, round).stream()
         .map(peer -> peer.with(cluster.clocks.of(peer.node(), cluster.faults.ahead(peer.node()))))
         .toList();
-  }
-
-  List<Incompatible> incompatible() {
-    return peers.members().stream()
-        .filter(node -> version(node).isEmpty() || outgoing.needed(node) > 0)
-        .map(
-            node ->
-                new Incompatible(
-                    node, transport.versions(node), transport.versions(), outgoing.needed(node)))
-        .toList();
-  }
-
-  OptionalInt version(String node) {
-    return peers.isMember(node)
-        ? transport.versions().common(transport.versions(node))
-        : OptionalInt.empty();
   }
 }

@@ -18,7 +18,7 @@ final class Rounds {
   private final Random random;
   private final ClusterView cluster;
   private final Peers peers;
-  private final Roster roster;
+
   private final Joining joining;
   private final Outgoing outgoing;
   private final Incoming incoming;
@@ -28,7 +28,6 @@ final class Rounds {
       Replica replica,
       Random random,
       ClusterView cluster,
-      Roster roster,
       Joining joining,
       Outgoing outgoing,
       Incoming incoming) {
@@ -36,7 +35,7 @@ final class Rounds {
     this.random = random;
     this.cluster = cluster;
     this.peers = cluster.peers;
-    this.roster = roster;
+
     this.joining = joining;
     this.outgoing = outgoing;
     this.incoming = incoming;
@@ -84,7 +83,7 @@ final class Rounds {
     }
     // A new member may hold writes before its first message arrives.
     Set<String> holders = new TreeSet<>(peers.expected());
-    peers.members().stream().filter(node -> roster.version(node).isPresent()).forEach(holders::add);
+    holders.addAll(peers.members());
     cluster.stability.round(holders, replica.state().version());
     if (!quiet) {
       exchange(reading, settings, adjustWant);
@@ -101,8 +100,7 @@ final class Rounds {
       ClockReading reading, GossipSettings settings, UnaryOperator<Want> adjustWant) {
     for (String node : peers.targets(settings, round, random)) {
       Want want = adjustWant.apply(cluster.recovery.want(node, reading.elapsed()));
-      boolean probes = want == Want.NOTHING && outgoing.speaks(node, Probes.SINCE);
-      long exchange = probes ? cluster.trips.probe(node) : cluster.trips.exchange();
+      long exchange = want == Want.NOTHING ? cluster.trips.probe(node) : cluster.trips.exchange();
       outgoing.digest(node, exchange, reading, want, Answer.IF_BEHIND);
     }
   }

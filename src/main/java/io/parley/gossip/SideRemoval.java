@@ -96,12 +96,8 @@ final class SideRemoval {
 
   private Optional<MovedRange> planned(ForkResolution begun) {
     long common = begun.bounds().common();
-    // There is no plan if an earlier release began the resolution. The range then covers all
-    // versions after the common history, provided that all peers can read such a record.
-    String unplanned =
-        gossip.compatibility().without(MovedRange.SINCE).isPresent()
-            ? UNREAD
-            : common + " " + Limits.MAX_VERSION + " 0";
+    // A stored resolution may have no plan. Its range covers all versions after the common history.
+    String unplanned = common + " " + Limits.MAX_VERSION + " 0";
     // A plan is the range's after, upTo and since, as plan() has stored them.
     return Optional.of(records.read(key(begun.origin())).orElse(unplanned))
         .filter(text -> !text.equals(UNREAD))

@@ -40,9 +40,7 @@ final class StatusReader {
         gossip.forks(),
         gossip.contradicted(),
         clock(),
-        gossip.compatibility().maxOrigins(),
         cluster.stability.stable(),
-        gossip.compatibility().highest(),
         cluster.isImporting(),
         cluster.isPaused());
   }

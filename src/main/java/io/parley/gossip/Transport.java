@@ -13,14 +13,4 @@ public interface Transport {
 
   /** Reports that a node sends too many messages. The transport may briefly drop them unread. */
   default void ignore(String node) {}
-
-  /** The versions of the protocol that this node speaks. */
-  default ProtocolVersions versions() {
-    return ProtocolVersions.ALL;
-  }
-
-  /** The versions of the protocol that another node speaks. */
-  default ProtocolVersions versions(String node) {
-    return versions();
-  }
 }

@@ -31,10 +31,10 @@ import java.util.TreeMap;
  * <p>That must stop once a member has taken E over, or E would come back after each successful
  * replay. So the member's checkpoint then sets {@link Item#taken}.
  *
- * <p>The list is disguised as a {@link PartitionCell} named {@code GROUP/PARTITION/parked}, so that
- * older nodes replicate it. Such a cell replaces all cells of lower epochs, seen or not. This one
- * therefore uses the group's generation as its epoch number, which no rewind changes. A write
- * replaces only the lists that its node had, and concurrent lists are merged when they are read.
+ * <p>The list is stored as a {@link PartitionCell} named {@code GROUP/PARTITION/parked}. Such a
+ * cell replaces all cells of lower epochs, seen or not. This one therefore uses the group's
+ * generation as its epoch number, which no rewind changes. A write replaces only the lists that its
+ * node had, and concurrent lists are merged when they are read.
  *
  * <p>The cell has one checkpoint, whose number is {@link GroupCell#began} as the writer knew it.
  * Each item is a failed entry, whose time is the entry's timestamp, and whose {@code parked} means

@@ -8,7 +8,7 @@ public enum DropReason {
   OUTBOX_FULL,
   /** For a node that is not a member now. */
   NO_MEMBER,
-  /** For a member that shares no protocol version with this node. */
+  /** For a member that speaks another protocol. */
   NO_COMMON_VERSION,
   /** The encoded message exceeds the size limit. */
   TOO_LONG,

@@ -83,7 +83,7 @@ final class EmbeddedMember implements AutoCloseable {
   @Nullable MessageAuthenticator seals() {
     return connections == null
         ? null
-        : new MessageAuthenticator(settings.nodeId(), connections::keysTo, connections::keysFrom);
+        : new MessageAuthenticator(settings.nodeId(), connections::from);
   }
 
   /**

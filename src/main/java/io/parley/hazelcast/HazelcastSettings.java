@@ -2,7 +2,6 @@ package io.parley.hazelcast;
 
 import io.parley.concurrent.QueueBounds;
 import io.parley.crdt.Origin;
-import io.parley.gossip.ProtocolVersions;
 import java.util.List;
 import java.util.Objects;
 
@@ -19,7 +18,6 @@ import java.util.Objects;
  *     address (address translation, containers); empty: the same
  * @param members host:port of the others; this one's own may be among them
  * @param maxMessageBytes the largest message to send or accept
- * @param versions the versions of the protocol that this node speaks
  * @param outbox bounds of the send queue
  * @param inbox bounds of the receive queue
  * @param httpAddress where clients reach this node's API; members tell it to one another. Empty:
@@ -33,7 +31,6 @@ public record HazelcastSettings(
     String advertised,
     List<String> members,
     int maxMessageBytes,
-    ProtocolVersions versions,
     QueueBounds outbox,
     QueueBounds inbox,
     String httpAddress) {
@@ -46,7 +43,6 @@ public record HazelcastSettings(
       String advertised,
       List<String> members,
       int maxMessageBytes,
-      ProtocolVersions versions,
       QueueBounds outbox,
       QueueBounds inbox) {
     this(
@@ -57,7 +53,6 @@ public record HazelcastSettings(
         advertised,
         members,
         maxMessageBytes,
-        versions,
         outbox,
         inbox,
         "");
@@ -70,7 +65,6 @@ public record HazelcastSettings(
     requireText("bind address", bindAddress);
     Objects.requireNonNull(advertised, "advertised");
     members = List.copyOf(members);
-    Objects.requireNonNull(versions, "versions");
     Objects.requireNonNull(outbox, "outbox");
     Objects.requireNonNull(inbox, "inbox");
     if (port < 1 || port > 65_535) {

@@ -6,7 +6,6 @@ import com.hazelcast.core.HazelcastInstance;
 import io.parley.checkpoint.TransferMessage;
 import io.parley.checkpoint.TransferTransport;
 import io.parley.gossip.Message;
-import io.parley.gossip.ProtocolVersions;
 import io.parley.gossip.PushMessage;
 import io.parley.gossip.Transport;
 import io.parley.identity.MemberIdentity;
@@ -69,7 +68,7 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
       Executor executor,
       Duration join) {
     this.settings = settings;
-    WireCodec codec = new WireCodec(settings.maxMessageBytes(), settings.versions());
+    WireCodec codec = new WireCodec(settings.maxMessageBytes());
     this.members = new Members(settings.nodeId());
     this.inbox = new Inbox<>(settings.inbox(), counters);
     this.member =
@@ -206,24 +205,6 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
     } else {
       transfers.offer(node, message);
     }
-  }
-
-  @Override
-  public ProtocolVersions versions() {
-    return settings.versions();
-  }
-
-  @Override
-  public ProtocolVersions versions(String node) {
-    return members.versions(node);
-  }
-
-  /**
-   * The highest version that all other members speak, ignoring members that share none with this
-   * node.
-   */
-  public int versionForAll() {
-    return publisher.versionForAll();
   }
 
   /**

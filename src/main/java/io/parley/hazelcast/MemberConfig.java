@@ -75,7 +75,7 @@ final class MemberConfig {
     config
         .getMemberAttributeConfig()
         .setAttribute(Members.NODE_ATTRIBUTE, settings.nodeId())
-        .setAttribute(Members.VERSIONS_ATTRIBUTE, settings.versions().text());
+        .setAttribute(Members.PROTOCOL_ATTRIBUTE, Members.OWN_PROTOCOL);
     if (!settings.httpAddress().isEmpty()) {
       config
           .getMemberAttributeConfig()

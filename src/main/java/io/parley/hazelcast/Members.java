@@ -1,8 +1,7 @@
 package io.parley.hazelcast;
 
 import com.hazelcast.cluster.Member;
-import io.parley.gossip.ProtocolVersions;
-import io.parley.replica.Limits;
+import io.parley.gossip.Protocol;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
@@ -15,6 +14,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -26,8 +27,15 @@ final class Members {
   /** The member's attribute that holds its node id. */
   static final String NODE_ATTRIBUTE = "parley.node";
 
-  /** The member's attribute that holds its protocol versions. */
-  static final String VERSIONS_ATTRIBUTE = "parley.protocol";
+  /**
+   * The member's attribute that holds its protocol, as a range such as "20-20". The form never
+   * changes, so that any two nodes can name each other's version.
+   */
+  static final String PROTOCOL_ATTRIBUTE = "parley.protocol";
+
+  static final String OWN_PROTOCOL = Protocol.VERSION + "-" + Protocol.VERSION;
+
+  private static final Pattern RANGE = Pattern.compile("\\d+-(\\d{1,9})");
 
   /** The member's attribute that holds the address of its API. */
   static final String HTTP_ATTRIBUTE = "parley.http";
@@ -40,11 +48,8 @@ final class Members {
   /** By node id, the address of each other member that states this id, oldest member first. */
   private Map<String, Map<UUID, String>> addresses = Map.of();
 
-  /** By node id, the protocol versions of each other member. */
-  private volatile Map<String, ProtocolVersions> others = Map.of();
-
-  /** As {@link #others}, but it also keeps nodes that have left, up to a limit. */
-  private volatile Map<String, ProtocolVersions> stated = Map.of();
+  /** By node id, the protocol version of each other member. */
+  private volatile Map<String, Integer> others = Map.of();
 
   private volatile Map<String, String> httpAddresses = Map.of();
   private Set<String> duplicates = Set.of();
@@ -63,12 +68,15 @@ final class Members {
     return others.keySet();
   }
 
-  /**
-   * The protocol versions of another member. They are kept after it has left, because the observer
-   * learns of that later, and may still ask for them.
-   */
-  ProtocolVersions versions(String node) {
-    return stated.getOrDefault(node, ProtocolVersions.UNSTATED);
+  /** Whether the node is a member that speaks this node's protocol. */
+  boolean isCompatible(String node) {
+    return others.getOrDefault(node, 0) == Protocol.VERSION;
+  }
+
+  /** The version that a member states; 0 if it states none. */
+  private static int protocol(Member member) {
+    Matcher range = RANGE.matcher(String.valueOf(member.getAttribute(PROTOCOL_ATTRIBUTE)));
+    return range.matches() ? Integer.parseInt(range.group(1)) : 0;
   }
 
   Map<String, String> httpAddresses() {
@@ -92,7 +100,7 @@ final class Members {
    */
   synchronized void update(Set<Member> members) {
     Map<String, Map<UUID, String>> now = new TreeMap<>();
-    Map<String, ProtocolVersions> speaking = new TreeMap<>();
+    Map<String, Integer> speaking = new TreeMap<>();
     Map<String, String> http = new HashMap<>();
     for (Member member : members) {
       String node = member.getAttribute(NODE_ATTRIBUTE);
@@ -102,13 +110,14 @@ final class Members {
                 member.getUuid(),
                 member.getAddress().getHost() + ":" + member.getAddress().getPort());
         http.putIfAbsent(node, Objects.requireNonNullElse(member.getAttribute(HTTP_ATTRIBUTE), ""));
-        speaking.putIfAbsent(
-            node, ProtocolVersions.stated(member.getAttribute(VERSIONS_ATTRIBUTE)));
+        speaking.putIfAbsent(node, protocol(member));
       }
     }
     Map<String, Map<UUID, String>> before = addresses;
     addresses = now;
     httpAddresses = Map.copyOf(http);
+    speaking.remove(self);
+    others = Map.copyOf(speaking);
     List<Consumer<MembershipObserver>> changes = new ArrayList<>();
     now.forEach((node, at) -> compare(node, before.getOrDefault(node, Map.of()), at, changes));
     duplicates =
@@ -127,13 +136,7 @@ final class Members {
       // Report this first, so that a node with a duplicate id never finishes joining.
       changes.add(0, observer -> observer.secondOfItsId(!wasSecond));
     }
-    speaking.remove(self);
-    // At the limit, forget the nodes that left before this update.
-    Map<String, ProtocolVersions> known =
-        new HashMap<>(stated.size() < Limits.MAX_EXPECTED_NODES ? stated : others);
-    known.putAll(speaking);
-    stated = known;
-    others = Map.copyOf(speaking);
+
     before.keySet().stream()
         .filter(node -> !node.equals(self) && !now.containsKey(node))
         .forEach(node -> changes.add(observer -> observer.nodeDown(node)));
@@ -155,7 +158,11 @@ final class Members {
     // whenever one of them comes or goes, so that the observer forgets what a duplicate has said.
     if (!node.equals(self) && !now.keySet().equals(before.keySet())) {
       String address = now.values().iterator().next();
-      changes.add(observer -> observer.nodeUp(node, address));
+      int protocol = others.getOrDefault(node, 0);
+      changes.add(
+          protocol == Protocol.VERSION
+              ? observer -> observer.nodeUp(node, address)
+              : observer -> observer.nodeIncompatible(node, address, protocol));
     }
   }
 

@@ -14,6 +14,13 @@ public interface MembershipObserver {
    */
   void nodeUp(String nodeId, String address);
 
+  /**
+   * As {@link #nodeUp}, for a node that speaks another protocol.
+   *
+   * @param protocol the version that it states; 0 if it states none
+   */
+  void nodeIncompatible(String nodeId, String address, int protocol);
+
   /** Another node is gone. */
   void nodeDown(String nodeId);
 

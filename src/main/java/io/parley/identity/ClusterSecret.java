@@ -1,10 +1,8 @@
 package io.parley.identity;
 
 import io.parley.text.TextFile;
-import io.parley.text.Utf8;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.stream.Stream;
 import org.bouncycastle.crypto.digests.SHA256Digest;
 import org.bouncycastle.crypto.generators.HKDFBytesGenerator;
 import org.bouncycastle.crypto.params.HKDFParameters;
@@ -28,12 +26,13 @@ public final class ClusterSecret {
   }
 
   /**
-   * The secret of this text.
+   * The secret of this text, without the byte order mark that an editor may have put before it.
    *
    * @throws IllegalArgumentException if it is too short, too long or repeats itself; the message
    *     does not show it
    */
-  public static ClusterSecret of(String text) {
+  public static ClusterSecret of(String written) {
+    String text = TextFile.trim(written);
     if (text.length() < MIN || text.length() > MAX) {
       throw new IllegalArgumentException(
           "cluster secret: got "
@@ -50,19 +49,6 @@ public final class ClusterSecret {
               + " -base64 32 makes them");
     }
     return new ClusterSecret(text.getBytes(StandardCharsets.UTF_8));
-  }
-
-  /**
-   * This secret as it was written, then without and with a byte order mark. Older nodes take the
-   * mark for part of the secret and trust only their own form. So a node signs with the first form
-   * and trusts them all.
-   */
-  Stream<ClusterSecret> forms() {
-    String written = new String(bytes, StandardCharsets.UTF_8);
-    String plain = TextFile.trim(written);
-    return Stream.of(written, plain, Utf8.BOM + plain)
-        .distinct()
-        .map(form -> new ClusterSecret(form.getBytes(StandardCharsets.UTF_8)));
   }
 
   /** Derives bytes from the secret for one purpose with HKDF-SHA256 (RFC 5869). */

@@ -64,8 +64,7 @@ final class SecretCredentials implements Credentials.Source {
     if (present == null
         || !now.equals(known)
         || Duration.between(made, time).abs().compareTo(RENEWAL_AGE) > 0) {
-      List<SecretAuthority> authorities =
-          now.stream().flatMap(ClusterSecret::forms).map(SecretAuthority::new).toList();
+      List<SecretAuthority> authorities = now.stream().map(SecretAuthority::new).toList();
       present =
           new Credentials(
               keys.getPrivate(),
@@ -82,7 +81,6 @@ final class SecretCredentials implements Credentials.Source {
 
   /**
    * One authority for each secret of the current credentials, beginning with the one that signs.
-   * The other forms of a secret are left out, because only the member port has to trust them.
    */
   List<X509Certificate> signers() {
     return known.stream().map(one -> new SecretAuthority(one).anchor().getTrustedCert()).toList();

@@ -29,9 +29,19 @@ final class Membership implements MembershipObserver {
   }
 
   @Override
+  public void nodeIncompatible(String node, String address, int protocol) {
+    tell(gossip -> peers.incompatible(gossip, node, address, protocol));
+    afterDeparture();
+  }
+
+  @Override
   public void nodeDown(String node) {
     tell(gossip -> peers.down(gossip, node));
-    // This request does nothing, but the writer runs it after the change above, and refreshes its
+    afterDeparture();
+  }
+
+  private void afterDeparture() {
+    // This request does nothing, but the writer runs it after the change, and refreshes its
     // status before it answers. So the callback sees that the node has left.
     var unused = writer.control(gossip -> true).thenRun(departed);
   }

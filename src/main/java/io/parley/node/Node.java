@@ -29,13 +29,7 @@ import io.parley.node.token.Tokens;
 import io.parley.node.writer.ReplicationWaits;
 import io.parley.persistence.query.LogReader;
 import io.parley.persistence.query.NamedCellReader;
-import io.parley.replica.Absence;
-import io.parley.replica.ArchiveCell;
-import io.parley.replica.ElementCell;
-import io.parley.replica.Entry;
-import io.parley.replica.GroupCell;
 import io.parley.replica.ReplicaState;
-import io.parley.replica.internal.Definition;
 import jakarta.annotation.PreDestroy;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
@@ -212,36 +206,6 @@ public class Node implements NodeStatus {
   public boolean joined() {
     RunningNode node = running;
     return node != null && node.writer.status().writable();
-  }
-
-  @Override
-  public boolean acceptsStreams() {
-    return running().writer.status().protocol() >= Entry.STREAMS_SINCE;
-  }
-
-  @Override
-  public boolean acceptsGroups() {
-    return running().writer.status().protocol() >= GroupCell.SINCE;
-  }
-
-  @Override
-  public boolean acceptsCollections() {
-    return running().writer.status().protocol() >= ElementCell.SINCE;
-  }
-
-  @Override
-  public boolean acceptsRetention() {
-    return running().writer.status().protocol() >= Absence.SINCE;
-  }
-
-  @Override
-  public boolean acceptsArchive() {
-    return running().writer.status().protocol() >= ArchiveCell.SINCE;
-  }
-
-  @Override
-  public boolean acceptsViews() {
-    return running().writer.status().protocol() >= Definition.SINCE;
   }
 
   @Override

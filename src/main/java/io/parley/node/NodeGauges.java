@@ -1,5 +1,6 @@
 package io.parley.node;
 
+import io.parley.gossip.Protocol;
 import io.parley.hazelcast.HazelcastTransport;
 import io.parley.node.admin.Backups;
 import io.parley.node.archive.ArchiveView;
@@ -184,7 +185,7 @@ final class NodeGauges {
     metrics.watch(writer::state, writer::status);
     metrics.gauge(
         "parley.peers.incompatible",
-        "Members with no protocol version in common with this node, or too old for its data",
+        "Members that speak another protocol than this node",
         writer::status,
         status -> status.incompatible().size());
     metrics.gauge(
@@ -243,9 +244,9 @@ final class NodeGauges {
         HazelcastTransport::credentialChanges);
     metrics.gauge(
         "parley.protocol.version",
-        "The protocol version that this node uses for messages to all peers",
+        "The protocol version that this node speaks",
         () -> transport,
-        HazelcastTransport::versionForAll);
+        unused -> Protocol.VERSION);
     metrics.watchTransport(transport::statistics);
     metrics.gauge(
         "parley.duplicate.node.ids",

@@ -22,28 +22,6 @@ public interface NodeStatus {
   /** Whether the node has joined and nothing is wrong with it. */
   boolean ready();
 
-  /** Whether every peer understands entries with a stream, key or identity. */
-  boolean acceptsStreams();
-
-  /** Whether every peer understands consumer groups. */
-  boolean acceptsGroups();
-
-  /** Whether all peers understand retention, erasure, resets and expiry. */
-  boolean acceptsRetention();
-
-  /** Whether all peers understand sets and maps. */
-  default boolean acceptsCollections() {
-    return true;
-  }
-
-  /** Whether all peers understand archive policies. */
-  boolean acceptsArchive();
-
-  /** Whether all peers understand views. */
-  default boolean acceptsViews() {
-    return true;
-  }
-
   /** Empty unless the node is running, and was far behind its peers at the last check. */
   default Optional<ReplicaLag> lag() {
     return Optional.empty();

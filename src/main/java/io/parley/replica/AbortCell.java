@@ -14,7 +14,6 @@ public record AbortCell(Stamp stamp, String id, long opened, @Nullable String se
   public static final CellKind<AbortCell> KIND =
       new CellKind<>(
           6,
-          0,
           AbortCell.class,
           false,
           (stamp, in) -> new AbortCell(stamp, in.name(), in.natural(), in.text()));

@@ -11,9 +11,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record Absence(Cause cause, long time, @Nullable String reason) {
 
-  /** The first protocol version with erasure, retention, resets and expiry. */
-  public static final int SINCE = 13;
-
   public static final int MAX_REASON_CHARS = 500;
 
   /** The absence that all archived entries share. */

@@ -24,8 +24,6 @@ public record ArchiveCell(
     long entries,
     long bytes)
     implements NamedCell {
-  /** The first protocol version with an archive. */
-  public static final int SINCE = 14;
 
   /** The greater cell wins. If two nodes state the same range, the one written first stays. */
   private static final Comparator<ArchiveCell> ORDER =
@@ -36,7 +34,6 @@ public record ArchiveCell(
   public static final CellKind<ArchiveCell> KIND =
       new CellKind<>(
           19,
-          ArchiveCell.SINCE,
           ArchiveCell.class,
           false,
           (stamp, in) ->

@@ -10,7 +10,6 @@ public record ArchiveStartCell(Stamp stamp, String name, LogMark start) implemen
   public static final CellKind<ArchiveStartCell> KIND =
       new CellKind<>(
           20,
-          ArchiveCell.SINCE,
           ArchiveStartCell.class,
           false,
           (stamp, in) -> new ArchiveStartCell(stamp, in.name(), LogMark.read(in)));

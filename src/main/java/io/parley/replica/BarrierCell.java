@@ -30,11 +30,9 @@ public record BarrierCell(
     boolean automatic,
     @Nullable String series)
     implements CheckpointCell {
-  /** The first version of the protocol that knows series. */
-  public static final int SERIES_SINCE = 19;
 
   public static final CellKind<BarrierCell> KIND =
-      new CellKind<>(4, 0, BarrierCell.class, false, BarrierCell::read);
+      new CellKind<>(4, BarrierCell.class, false, BarrierCell::read);
 
   static final KindBehavior<BarrierCell> BEHAVIOR =
       new CheckpointBehavior<>(KIND, KindBehavior.InFork.DROP);

@@ -54,11 +54,6 @@ final class BatchOwners implements Owners {
   }
 
   @Override
-  public boolean areUnderstood() {
-    return batch.local().supports(SINCE);
-  }
-
-  @Override
   public void put(String subject, @Nullable Hash user, long generation) {
     batch.write(stamp -> new OwnerCell(stamp, subject, user, generation));
   }

@@ -30,14 +30,8 @@ record BatchPolicies(WriteBatch batch) implements PolicyWrites<RetentionLimits> 
     PolicyRule<RetentionLimits> none = PolicyTable.none(name);
     // A stream that is given no limits needs an exemption, or it would inherit a pattern's. It is
     // written even if it seems needless, because a pattern, or the deletion of an earlier
-    // exemption, may not have arrived here yet. While a peer is too old for patterns, it is written
-    // only if a pattern is known to apply and the stream is not exempt yet. The call of ruleIf
-    // tests the former: it gives the rule that the stream would have without one of its own.
-    boolean exempts =
-        exempt
-            || (rule.equals(none)
-                && (batch.local().supports(Patterns.SINCE)
-                    || (!present.isExempt(name) && present.ruleIf(name, name, null) != null)));
+    // exemption, may not have arrived here yet.
+    boolean exempts = exempt || rule.equals(none);
     if (exempts) {
       batch.write(stamp -> PatternPolicyCell.of(stamp, none, VersionVector.EMPTY));
     }
@@ -53,14 +47,7 @@ record BatchPolicies(WriteBatch batch) implements PolicyWrites<RetentionLimits> 
   @Override
   public void delete(String name) {
     PolicyTable present = present(name);
-    // The deletion is a PatternPolicyCell, which a peer that is too old for patterns cannot read.
-    // So with such a peer, it is left out for a stream that only has plain limits. Writing "no
-    // limits" below is enough for that stream.
-    if (present.own(name) != null
-        && (Patterns.hasWildcard(name)
-            || present.limits(name) == null
-            || present.isExempt(name)
-            || batch.local().supports(Patterns.SINCE))) {
+    if (present.own(name) != null) {
       VersionVector seen = batch.seen();
       batch.write(stamp -> PatternPolicyCell.deletion(stamp, name, seen));
     }

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * A digest for a replica with nearly the same state: the origins that changed recently, and one
@@ -15,8 +14,7 @@ import java.util.TreeMap;
  *
  * @param listed the origins that changed recently. The receiver fills in the others from a digest
  *     that it has, and checks the result against the hash ({@link #inFull})
- * @param hash the full digest's {@link Digest#root}. A node before protocol version 6 sends a flat
- *     hash over the origins that are not listed instead
+ * @param hash the full digest's {@link Digest#root}
  */
 public record BriefDigest(Digest listed, Hash hash) {
   /** Refuses nulls. */
@@ -48,14 +46,5 @@ public record BriefDigest(Digest listed, Hash hash) {
   public Optional<Digest> inFull(Digest base) {
     return Optional.of(over(base))
         .filter(all -> all.size() <= Limits.MAX_ORIGINS && all.root().equals(hash));
-  }
-
-  /** As {@link #inFull}, for what a node sent before protocol version 6. */
-  public Optional<Digest> inFullByFlatHash(Digest base) {
-    Map<Origin, Digest.Summary> others = new TreeMap<>(base.origins());
-    others.keySet().removeAll(listed.origins().keySet());
-    return Digest.flatHash(others.entrySet()).equals(hash)
-        ? Optional.of(over(base))
-        : Optional.empty();
   }
 }

@@ -35,11 +35,6 @@ public sealed interface Cell permits Entry, NamedCell {
    */
   int weight();
 
-  /** The first protocol version that knows this cell's kind and all its fields; 0: all do. */
-  default int since() {
-    return 0;
-  }
-
   /** The space that it takes in the store. */
   Usage usage();
 

@@ -7,18 +7,13 @@ import java.util.function.BiFunction;
  *
  * @param tag identifies the kind in canonical bytes, on the wire and in the database; from 2, never
  *     used again
- * @param since the first version of the protocol between nodes that knows it; 0: all do
  * @param ofEachOrigin whether each origin has its own cell for a name, which only its own later
  *     cells and tombstones replace
  * @param reader builds a cell from its stamp and its fields, in the order of {@link
  *     NamedCell#write}
  */
 public record CellKind<C extends NamedCell>(
-    int tag,
-    int since,
-    Class<C> type,
-    boolean ofEachOrigin,
-    BiFunction<Stamp, FieldReader, C> reader) {
+    int tag, Class<C> type, boolean ofEachOrigin, BiFunction<Stamp, FieldReader, C> reader) {
 
   /**
    * The cell with this stamp and {@link NamedCell#content}.

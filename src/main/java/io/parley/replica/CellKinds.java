@@ -138,26 +138,20 @@ public final class CellKinds {
             : new KindBehavior<>(kind, "other"));
   }
 
-  /** As {@link #read(Stamp, byte[], int)}, of any kind. */
-  public static NamedCell read(Stamp stamp, byte[] content) {
-    return read(stamp, content, Integer.MAX_VALUE);
-  }
-
   /**
    * The cell with this stamp and {@link NamedCell#content}.
    *
-   * @param version of the protocol; kinds from later versions count as unknown
    * @throws IllegalArgumentException if the kind is unknown or a value is out of bounds
    */
-  public static NamedCell read(Stamp stamp, byte[] content, int version) {
+  public static NamedCell read(Stamp stamp, byte[] content) {
     long tag = new CanonicalReader(content).number();
     CellKind<?> kind = BY_TAG.get(tag);
-    if (kind == null || kind.since() > version) {
+    if (kind == null) {
       throw new IllegalArgumentException(
           "kind: got "
               + Long.toUnsignedString(tag)
               + ", want one of "
-              + ALL.stream().filter(known -> known.since() <= version).map(CellKind::tag).toList());
+              + ALL.stream().map(CellKind::tag).toList());
     }
     return kind.read(stamp, content);
   }

@@ -19,11 +19,6 @@ public sealed interface CheckpointCell extends NamedCell
     return null;
   }
 
-  @Override
-  default int since() {
-    return series() == null ? kind().since() : BarrierCell.SERIES_SINCE;
-  }
-
   /** The timestamp of the barrier that it belongs to. A barrier returns its own timestamp. */
   long opened();
 

@@ -37,7 +37,6 @@ public record CopiesCell(Stamp stamp, String name, List<Copy> copies) implements
   public static final CellKind<CopiesCell> KIND =
       new CellKind<>(
           21,
-          ArchiveCell.SINCE,
           CopiesCell.class,
           false,
           (stamp, in) -> new CopiesCell(stamp, in.name(), in.records(MAX_COPIES, Copy::read)));

@@ -92,7 +92,7 @@ public final class CopyErasures {
           .map(Absence::reason)
           .ifPresent(
               reason ->
-                  batch.writeImplied(
+                  batch.write(
                       stamp ->
                           new ErasureCell(
                               stamp,

@@ -181,7 +181,7 @@ public final class CounterBaselines {
    * and programs cannot use the mark's type.
    */
   public static void mark(WriteBatch batch, StartMark mark) {
-    batch.writeImplied(stamp -> StartCell.of(stamp, mark));
+    batch.write(stamp -> StartCell.of(stamp, mark));
   }
 
   /**

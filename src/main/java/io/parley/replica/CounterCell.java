@@ -38,7 +38,6 @@ public record CounterCell(
   public static final CellKind<CounterCell> KIND =
       new CellKind<>(
           2,
-          0,
           CounterCell.class,
           true,
           (stamp, in) ->
@@ -91,7 +90,7 @@ public record CounterCell(
           // it. A share of the forked origin is also missing if that side merely replaced it with a
           // larger one, so it must not be reset.
           if (!cell.origin().equals(forked)) {
-            batch.writeImplied(cell::resetAt);
+            batch.write(cell::resetAt);
           }
         }
 
@@ -171,18 +170,13 @@ public record CounterCell(
   @Override
   public void write(FieldWriter to) {
     to.text(name).number(share.increments()).number(share.decrements());
-    // Leave unused fields out, so that cells from older releases keep their weights.
-    if (since() > 0) {
+    // Leave unused fields out, so that stored cells without them keep their weights.
+    if (start != 0 || reset != null) {
       to.number(start).flag(reset != null);
     }
     if (reset != null) {
       reset.write(to).number(seen);
     }
-  }
-
-  @Override
-  public int since() {
-    return start == 0 && reset == null ? 0 : Absence.SINCE;
   }
 
   @Override

@@ -40,6 +40,6 @@ final class CounterWrites {
   /** Adds to this node's share of a counter, without checking the counter's sum. */
   void addShare(String name, PnCounter.Share amount) {
     CounterView counter = cache.get(name, batch.writeSet());
-    batch.writeImplied(stamp -> counter.next(stamp, name, amount, batch.writeSet().hasPurged()));
+    batch.write(stamp -> counter.next(stamp, name, amount, batch.writeSet().hasPurged()));
   }
 }

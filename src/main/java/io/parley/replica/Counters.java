@@ -45,14 +45,9 @@ public final class Counters {
     return PnCounter.merged(parts);
   }
 
-  /**
-   * Resets the shares that this node has, and returns the counter as it was.
-   *
-   * @throws UnknownKindException if another node would not understand it
-   */
+  /** Resets the shares that this node has, and returns the counter as it was. */
   public static PnCounter reset(WriteBatch batch, String name) {
     List<CounterCell> cells = batch.named(CounterCell.KIND, notReserved(name));
-    batch.require(Absence.SINCE);
     for (CounterCell seen : cells) {
       if (seen.live()) {
         batch.write(seen::resetAt);

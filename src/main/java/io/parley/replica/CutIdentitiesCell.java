@@ -3,7 +3,6 @@ package io.parley.replica;
 import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
 import io.parley.replica.internal.IdentityIndex;
-import io.parley.replica.internal.IdentityPolicy;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -71,7 +70,6 @@ record CutIdentitiesCell(Stamp stamp, String name, Origin log, List<Part> parts)
   static final CellKind<CutIdentitiesCell> KIND =
       new CellKind<>(
           IdentityIndex.BLOCK_TAG,
-          IdentityPolicy.SINCE,
           CutIdentitiesCell.class,
           false,
           (stamp, in) ->
@@ -85,7 +83,7 @@ record CutIdentitiesCell(Stamp stamp, String name, Origin log, List<Part> parts)
       new KindBehavior<>(KIND, "retention") {
         @Override
         void deleteAgain(CutIdentitiesCell cell, Origin forked, WriteBatch batch) {
-          batch.writeImplied(cell::tombstone);
+          batch.write(cell::tombstone);
         }
 
         /**

@@ -18,7 +18,6 @@ record DefinitionCell(Stamp stamp, String name, @Nullable String json) implement
   static final CellKind<DefinitionCell> KIND =
       new CellKind<>(
           32,
-          Definition.SINCE,
           DefinitionCell.class,
           false,
           (stamp, in) -> new DefinitionCell(stamp, in.name(), in.text()));

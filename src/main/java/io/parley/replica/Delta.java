@@ -152,12 +152,4 @@ public record Delta(
   public boolean skips() {
     return cells.size() < to - from;
   }
-
-  /** The first protocol version that understands all of it; 0: all do. */
-  public int since() {
-    int pruning = start != null || purged != null ? Absence.SINCE : 0;
-    return cells.stream()
-        .mapToInt(Cell::since)
-        .reduce(start != null && start.archived() != null ? ArchiveCell.SINCE : pruning, Math::max);
-  }
 }

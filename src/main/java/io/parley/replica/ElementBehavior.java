@@ -42,7 +42,7 @@ final class ElementBehavior extends KindBehavior<ElementCell> {
 
   @Override
   void deleteAgain(ElementCell cell, Origin forked, WriteBatch batch) {
-    batch.writeImplied(stamp -> replacing(cell, stamp, null, null, 0));
+    batch.write(stamp -> replacing(cell, stamp, null, null, 0));
   }
 
   /**

@@ -41,13 +41,11 @@ public record ElementCell(
     byte @Nullable [] value,
     long expires)
     implements NamedCell {
-  /** The protocol version that has sets and maps. */
-  public static final int SINCE = 19;
 
   public static final CellKind<ElementCell> SET =
-      new CellKind<>(36, SINCE, ElementCell.class, false, ElementCell::readMember);
+      new CellKind<>(36, ElementCell.class, false, ElementCell::readMember);
   public static final CellKind<ElementCell> MAP =
-      new CellKind<>(37, SINCE, ElementCell.class, false, ElementCell::readEntry);
+      new CellKind<>(37, ElementCell.class, false, ElementCell::readEntry);
 
   /** No name or key has a control character, so no collection's cells begin like another's. */
   private static final char SEPARATOR = '\u001f';

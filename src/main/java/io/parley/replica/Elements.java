@@ -33,11 +33,9 @@ public final class Elements {
    * @param name as {@link ElementCell#nameOf} makes it
    * @param expires in microseconds since the epoch; 0: never
    * @param replaced chooses among the present values
-   * @throws UnknownKindException if another node would not understand it
    */
   public static ElementCell add(
       WriteBatch batch, String name, long expires, Predicate<ElementCell> replaced) {
-    batch.require(ElementCell.SINCE);
     return new Successor(batch, ElementCell.SET, name, replaced).write(null, new byte[0], expires);
   }
 
@@ -50,7 +48,6 @@ public final class Elements {
       long expires,
       Predicate<ElementCell> replaced) {
     Objects.requireNonNull(value, "value");
-    batch.require(ElementCell.SINCE);
     return new Successor(batch, ElementCell.MAP, name, replaced).write(mediaType, value, expires);
   }
 
@@ -127,7 +124,7 @@ public final class Elements {
     }
 
     ElementCell write(@Nullable String mediaType, byte @Nullable [] value, long expires) {
-      return batch.writeImplied(
+      return batch.write(
           stamp -> new ElementCell(kind, stamp, name, lane, seen, mediaType, value, expires));
     }
 

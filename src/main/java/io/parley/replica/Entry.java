@@ -3,7 +3,6 @@ package io.parley.replica;
 import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
 import io.parley.merkle.MerkleTree;
-import io.parley.replica.internal.Provenance;
 import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -20,9 +19,6 @@ public final class Entry implements Cell {
 
   /** The stream of entries that name none. */
   public static final String DEFAULT_STREAM = "default";
-
-  /** The first version of the protocol with streams and {@link EntryAttributes}. */
-  public static final int STREAMS_SINCE = 10;
 
   private final Stamp stamp;
   private final EntryHeader header;
@@ -208,17 +204,6 @@ public final class Entry implements Cell {
     // An encoded header adds two hashes. Attributes are held both encoded and decoded.
     int optional = (header.isPlain() ? 0 : 96 + header.stream().length()) + 2 * attributeBytes;
     return 112 + 3 * header.mediaType().length() + content + optional;
-  }
-
-  @Override
-  public int since() {
-    if (absence != null) {
-      return isArchived() ? ArchiveCell.SINCE : Absence.SINCE;
-    }
-    if (attributes().from() != null) {
-      return Provenance.SINCE;
-    }
-    return header.isPlain() && attributeBytes() == 0 ? 0 : STREAMS_SINCE;
   }
 
   private int attributeBytes() {

@@ -53,8 +53,6 @@ public record ErasureCell(
     boolean narrowed,
     @Nullable Scope scope)
     implements NamedCell {
-  /** The first protocol version that knows narrowed records. */
-  private static final int NARROWED_SINCE = 15;
 
   /** The most spared streams. This many of the longest names still fit a message. */
   private static final int MAX_EXCEPT = 1800;
@@ -62,7 +60,6 @@ public record ErasureCell(
   public static final CellKind<ErasureCell> KIND =
       new CellKind<>(
           17,
-          Absence.SINCE,
           ErasureCell.class,
           false,
           (stamp, in) ->
@@ -304,17 +301,6 @@ public record ErasureCell(
       to.text(scope.site()).flag(scope.ofEntry());
       to.number(scope.time()).number(scope.from()).number(scope.to());
     }
-  }
-
-  @Override
-  public int since() {
-    if (scope != null) {
-      return Scope.SINCE;
-    }
-    if (except.stream().anyMatch(Patterns::hasWildcard)) {
-      return Patterns.SINCE;
-    }
-    return narrowed ? NARROWED_SINCE : KIND.since();
   }
 
   /** Only a narrowed record replaces another: one of the same erasure that spares fewer streams. */

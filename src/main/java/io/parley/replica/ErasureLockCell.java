@@ -16,7 +16,6 @@ public record ErasureLockCell(Stamp stamp, String name) implements NamedCell {
   public static final CellKind<ErasureLockCell> KIND =
       new CellKind<>(
           /* tag= */ 16,
-          Absence.SINCE,
           ErasureLockCell.class,
           /* ofEachOrigin= */ false,
           (stamp, in) -> new ErasureLockCell(stamp, in.name()));

@@ -21,7 +21,6 @@ public record ExpiryCell(
   public static final CellKind<ExpiryCell> KIND =
       new CellKind<>(
           18,
-          Absence.SINCE,
           ExpiryCell.class,
           false,
           (stamp, in) ->

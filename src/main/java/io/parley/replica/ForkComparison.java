@@ -308,7 +308,7 @@ public final class ForkComparison {
 
   /** Writes the record of a range. It must be the first write of the batch's origin. */
   public static void record(MovedRange range, WriteBatch batch) {
-    batch.writeImplied(stamp -> new MovedCell(stamp, MovedCell.NAME, range));
+    batch.write(stamp -> new MovedCell(stamp, MovedCell.NAME, range));
   }
 
   /** The number of entries that only this node has. */

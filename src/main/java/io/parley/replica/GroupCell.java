@@ -26,13 +26,10 @@ public record GroupCell(
     List<Assigned> assigned,
     long checkpointRequested)
     implements NamedCell {
-  /** The protocol version that knows groups. */
-  public static final int SINCE = 11;
 
   public static final CellKind<GroupCell> KIND =
       new CellKind<>(
           10,
-          SINCE,
           GroupCell.class,
           false,
           (stamp, in) ->

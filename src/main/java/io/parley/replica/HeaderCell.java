@@ -32,7 +32,6 @@ public record HeaderCell(
   public static final CellKind<HeaderCell> KIND =
       new CellKind<>(
           5,
-          0,
           HeaderCell.class,
           false,
           (stamp, in) ->

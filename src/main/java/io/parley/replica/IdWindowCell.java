@@ -1,6 +1,5 @@
 package io.parley.replica;
 
-import io.parley.replica.internal.IdentityPolicy;
 import java.util.List;
 
 /**
@@ -44,7 +43,6 @@ record IdWindowCell(Stamp stamp, String name, Window window) implements NamedCel
   static final CellKind<IdWindowCell> KIND =
       new CellKind<>(
           22,
-          IdentityPolicy.SINCE,
           IdWindowCell.class,
           false,
           (stamp, in) ->

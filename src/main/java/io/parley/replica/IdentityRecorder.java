@@ -3,7 +3,6 @@ package io.parley.replica;
 import io.parley.crdt.VersionVector;
 import io.parley.merkle.Hash;
 import io.parley.replica.internal.IdentityIndex;
-import io.parley.replica.internal.IdentityPolicy;
 import io.parley.replica.internal.IdentityRecords;
 import io.parley.replica.internal.SourceNumbers;
 import java.util.HashMap;
@@ -46,25 +45,18 @@ final class IdentityRecorder implements IdentityRecords<EntrySummary> {
   }
 
   @Override
-  public boolean remember(List<EntrySummary> block, VersionVector stable, long now) {
+  public void remember(List<EntrySummary> block, VersionVector stable, long now) {
     List<Entry> entries =
         block.stream()
             .filter(one -> one.header().identity() != null)
             .map(EntrySummary::entry)
             .toList();
-    // The block may be cut at once if it has no identities, has its list already, or needs none.
-    if (entries.isEmpty()
-        || !batch.named(CutIdentitiesCell.KIND, CutIdentitiesCell.nameOf(entries)).isEmpty()
-        || !areNeeded(entries, stable, now)) {
-      return true;
+    // The block needs no list if it has no identities, or has its list already.
+    if (!entries.isEmpty()
+        && batch.named(CutIdentitiesCell.KIND, CutIdentitiesCell.nameOf(entries)).isEmpty()
+        && areNeeded(entries, stable, now)) {
+      batch.write(stamp -> CutIdentitiesCell.of(stamp, entries));
     }
-    if (!batch.local().supports(IdentityPolicy.SINCE)) {
-      // An older peer cannot read the list. Allow the cut once the ids are too old to be repeated,
-      // or a hard limit would wait for ever.
-      return areOutsideAllWindows(entries, now);
-    }
-    batch.write(stamp -> CutIdentitiesCell.of(stamp, entries));
-    return true;
   }
 
   @Override
@@ -76,7 +68,7 @@ final class IdentityRecorder implements IdentityRecords<EntrySummary> {
   public boolean forget(String block, VersionVector stable, long now) {
     for (CutIdentitiesCell cell : batch.named(CutIdentitiesCell.KIND, block)) {
       if (cell.live() && !areNeeded(cell.entries(), stable, now)) {
-        batch.writeImplied(cell::tombstone);
+        batch.write(cell::tombstone);
         return true;
       }
     }
@@ -162,9 +154,7 @@ final class IdentityRecorder implements IdentityRecords<EntrySummary> {
 
   @Override
   public long share(UUID source, long from) {
-    if (!batch.local().supports(IdentityPolicy.SINCE)) {
-      return 0;
-    }
+
     SourceNumbers page = identities.numbers(source, from, SourceCell.MAX_RANGES);
     // Each page of ranges has its own cell. A later page's name ends with the number at which it
     // begins. A page is written only if no cell of its name has all its numbers yet.

@@ -34,9 +34,6 @@ public final class Limits {
    */
   public static final int MAX_MESSAGE_ORIGINS = 2048;
 
-  /** The protocol version from which no message has to list all origins. */
-  public static final int BUCKETS_SINCE = 6;
-
   /**
    * The lowest {@code gossip.max-message}. It fits the largest cell with the largest version
    * vector, or the largest digest.

@@ -15,14 +15,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Stages the local writes of one {@link WriteBatch}. It gives each its origin, version and
- * timestamp, and refuses those that an older node could not read. The write set is a parameter,
- * because the batch replaces it to undo operations.
+ * timestamp. The write set is a parameter, because the batch replaces it to undo operations.
  */
 final class LocalWrites {
   private final HybridClock clock;
   private final long now;
   private final RandomGenerator random;
-  private final Compatibility compatibility;
   private Origin origin;
 
   /** See {@link #firstLane(WriteSet)}; -1 until it is needed. */
@@ -34,17 +32,11 @@ final class LocalWrites {
   /** What every local write throws, after {@link WriteBatch#refuseWrites}; otherwise null. */
   private @Nullable RuntimeException refusal;
 
-  LocalWrites(
-      Origin origin,
-      HybridClock clock,
-      long now,
-      RandomGenerator random,
-      Compatibility compatibility) {
+  LocalWrites(Origin origin, HybridClock clock, long now, RandomGenerator random) {
     this.origin = origin;
     this.clock = clock;
     this.now = now;
     this.random = random;
-    this.compatibility = compatibility;
   }
 
   Origin origin() {
@@ -81,49 +73,18 @@ final class LocalWrites {
         Locale.ROOT, "%s-%016x-%d", origin.node(), origin.incarnation(), nextVersion(writeSet));
   }
 
-  /** Whether all nodes speak this protocol version. */
-  boolean supports(int since) {
-    return compatibility.without(since).isEmpty();
-  }
-
-  /** As {@link WriteBatch#require}. */
-  void require(int since) {
-    compatibility
-        .without(since)
-        .ifPresent(
-            node -> {
-              throw new UnknownKindException(node, since);
-            });
-  }
-
   /** Appends an entry whose {@link NewEntry#identity} the caller has computed. */
   Entry append(WriteSet writeSet, NewEntry next, @Nullable Hash identity) {
-    NewEntry understood = next.within(compatibility);
+
     Frontier log = writeSet.state(origin).log();
     byte[] salt = new byte[Entry.SALT_BYTES];
     random.nextBytes(salt);
-    Entry entry = Entry.of(understood, identity, stamp(writeSet), log.size(), salt);
+    Entry entry = Entry.of(next, identity, stamp(writeSet), log.size(), salt);
     return stage(writeSet, entry, log.append(entry.leaf()));
   }
 
-  /**
-   * Stages a named cell, or throws an {@link UnknownKindException} if a node is too old to read it.
-   * This is the usual way to write one.
-   */
+  /** Stages a named cell. */
   <C extends NamedCell> C write(WriteSet writeSet, Function<Stamp, C> build) {
-    C cell = build.apply(stamp(writeSet));
-    if (cell.since() > 0) {
-      require(cell.since());
-    }
-    return stage(writeSet, cell, writeSet.state(origin).log());
-  }
-
-  /**
-   * Stages a named cell without checking the other nodes' protocol versions. Use it if the caller
-   * has checked them, or if the cell follows from one that the cluster already holds, as a
-   * tombstone does. A node that is too old for it could not catch up anyway.
-   */
-  <C extends NamedCell> C writeImplied(WriteSet writeSet, Function<Stamp, C> build) {
     return stage(writeSet, build.apply(stamp(writeSet)), writeSet.state(origin).log());
   }
 

@@ -25,7 +25,6 @@ public record MaxCell(Stamp stamp, String name, long value, long epoch, boolean 
   public static final CellKind<MaxCell> KIND =
       new CellKind<>(
           8,
-          5,
           MaxCell.class,
           false,
           (stamp, in) -> new MaxCell(stamp, in.name(), in.number(), in.natural(), in.flag()));
@@ -34,7 +33,7 @@ public record MaxCell(Stamp stamp, String name, long value, long epoch, boolean 
       new KindBehavior<>(KIND, "maximum") {
         @Override
         void deleteAgain(MaxCell cell, Origin forked, WriteBatch batch) {
-          batch.writeImplied(stamp -> new MaxCell(stamp, cell.name, cell.value, cell.epoch, true));
+          batch.write(stamp -> new MaxCell(stamp, cell.name, cell.value, cell.epoch, true));
         }
       };
 
@@ -65,12 +64,11 @@ public record MaxCell(Stamp stamp, String name, long value, long epoch, boolean 
     if (present != null && present.value >= value) {
       return present;
     }
-    batch.require(KIND.since());
-    // Epoch 0 keeps the cell readable for older nodes, but is safe only if no reset can have
+    // Epoch 0 keeps the cell short, but is safe only if no reset can have
     // preceded it. A purged tombstone of any name may have been such a reset. A new epoch keeps an
     // earlier reset, which a peer may still hold, from replacing the new value.
     boolean first = cells.isEmpty() && !batch.writeSet().hasPurged();
-    return batch.writeImplied(
+    return batch.write(
         stamp ->
             new MaxCell(
                 stamp,
@@ -80,14 +78,9 @@ public record MaxCell(Stamp stamp, String name, long value, long epoch, boolean 
                 false));
   }
 
-  /**
-   * Resets the values that this node has, and returns the maximum as it was.
-   *
-   * @throws UnknownKindException if another node would not understand it
-   */
+  /** Resets the values that this node has, and returns the maximum as it was. */
   public static Optional<MaxCell> reset(WriteBatch batch, String name) {
     List<MaxCell> cells = batch.named(KIND, Checks.name(name));
-    batch.require(Absence.SINCE);
     for (MaxCell seen : cells) {
       if (seen.live()) {
         batch.write(stamp -> new MaxCell(stamp, name, seen.value, seen.epoch, true));
@@ -104,8 +97,8 @@ public record MaxCell(Stamp stamp, String name, long value, long epoch, boolean 
   @Override
   public void write(FieldWriter to) {
     to.text(name).number(value);
-    // Leave unused fields out, so that cells from older releases keep their weights.
-    if (since() > KIND.since()) {
+    // Leave unused fields out, so that stored cells without them keep their weights.
+    if (epoch != 0 || reset) {
       to.number(epoch).flag(reset);
     }
   }
@@ -114,11 +107,6 @@ public record MaxCell(Stamp stamp, String name, long value, long epoch, boolean 
   public boolean replaces(NamedCell other) {
     MaxCell rival = (MaxCell) other;
     return epoch == rival.epoch && ORDER.compare(this, rival) > 0;
-  }
-
-  @Override
-  public int since() {
-    return epoch == 0 && !reset ? KIND.since() : Absence.SINCE;
   }
 
   @Override

@@ -32,7 +32,6 @@ public record MemberCell(
   public static final CellKind<MemberCell> KIND =
       new CellKind<>(
           11,
-          GroupCell.SINCE,
           MemberCell.class,
           false,
           (stamp, in) ->

@@ -16,7 +16,6 @@ record MovedCell(Stamp stamp, String name, MovedRange range) implements NamedCel
   static final CellKind<MovedCell> KIND =
       new CellKind<>(
           28,
-          MovedRange.SINCE,
           MovedCell.class,
           true,
           (stamp, in) ->

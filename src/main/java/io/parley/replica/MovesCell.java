@@ -24,7 +24,6 @@ public record MovesCell(Stamp stamp, String name, long generation, long total, L
   public static final CellKind<MovesCell> KIND =
       new CellKind<>(
           13,
-          GroupCell.SINCE,
           MovesCell.class,
           false,
           (stamp, in) ->

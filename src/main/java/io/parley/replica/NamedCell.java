@@ -65,12 +65,6 @@ public non-sealed interface NamedCell extends Cell {
     return deletableFrom() != Long.MAX_VALUE;
   }
 
-  /** The first protocol version that knows this cell's kind and all its fields; 0: all do. */
-  @Override
-  default int since() {
-    return kind().since();
-  }
-
   /** Whether the content is only for other nodes. Snapshots leave such a cell out. */
   default boolean confidential() {
     return false;

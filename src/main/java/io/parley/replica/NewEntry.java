@@ -65,22 +65,6 @@ public record NewEntry(
             || (mediaType.equals(entry.mediaType()) && Arrays.equals(payload, entry.payload())));
   }
 
-  /**
-   * This entry in a form that all peers understand. For an older peer the writer's name is left
-   * out, and a stream, key or identity is refused.
-   */
-  NewEntry within(Compatibility peers) {
-    String older = peers.without(Entry.STREAMS_SINCE).orElse(null);
-    if (older == null) {
-      return this;
-    }
-    if (!stream.equals(Entry.DEFAULT_STREAM)
-        || !attributes.withWriter(null).equals(EntryAttributes.NONE)) {
-      throw new UnknownKindException("streams, keys and identities", older, Entry.STREAMS_SINCE);
-    }
-    return new NewEntry(mediaType, payload);
-  }
-
   /** The entry at this place of a log. */
   public Entry at(Stamp stamp, long sequence, byte[] salt) {
     return Entry.of(this, identity(), stamp, sequence, salt);

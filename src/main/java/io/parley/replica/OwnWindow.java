@@ -72,7 +72,7 @@ final class OwnWindow {
   }
 
   /**
-   * Stages a declaration, unless the last one still holds or an older peer would not understand it.
+   * Stages a declaration, unless the last one still holds.
    *
    * @param generation the present {@link LogIndex#generation}. When it changes, the stored
    *     declaration may have been removed, so it is looked up again
@@ -80,7 +80,7 @@ final class OwnWindow {
   void declare(WriteBatch batch, IdentityPolicy policy, long generation) {
     Origin origin = batch.current();
     Declared wanted = new Declared(origin, generation, current(batch, policy));
-    if (wanted.equals(declared) || !batch.local().supports(IdentityPolicy.SINCE)) {
+    if (wanted.equals(declared)) {
       return;
     }
     declared = null;

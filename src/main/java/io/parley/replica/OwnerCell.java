@@ -2,7 +2,6 @@ package io.parley.replica;
 
 import io.parley.merkle.Hash;
 import io.parley.replica.internal.Owner;
-import io.parley.replica.internal.Owners;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +14,6 @@ record OwnerCell(Stamp stamp, String name, @Nullable Hash user, long generation)
   static final CellKind<OwnerCell> KIND =
       new CellKind<>(
           26,
-          Owners.SINCE,
           OwnerCell.class,
           false,
           (stamp, in) ->

@@ -10,7 +10,6 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.IntSupplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
@@ -37,16 +36,14 @@ final class PageCheck {
   private final WriteSet writeSet;
   private final Origin current;
   private final long latest;
-  private final IntSupplier maxOrigins;
 
   /**
    * @param writeSet the state to check against
    * @param current the origin of this node's own writes
    * @param latest the greatest timestamp that is accepted (I5)
-   * @param maxOrigins the most origins that this replica may hold
    */
-  PageCheck(WriteSet writeSet, Origin current, long latest, IntSupplier maxOrigins) {
-    this.maxOrigins = maxOrigins;
+  PageCheck(WriteSet writeSet, Origin current, long latest) {
+
     this.writeSet = writeSet;
     this.current = current;
     this.latest = latest;
@@ -228,7 +225,7 @@ final class PageCheck {
       return;
     }
     int held = writeSet.origins().size();
-    int max = maxOrigins.getAsInt();
+    int max = Limits.MAX_ORIGINS;
     // One place is reserved for this node's own origin if it has not written yet. Peers could
     // otherwise fill all places, and leave it unable to write.
     if (held + (version(current) == 0 ? 1 : 0) + added.size() > max) {

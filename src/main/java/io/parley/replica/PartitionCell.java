@@ -27,7 +27,6 @@ public record PartitionCell(
   public static final CellKind<PartitionCell> KIND =
       new CellKind<>(
           12,
-          GroupCell.SINCE,
           PartitionCell.class,
           false,
           (stamp, in) ->

@@ -9,11 +9,7 @@ import io.parley.replica.internal.Patterns;
 record PatternLockCell(Stamp stamp, String pattern) implements NamedCell {
   static final CellKind<PatternLockCell> KIND =
       new CellKind<>(
-          34,
-          Patterns.SINCE,
-          PatternLockCell.class,
-          false,
-          (stamp, in) -> new PatternLockCell(stamp, in.name()));
+          34, PatternLockCell.class, false, (stamp, in) -> new PatternLockCell(stamp, in.name()));
 
   static final PolicyBehavior<PatternLockCell> BEHAVIOR =
       new PolicyBehavior<>(

@@ -28,7 +28,7 @@ record PatternPolicyCell(
   static final String PATTERNS = "*";
 
   static final CellKind<PatternPolicyCell> KIND =
-      new CellKind<>(33, Patterns.SINCE, PatternPolicyCell.class, false, PatternPolicyCell::read);
+      new CellKind<>(33, PatternPolicyCell.class, false, PatternPolicyCell::read);
 
   static final PolicyBehavior<PatternPolicyCell> BEHAVIOR =
       new PolicyBehavior<>(KIND, PolicyTable::add, PatternPolicyCell::pattern);

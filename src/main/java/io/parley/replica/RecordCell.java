@@ -1,7 +1,6 @@
 package io.parley.replica;
 
 import io.parley.crdt.VersionVector;
-import io.parley.replica.internal.Provenance;
 import io.parley.replica.internal.RecordKind;
 import java.util.Arrays;
 import java.util.List;
@@ -21,7 +20,6 @@ record RecordCell(Stamp stamp, String name, VersionVector seen, byte[] value) im
   static final CellKind<RecordCell> KIND =
       new CellKind<>(
           35,
-          Provenance.SINCE,
           RecordCell.class,
           false,
           (stamp, in) ->

@@ -28,7 +28,6 @@ public record RegisterCell(
   public static final CellKind<RegisterCell> KIND =
       new CellKind<>(
           3,
-          0,
           RegisterCell.class,
           false,
           (stamp, in) ->
@@ -51,12 +50,12 @@ public record RegisterCell(
 
         @Override
         void expire(RegisterCell cell, WriteBatch batch) {
-          batch.writeImplied(cell::expiry);
+          batch.write(cell::expiry);
         }
 
         @Override
         void deleteAgain(RegisterCell cell, Origin forked, WriteBatch batch) {
-          batch.writeImplied(cell::expiry);
+          batch.write(cell::expiry);
         }
       };
 
@@ -134,11 +133,6 @@ public record RegisterCell(
   }
 
   @Override
-  public int since() {
-    return expires == 0 && expired == null ? 0 : Absence.SINCE;
-  }
-
-  @Override
   public long deletableFrom() {
     return timestamp();
   }
@@ -172,8 +166,8 @@ public record RegisterCell(
   @Override
   public void write(FieldWriter to) {
     to.text(name).text(mediaType).bytes(value);
-    // Leave unused fields out, so that cells from older releases keep their weights.
-    if (since() > 0) {
+    // Leave unused fields out, so that stored cells without them keep their weights.
+    if (expires != 0 || expired != null) {
       to.number(expires).flag(expired != null);
     }
     if (expired != null) {

@@ -14,25 +14,16 @@ import java.util.function.Consumer;
  * A {@link Restamping} for a node that signs its log. A new timestamp would change an entry's hash,
  * and so contradict a head that is already signed (I17). The entries are therefore copied to a new
  * incarnation, the successor, and leave their old versions without a cell. Other cells are
- * restamped in place.
+ * restamped in place. The successor's first write records the move, so that cursors follow it.
  *
  * @param restamping its state is the ended origin's, without those entries
- * @param noted whether the copies name their originals, which older peers cannot read
  * @param uncopied the sequences of the entries that get no copy, because they are erased or have no
  *     body; counted from the first moved one
- * @param recorded whether the successor's first write records the move, so that cursors follow it.
- *     Older peers cannot read that record
  */
-public record Reissue(
-    Restamping restamping, Origin successor, boolean noted, BitSet uncopied, boolean recorded) {
-  /** A move that cursors do not follow. */
-  public Reissue(Restamping restamping, Origin successor, boolean noted, BitSet uncopied) {
-    this(restamping, successor, noted, uncopied, false);
-  }
+public record Reissue(Restamping restamping, Origin successor, BitSet uncopied) {
 
   /** Reads the origin's log. Empty if no entry is restamped. */
-  public static Optional<Reissue> of(
-      Store store, Restamping plan, long incarnation, Compatibility peers) {
+  public static Optional<Reissue> of(Store store, Restamping plan, long incarnation) {
     OriginState own = plan.state();
     Frontier log = store.start(own.origin()).map(LogStart::frontier).orElse(Frontier.empty());
     Removals removals = new Removals(store);
@@ -61,9 +52,7 @@ public record Reissue(
         new Reissue(
             new Restamping(plan.first(), plan.offset(), plan.count(), ended, plan.checkpoints()),
             new Origin(own.origin().node(), incarnation),
-            peers.without(Entry.STREAMS_SINCE).isEmpty(),
-            uncopied,
-            peers.without(MovedRange.SINCE).isEmpty()));
+            uncopied));
   }
 
   /**
@@ -77,12 +66,12 @@ public record Reissue(
     OriginState ended = restamping.state();
     long kept = restamping.first() - 1;
     Frontier log = Frontier.empty();
-    // A copy's version is its original's minus this. The copies begin at version 1, or at 2 if
+    // A copy's version is its original's minus this. The copies begin at version 2, because
     // version 1 is the record of the move. MovedRange.copyOf relies on that.
-    long shift = recorded ? kept - 1 : kept;
-    List<NamedCell> put = recorded ? List.of(record()) : List.of();
-    SetHash cells = recorded ? SetHash.empty().add(record().canonical()) : SetHash.empty();
-    Usage usage = recorded ? record().usage() : Usage.NONE;
+    long shift = kept - 1;
+    List<NamedCell> put = List.of(record());
+    SetHash cells = SetHash.empty().add(record().canonical());
+    Usage usage = record().usage();
     OriginPages.Read<Entry> moved =
         (origin, after, upTo, max, bytes) ->
             originals.page(origin, Math.max(after, kept), upTo, max, bytes);
@@ -94,7 +83,7 @@ public record Reissue(
         }
         Stamp stamp =
             new Stamp(successor, entry.version() - shift, restamping.timestamp(entry.version()));
-        Entry copy = NewEntry.copyOf(entry, noted).at(stamp, log.size(), entry.salt());
+        Entry copy = NewEntry.copyOf(entry, true).at(stamp, log.size(), entry.salt());
         copies.add(copy);
         log = log.append(copy.leaf());
         usage = usage.plus(copy.usage());

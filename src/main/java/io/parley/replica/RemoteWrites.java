@@ -10,14 +10,13 @@ import java.util.function.ToLongFunction;
 /** Checks the deltas of peers, and stages them for one {@link WriteBatch}. */
 final class RemoteWrites {
   private final HybridClock clock;
-  private final Compatibility compatibility;
 
   /** The greatest timestamp that is accepted. */
   private long latest;
 
-  RemoteWrites(HybridClock clock, Compatibility compatibility, long now, long maxAhead) {
+  RemoteWrites(HybridClock clock, long now, long maxAhead) {
     this.clock = clock;
-    this.compatibility = compatibility;
+
     // This is now + maxAhead, without an overflow.
     this.latest = Math.min(now, Long.MAX_VALUE - maxAhead) + maxAhead;
   }
@@ -35,9 +34,7 @@ final class RemoteWrites {
       ToLongFunction<Origin> max)
       throws RefusedException {
     writeSet.store().prefetch(newNames(writeSet, deltas));
-    PageCheck.Taken taken =
-        new PageCheck(writeSet, current, latest, compatibility::maxOrigins)
-            .check(deltas, forked, max);
+    PageCheck.Taken taken = new PageCheck(writeSet, current, latest).check(deltas, forked, max);
     taken.accepted().forEach(accepted -> stage(writeSet, accepted));
     return taken.applied();
   }

@@ -17,7 +17,6 @@ public record RemovalCell(Stamp stamp, @Nullable String id, long opened, @Nullab
   public static final CellKind<RemovalCell> KIND =
       new CellKind<>(
           7,
-          0,
           RemovalCell.class,
           false,
           (stamp, in) -> new RemovalCell(stamp, in.text(), in.natural(), in.text()));

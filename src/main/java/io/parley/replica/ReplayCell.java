@@ -18,7 +18,6 @@ public record ReplayCell(Stamp stamp, String name, long epochNumber, List<Reques
   public static final CellKind<ReplayCell> KIND =
       new CellKind<>(
           14,
-          GroupCell.SINCE,
           ReplayCell.class,
           false,
           (stamp, in) ->

@@ -158,15 +158,9 @@ public final class Replica {
     return maxAhead;
   }
 
-  /** Begins a batch of kinds that every node knows; only one is open at a time. */
-  public WriteBatch begin(long nowMicros) {
-    return begin(nowMicros, Compatibility.NEWEST);
-  }
-
   /** Begins a batch; only one is open at a time. */
-  public WriteBatch begin(long nowMicros, Compatibility compatibility) {
-    return new WriteBatch(
-        state, store, removals, counters, clock, random, nowMicros, maxAhead, compatibility);
+  public WriteBatch begin(long nowMicros) {
+    return new WriteBatch(state, store, removals, counters, clock, random, nowMicros, maxAhead);
   }
 
   /**
@@ -209,8 +203,8 @@ public final class Replica {
   }
 
   /** Restamps without changing a leaf. Call {@link #reload} afterwards, even if it fails. */
-  public void reissue(Restamping restamping, long incarnation, Compatibility peers) {
-    Reissue.of(store, restamping, incarnation, peers)
+  public void reissue(Restamping restamping, long incarnation) {
+    Reissue.of(store, restamping, incarnation)
         .ifPresentOrElse(store::reissue, () -> store.restamp(restamping));
   }
 

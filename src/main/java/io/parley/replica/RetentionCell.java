@@ -18,7 +18,6 @@ public record RetentionCell(
   public static final CellKind<RetentionCell> KIND =
       new CellKind<>(
           15,
-          Absence.SINCE,
           RetentionCell.class,
           false,
           (stamp, in) ->
@@ -40,11 +39,6 @@ public record RetentionCell(
   public RetentionCell(
       Stamp stamp, String name, RetentionLimits retention, RetentionLimits hardLimit) {
     this(stamp, name, retention, hardLimit, RetentionLimits.NONE);
-  }
-
-  @Override
-  public int since() {
-    return archive.equals(RetentionLimits.NONE) ? KIND.since() : ArchiveCell.SINCE;
   }
 
   @Override

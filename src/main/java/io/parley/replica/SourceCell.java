@@ -1,6 +1,5 @@
 package io.parley.replica;
 
-import io.parley.replica.internal.IdentityPolicy;
 import io.parley.replica.internal.SourceNumbers;
 import java.util.UUID;
 
@@ -22,7 +21,6 @@ record SourceCell(Stamp stamp, String name, SourceNumbers numbers) implements Na
   static final CellKind<SourceCell> KIND =
       new CellKind<>(
           31,
-          IdentityPolicy.SINCE,
           SourceCell.class,
           false,
           (stamp, in) ->

@@ -1,6 +1,5 @@
 package io.parley.replica;
 
-import io.parley.replica.internal.MovedRange;
 import io.parley.replica.internal.StartMark;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -30,7 +29,6 @@ record StartCell(Stamp stamp, String name, StartMark mark) implements NamedCell 
   static final CellKind<StartCell> KIND =
       new CellKind<>(
           29,
-          MovedRange.SINCE,
           StartCell.class,
           true,
           (stamp, in) ->

@@ -20,12 +20,10 @@ public record UserCell(
     implements NamedCell {
   private static final int MAX_ROLES = 64;
   private static final int MAX_RIGHTS_CHARS = 4000;
-  private static final int RIGHTS_SINCE = 10;
   private static final String REDACTED = "redacted$";
 
   public static final CellKind<UserCell> KIND =
       new CellKind<>(
-          9,
           9,
           UserCell.class,
           false,
@@ -62,11 +60,6 @@ public record UserCell(
   /** A user whom only the roles limit. */
   public UserCell(Stamp stamp, String name, @Nullable String passwordHash, List<String> roles) {
     this(stamp, name, passwordHash, roles, null);
-  }
-
-  @Override
-  public int since() {
-    return rights == null ? KIND.since() : RIGHTS_SINCE;
   }
 
   @Override

@@ -62,14 +62,13 @@ public final class WriteBatch {
       HybridClock clock,
       RandomGenerator random,
       long now,
-      long maxAhead,
-      Compatibility compatibility) {
+      long maxAhead) {
     this.base = base;
     this.counters = new CounterWrites(this, counters);
     this.writeSet = new WriteSet(base, store, removals);
     this.now = now;
-    this.local = new LocalWrites(base.current(), clock, now, random, compatibility);
-    this.remote = new RemoteWrites(clock, compatibility, now, maxAhead);
+    this.local = new LocalWrites(base.current(), clock, now, random);
+    this.remote = new RemoteWrites(clock, now, maxAhead);
   }
 
   /** This node's time in microseconds, as given when the batch began. */
@@ -115,11 +114,7 @@ public final class WriteBatch {
     return append(new NewEntry(mediaType, payload));
   }
 
-  /**
-   * Appends an entry, whether or not its identity is known.
-   *
-   * @throws UnknownKindException if another node would not understand it
-   */
+  /** Appends an entry, whether or not its identity is known. */
   public Entry append(NewEntry next) {
     return local.append(writeSet, next, next.identity());
   }
@@ -163,23 +158,9 @@ public final class WriteBatch {
    * Writes a cell of any kind that has no method of its own here.
    *
    * @param cell builds the cell from its stamp; if it throws, nothing is written
-   * @throws UnknownKindException if another node would not understand it
    */
   public <C extends NamedCell> C write(Function<Stamp, C> cell) {
     return local.write(writeSet, cell);
-  }
-
-  /**
-   * Writes a cell whose kind and fields follow from what the cluster already holds. It does not
-   * wait for an older peer, which could not catch up anyway.
-   */
-  public <C extends NamedCell> C writeImplied(Function<Stamp, C> cell) {
-    return local.writeImplied(writeSet, cell);
-  }
-
-  /** Throws an {@link UnknownKindException} unless all nodes speak this protocol version. */
-  public void require(int since) {
-    local.require(since);
   }
 
   /** A pruner, which removes data from this node alone. Do not keep it across {@link #together}. */
@@ -274,7 +255,7 @@ public final class WriteBatch {
   /** Submits a node's state to a checkpoint that {@code barrier} opened. */
   public HeaderCell submit(
       BarrierCell barrier, String node, long logicalTime, long size, Hash root) {
-    return writeImplied(stamp -> HeaderCell.of(stamp, barrier, node, logicalTime, size, root));
+    return write(stamp -> HeaderCell.of(stamp, barrier, node, logicalTime, size, root));
   }
 
   /** Aborts a checkpoint whose latest barrier has this timestamp. */

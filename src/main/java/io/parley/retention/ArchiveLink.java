@@ -56,7 +56,7 @@ final class ArchiveLink {
     unstable = output.unstable();
     second = TimeUnit.MICROSECONDS.toSeconds(step.now());
     // The cells come first: a draining node refuses them, and then the records must not be written.
-    output.cells().forEach(step.batch()::writeImplied);
+    output.cells().forEach(step.batch()::write);
     output.records().forEach(step.batch()::attach);
     progress.invalidate(output.records());
     again =

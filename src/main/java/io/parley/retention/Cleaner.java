@@ -155,9 +155,8 @@ public final class Cleaner {
     more |= keepIdentities(step, current.identities());
     more |= attempt(step, () -> Tombstones.expireValues(step));
     more |= attempt(step, () -> expireCounters(step, current.counters()));
-    // An older peer could not tell a new node that tombstones are absent. And a repair needs the
-    // tombstones to tell a peer's deleted value from a lost one.
-    if (peers.allKnowPruning() && !peers.awaitsRepair()) {
+    // A repair needs the tombstones to tell a peer's deleted value from a lost one.
+    if (!peers.awaitsRepair()) {
       List<Origin> due = current.tombstones().due(step);
       more |=
           due.stream()

@@ -147,7 +147,7 @@ final class ExpiryPlanner {
     expired.forEach(
         (origin, last) ->
             step.batch()
-                .writeImplied(
+                .write(
                     stamp ->
                         new ExpiryCell(
                             stamp,

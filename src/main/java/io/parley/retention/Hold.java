@@ -20,7 +20,7 @@ public record Hold(String stream, Kind kind, String name, long since) {
     PARKED,
     /** Only headers stay: an earlier entry of another stream is kept, so the log cannot be cut. */
     STREAM,
-    /** Only headers stay: they are recent, or an older peer would lose their identities. */
+    /** Only headers stay: they are recent, and have identities. */
     IDENTITY,
     /** A view with a period has no final statement that holds it. */
     STATEMENT

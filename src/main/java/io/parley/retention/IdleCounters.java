@@ -37,7 +37,7 @@ final class IdleCounters {
   /**
    * The head start of the <b>leader</b>, which is the ready node with the lowest id. It normally
    * makes all resets alone. The other nodes step in after this long, or after the idle time if that
-   * is shorter, because the leader may run a release that does not know the rules.
+   * is shorter, in case the leader makes none.
    */
   private static final long LEADER_MICROS = TimeUnit.MINUTES.toMicros(1);
 
@@ -107,14 +107,11 @@ final class IdleCounters {
 
   /**
    * The time up to which this node has the writes of all peers. It is {@link Coverage#NONE} while
-   * the stored shares may be incomplete or outdated, or an older peer could not read a reset.
+   * the stored shares may be incomplete or outdated.
    */
   private static Coverage coverage(Step step) {
     boolean complete =
-        step.stable().size() > 0
-            && step.state().isReconciled()
-            && !step.peers().mayLackCells()
-            && step.peers().allKnowPruning();
+        step.stable().size() > 0 && step.state().isReconciled() && !step.peers().mayLackCells();
     return complete ? step.peers().coverage() : Coverage.NONE;
   }
 

@@ -134,12 +134,9 @@ final class LogCutter {
         awaitingArchive.add(origin);
         break;
       }
-      // remember() lists the block's identities, or refuses while an older peer could not read the
-      // list. The headers must then stay, so that retries are still recognised.
-      if (idLists != null && !idLists.remember(block, step.stable(), step.now())) {
-        setBlocker(origin, block, one -> one.header().identity() != null);
-        more = false;
-        break;
+      // The list lets nodes recognise retries of the block's entries once their headers are gone.
+      if (idLists != null) {
+        idLists.remember(block, step.stable(), step.now());
       }
       archived = withBlock;
       entries.addAll(block);
@@ -295,8 +292,7 @@ final class LogCutter {
                   entry.origin(),
                   Math.max(entry.version(), step.removals().expiredUpTo(entry.origin(), stream)));
           step.batch()
-              .writeImplied(
-                  stamp -> new ExpiryCell(stamp, stream, upTo, ahead.peer(), entry.timestamp()));
+              .write(stamp -> new ExpiryCell(stamp, stream, upTo, ahead.peer(), entry.timestamp()));
         });
     return true;
   }

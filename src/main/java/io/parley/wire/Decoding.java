@@ -63,24 +63,23 @@ final class Decoding {
 
   private final Origin sender;
   private final long maxWeight;
-  private final int highestVersion;
+
   private int cells;
   private long weight;
 
-  private Decoding(Origin sender, int maxBytes, int highestVersion) {
+  private Decoding(Origin sender, int maxBytes) {
     this.sender = sender;
-    this.highestVersion = highestVersion;
+
     this.maxWeight = (long) WEIGHT_TO_BYTES * maxBytes;
   }
 
   /**
    * @param maxBytes the message size limit, which also bounds the cells' memory
-   * @param highestVersion this node's highest protocol version; later kinds of cell are unknown
    */
-  static Arrived arrived(Envelope envelope, int maxBytes, int highestVersion) {
+  static Arrived arrived(Envelope envelope, int maxBytes) {
     require("sender", envelope.hasSender());
     Origin sender = origin(envelope.getSender());
-    Decoding decoding = new Decoding(sender, maxBytes, highestVersion);
+    Decoding decoding = new Decoding(sender, maxBytes);
     return switch (envelope.getBodyCase()) {
       case DIGEST -> new Arrived(decoding.digest(envelope.getDigest()));
       case BRIEF -> new Arrived(decoding.brief(envelope.getBrief()));
@@ -271,13 +270,7 @@ final class Decoding {
       version = Math.addExact(version, cell.getVersionStep());
       timestamp = Math.addExact(timestamp, cell.getTimestampStep());
       Cell next = cell(cell, origin, version, timestamp, sequence);
-      if (next.since() > highestVersion) {
-        throw new IllegalArgumentException(
-            "cell: got fields of protocol version "
-                + next.since()
-                + ", want at most "
-                + highestVersion);
-      }
+
       weight += next.weight();
       if (weight > maxWeight) {
         throw new IllegalArgumentException(
@@ -296,9 +289,7 @@ final class Decoding {
         delta.getPurgedVersion() == 0
             ? null
             : new Stamp(origin, delta.getPurgedVersion(), delta.getPurgedTimestamp());
-    if (start != null || purged != null) {
-      atMost("protocol version of a pruned delta", Absence.SINCE, highestVersion);
-    }
+
     return new Delta(origin, delta.getFrom(), to, decoded, head, start, purged);
   }
 
@@ -307,7 +298,7 @@ final class Decoding {
     Stamp stamp = new Stamp(origin, version, timestamp);
     return switch (cell.getKindCase()) {
       case ENTRY -> entry(cell.getEntry(), stamp, sequence);
-      case CONTENT -> CellKinds.read(stamp, cell.getContent().toByteArray(), highestVersion);
+      case CONTENT -> CellKinds.read(stamp, cell.getContent().toByteArray());
       case KIND_NOT_SET -> throw new IllegalArgumentException("cell: got no kind that is known");
     };
   }

@@ -17,6 +17,7 @@ import io.parley.gossip.Message;
 import io.parley.gossip.NodeReport;
 import io.parley.gossip.PageMessage;
 import io.parley.gossip.PageRequest;
+import io.parley.gossip.Protocol;
 import io.parley.gossip.PushMessage;
 import io.parley.gossip.RepairMessage;
 import io.parley.merkle.Hash;
@@ -44,9 +45,9 @@ import java.util.List;
 final class Encoding {
   private Encoding() {}
 
-  static Envelope envelope(Message message, int version) {
+  static Envelope envelope(Message message) {
     Origin sender = message.sender();
-    Envelope.Builder envelope = from(sender, version);
+    Envelope.Builder envelope = from(sender);
     if (message instanceof PushMessage push) {
       envelope.setPush(push(push));
     } else if (message instanceof Ack ack) {
@@ -95,14 +96,14 @@ final class Encoding {
     return envelope.build();
   }
 
-  static Envelope envelope(Origin sender, TransferMessage message, int version) {
-    Envelope.Builder envelope = from(sender, version);
+  static Envelope envelope(Origin sender, TransferMessage message) {
+    Envelope.Builder envelope = from(sender);
     TransferEncoding.set(envelope, message);
     return envelope.build();
   }
 
-  private static Envelope.Builder from(Origin sender, int version) {
-    return Envelope.newBuilder().setVersion(version).setSender(origin(sender));
+  private static Envelope.Builder from(Origin sender) {
+    return Envelope.newBuilder().setVersion(Protocol.VERSION).setSender(origin(sender));
   }
 
   private static PushBody push(PushMessage push) {

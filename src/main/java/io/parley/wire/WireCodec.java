@@ -7,7 +7,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.parley.checkpoint.TransferMessage;
 import io.parley.crdt.Origin;
 import io.parley.gossip.Message;
-import io.parley.gossip.ProtocolVersions;
+import io.parley.gossip.Protocol;
 import io.parley.wire.MalformedMessageException.Reason;
 import io.parley.wire.proto.Envelope;
 import java.io.IOException;
@@ -27,49 +27,28 @@ public final class WireCodec {
   private static final Parser<Envelope> PARSER = DiscardUnknownFieldsParser.wrap(Envelope.parser());
 
   private final int maxBytes;
-  private final ProtocolVersions versions;
 
   /**
    * @param maxBytes the greatest length that is decoded, from 1
    */
   public WireCodec(int maxBytes) {
-    this(maxBytes, ProtocolVersions.ALL);
-  }
-
-  /**
-   * @param versions the protocol versions to accept
-   */
-  public WireCodec(int maxBytes, ProtocolVersions versions) {
     if (maxBytes < 1) {
       throw new IllegalArgumentException("maxBytes: got " + maxBytes + ", want >= 1");
     }
     this.maxBytes = maxBytes;
-    this.versions = versions;
-  }
-
-  /** As {@link #encode(Message, int)}, in the highest version. */
-  public byte[] encode(Message message) {
-    return encode(message, versions.highest());
   }
 
   /**
    * Encodes a message in at most {@link Message#weight} plus {@link Message#ENVELOPE_BYTES} bytes.
    * Does not check the size limit.
-   *
-   * @param version a version that the receivers speak
    */
-  public byte[] encode(Message message, int version) {
-    return Encoding.envelope(message, version).toByteArray();
+  public byte[] encode(Message message) {
+    return Encoding.envelope(message).toByteArray();
   }
 
   /** As {@link #encode(Message)} for a message of a transfer. */
   public byte[] encode(Origin sender, TransferMessage message) {
-    return encode(sender, message, versions.highest());
-  }
-
-  /** As {@link #encode(Message, int)} for a message of a transfer. */
-  public byte[] encode(Origin sender, TransferMessage message, int version) {
-    return Encoding.envelope(sender, message, version).toByteArray();
+    return Encoding.envelope(sender, message).toByteArray();
   }
 
   /**
@@ -86,7 +65,7 @@ public final class WireCodec {
     try {
       requireVersion(input(bytes));
       FieldBudget.check(input(bytes));
-      return Decoding.arrived(PARSER.parseFrom(input(bytes)), maxBytes, versions.highest());
+      return Decoding.arrived(PARSER.parseFrom(input(bytes)), maxBytes);
     } catch (IOException e) {
       throw new MalformedMessageException(Reason.MALFORMED, "message: " + e.getMessage(), e);
     } catch (RuntimeException e) {
@@ -103,7 +82,7 @@ public final class WireCodec {
     return input;
   }
 
-  private void requireVersion(CodedInputStream input)
+  private static void requireVersion(CodedInputStream input)
       throws IOException, MalformedMessageException {
     // A tag is the field's number, followed by three bits for its wire type.
     int field = input.readTag() >>> 3;
@@ -112,10 +91,10 @@ public final class WireCodec {
           Reason.MALFORMED, "message: got field " + field + " first, want the version");
     }
     long version = input.readUInt64();
-    if (!versions.include(version)) {
+    if (version != Protocol.VERSION) {
       throw new MalformedMessageException(
           Reason.WRONG_VERSION,
-          "version: got " + Long.toUnsignedString(version) + ", want " + versions);
+          "version: got " + Long.toUnsignedString(version) + ", want " + Protocol.VERSION);
     }
   }
 }

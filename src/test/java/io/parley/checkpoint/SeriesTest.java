@@ -177,20 +177,18 @@ class SeriesTest {
   }
 
   @Test
-  void theSeriesIsTheLastFieldAndNeedsTheNewProtocol() {
+  void theSeriesIsTheLastField() {
     BarrierCell barrier = barrier(1, "s", "x");
     List<CheckpointCell> cells = new ArrayList<>(List.of(barrier));
     cells.add(new HeaderCell(stamp(2), "x", 1, barrier.opening(), "a", 0, 1, head(1).root(), "s"));
     cells.add(new AbortCell(stamp(3), "x", 1, "s"));
     cells.add(new RemovalCell(stamp(4), null, 1, "s"));
     for (CheckpointCell cell : cells) {
-      assertEquals(19, cell.since());
       assertEquals(cell, CellKinds.read(cell.stamp(), cell.content()));
       assertEquals("s", cell.at(stamp(9), 1).series());
     }
     assertEquals("860461788161611903e8f46173", HexFormat.of().formatHex(barrier.content()));
     assertEquals("840461788161611903e8", HexFormat.of().formatHex(barrier(1, null, "x").content()));
-    assertEquals(0, barrier(1, null, "x").since());
   }
 
   @Test

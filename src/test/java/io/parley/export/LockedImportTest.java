@@ -3,7 +3,6 @@ package io.parley.export;
 import static io.parley.export.ExportTest.refused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.replica.Absence;
@@ -118,20 +117,6 @@ class LockedImportTest {
     assertEquals(here.digest(), there.digest());
     assertEquals(1, there.store.all(ErasureCell.KIND).size());
     assertEquals(Map.of(), here.gossip.forks());
-  }
-
-  @Test
-  void aPeerThatCannotNarrowAnErasureHoldsTheImportUp() {
-    here.append(3, "ann");
-    lock(here);
-    world.run(1);
-    there.erase("ann");
-    world.connect(here, world.site("older"));
-    byte[] file = there.export();
-    assertEquals(
-        ExportException.Kind.UNAVAILABLE,
-        assertThrows(ExportException.class, () -> here.merge(file, true)).kind());
-    assertEquals(3, bodies(here));
   }
 
   @Test

@@ -15,7 +15,6 @@ import io.parley.gossip.GossipSettings;
 import io.parley.gossip.Heads;
 import io.parley.gossip.Imports;
 import io.parley.gossip.Message;
-import io.parley.gossip.ProtocolVersions;
 import io.parley.gossip.PushMessage;
 import io.parley.gossip.Repairs;
 import io.parley.gossip.Transport;
@@ -494,10 +493,5 @@ final class Site implements ExportHost, ExportHost.States, Transport {
   @Override
   public void broadcast(PushMessage message) {
     peers.keySet().forEach(node -> send(node, message));
-  }
-
-  @Override
-  public ProtocolVersions versions(String node) {
-    return node.equals("older") ? ProtocolVersions.upTo(14) : ProtocolVersions.ALL;
   }
 }

@@ -87,8 +87,7 @@ final class ArchiveChecker {
       }
     }
     for (NamedCell cell : changes.put()) {
-      Violation.unless(
-          cell.since() <= machine.versions.highest(), "the older %s gets %s", machine.id, cell);
+
       if (cell instanceof ExpiryCell expiry && cell.origin().equals(changes.current())) {
         requireDue(expiry);
       }

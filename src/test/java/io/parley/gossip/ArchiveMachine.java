@@ -6,7 +6,6 @@ import io.parley.archive.MemoryObjects;
 import io.parley.local.MemoryHeadStore;
 import io.parley.local.MemoryStore;
 import io.parley.local.MemoryTiles;
-import io.parley.replica.ArchiveCell;
 import io.parley.replica.Changes;
 import io.parley.replica.Deduplicator;
 import io.parley.replica.ReplicaState;
@@ -24,7 +23,7 @@ final class ArchiveMachine {
       new Cleaner.Options(Duration.ZERO, Duration.ZERO, () -> 1);
 
   final String id;
-  ProtocolVersions versions = ProtocolVersions.ALL;
+  int protocol = Protocol.VERSION;
   ForkDisk disk = new ForkDisk(new MemoryStore(), Map.of());
   ForkDisk backup = disk.copy();
   Server server;
@@ -62,7 +61,7 @@ final class ArchiveMachine {
           committing.accept(changes);
         });
     server = new Server(id, store, seed);
-    server.versions = versions;
+    server.protocol = protocol;
     server.elapsed = elapsed;
     deduplicator = new Deduplicator(store.index());
     if (idRetention != null) {
@@ -80,9 +79,7 @@ final class ArchiveMachine {
             Runnable::run);
     archiver = new Archiver(objects, reader, heads::state, disk, Runnable::run, () -> {});
     cleaner = new Cleaner(server.replica, server.gossip, store.index(), disk, AT_ONCE);
-    if (!isOlder()) {
-      cleaner.archiveWith(archiver);
-    }
+    cleaner.archiveWith(archiver);
   }
 
   private void mayFail() {
@@ -98,7 +95,7 @@ final class ArchiveMachine {
   }
 
   boolean isOlder() {
-    return versions.highest() < ArchiveCell.SINCE;
+    return protocol < Protocol.VERSION;
   }
 
   ReplicaState state() {

@@ -6,7 +6,6 @@ import io.parley.replica.Identity;
 import io.parley.replica.NewEntry;
 import io.parley.replica.RetentionLimits;
 import io.parley.replica.Store;
-import io.parley.replica.UnknownKindException;
 import io.parley.replica.WriteBatch;
 import io.parley.retention.Erasures;
 import io.parley.retention.StreamPolicy;
@@ -79,14 +78,9 @@ final class ArchiveWorkload {
     return policies.get(stream).archive();
   }
 
-  /** Returns false if an older peer prevents it. */
-  boolean setPolicies(WriteBatch batch) {
-    try {
-      policies.values().forEach(policy -> policy.write(batch));
-      return true;
-    } catch (UnknownKindException e) {
-      return false;
-    }
+  void setPolicies(WriteBatch batch) {
+
+    policies.values().forEach(policy -> policy.write(batch));
   }
 
   /** Some entries, of one stream or mixed. */

@@ -4,7 +4,6 @@ import io.parley.archive.ArchiveException;
 import io.parley.archive.MemoryObjects;
 import io.parley.archive.ObjectStore;
 import io.parley.local.MemoryStore;
-import io.parley.replica.ArchiveCell;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.NewEntry;
 import io.parley.replica.Replicas;
@@ -47,7 +46,6 @@ final class ArchiveWorld {
           "overtaken",
           "response lost",
           "upload corrupted",
-          "policy gated",
           "wiped",
           "restored",
           "joined");
@@ -102,10 +100,7 @@ final class ArchiveWorld {
     checker = new ArchiveChecker(objects, workload);
     erasures = new ErasureChecker(machines, checker, objects::contents);
     for (int i = 2 + random.nextInt(2); i > 0; i--) {
-      join(
-          random.nextInt(8) == 0
-              ? ProtocolVersions.upTo(ArchiveCell.SINCE - 1)
-              : ProtocolVersions.ALL);
+      join(random.nextInt(8) == 0 ? Protocol.VERSION - 1 : Protocol.VERSION);
     }
     Stream.of(
             EntryFilter.ALL,
@@ -169,7 +164,7 @@ final class ArchiveWorld {
       case 17 -> {
         if (machines.size() < 4 && step > FAULTY_STEPS / 2) {
           checker.count("joined");
-          join(ProtocolVersions.ALL);
+          join(Protocol.VERSION);
         }
       }
       case 18, 19, 20, 21, 22, 23, 24, 25 -> upgrade(machine);
@@ -183,18 +178,18 @@ final class ArchiveWorld {
     objects.full = false;
   }
 
-  private void join(ProtocolVersions versions) {
+  private void join(int protocol) {
     ArchiveMachine machine = new ArchiveMachine("n" + machines.size(), objects);
     machine.committing = changes -> checker.committing(machine, changes);
     machine.failed = () -> checker.count("commit failed");
-    machine.versions = versions;
+    machine.protocol = protocol;
     machines.add(machine);
     restart(machine);
   }
 
   private void upgrade(ArchiveMachine machine) {
     if (machine.isOlder()) {
-      machine.versions = ProtocolVersions.ALL;
+      machine.protocol = Protocol.VERSION;
       restart(machine);
     }
   }
@@ -300,7 +295,10 @@ final class ArchiveWorld {
       case 1, 2 ->
           write(
               machine,
-              batch -> checker.count(workload.setPolicies(batch) ? "policy set" : "policy gated"));
+              batch -> {
+                workload.setPolicies(batch);
+                checker.count("policy set");
+              });
       case 3, 4, 5, 6, 7, 8 -> {
         List<NewEntry> entries = workload.entries();
         write(machine, batch -> entries.forEach(batch::append));

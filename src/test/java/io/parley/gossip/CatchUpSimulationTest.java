@@ -19,11 +19,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** I23: a node that is behind catches up at any delay, and does not overload its peers. */
 class CatchUpSimulationTest {
-  private static final int LATEST = ProtocolVersions.ALL.highest();
   private static final int PAGES = 8;
   private static final long HOUR = 3_600 * SECOND;
 
-  private DelayedWorld world = new DelayedWorld(LATEST, LATEST, LATEST);
+  private DelayedWorld world = new DelayedWorld();
   private boolean writing = true;
 
   private void delayLateNode(long micros) {
@@ -73,21 +72,18 @@ class CatchUpSimulationTest {
                     == 1));
   }
 
-  @ParameterizedTest(name = "{0} s, replaces {1}, {2} origins, peers of protocol {3}")
+  @ParameterizedTest(name = "{0} s, replaces {1}, {2} origins")
   @CsvSource({
-    "1, true, 0, 15",
-    "6, true, 0, 15",
-    "6, false, 0, 15",
-    "6, true, 0, 14",
-    "6, true, 100, 15",
-    "40, true, 0, 15",
-    "40, true, 100, 15",
-    "40, false, 100, 14",
-    "150, true, 0, 15"
+    "1, true, 0",
+    "6, true, 0",
+    "6, false, 0",
+    "6, true, 100",
+    "40, true, 0",
+    "40, true, 100",
+    "40, false, 100",
+    "150, true, 0"
   })
-  void atAConstantDelayAPageTakesOneRoundTripAtMost(
-      long seconds, boolean replaces, int origins, int protocol) {
-    world = new DelayedWorld(protocol, protocol, LATEST);
+  void atAConstantDelayAPageTakesOneRoundTripAtMost(long seconds, boolean replaces, int origins) {
     world.backlog(PAGES, replaces, origins);
     delayLateNode(seconds * SECOND);
     comeBackUnderWrites();
@@ -192,10 +188,10 @@ class CatchUpSimulationTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, 15", "2, 15", "5, 15", "1, 14", "5, 14"})
-  void onAFastNetworkALostPageOrRequestCostsTheShortestTimeout(int number, int protocol) {
+  @ValueSource(ints = {1, 2, 5})
+  void onAFastNetworkALostPageOrRequestCostsTheShortestTimeout(int number) {
     for (Class<?> kind : List.of(PageMessage.class, PageRequest.class)) {
-      world = new DelayedWorld(protocol, protocol, LATEST);
+      world = new DelayedWorld();
       world.backlog(PAGES, true, 0);
       AtomicInteger count = new AtomicInteger();
       world.lost =
@@ -209,10 +205,8 @@ class CatchUpSimulationTest {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {14, 15})
-  void aLongPartitionLeavesNoLongTimeouts(int protocol) {
-    world = new DelayedWorld(protocol, protocol, LATEST);
+  @Test
+  void aLongPartitionLeavesNoLongTimeouts() {
     world.backlog(PAGES, true, 0);
     AtomicInteger pages = new AtomicInteger();
     world.lost =
@@ -227,9 +221,8 @@ class CatchUpSimulationTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, 15", "-1, 15", "1, 14", "-1, 14"})
-  void i5AWrongClockIsFoundDespiteTheDelay(long hours, int protocol) {
-    world = new DelayedWorld(protocol, protocol, LATEST);
+  @ValueSource(longs = {1, -1})
+  void i5AWrongClockIsFoundDespiteTheDelay(long hours) {
     delayLateNode(10 * SECOND);
     comeBackUnderWrites();
     world.run(60 * SECOND);
@@ -254,7 +247,7 @@ class CatchUpSimulationTest {
   /** Changes the fields, so each seed needs its own instance. */
   private void catchUpWithFaults(long seed) {
     Random random = new Random(seed * 0x9E3779B97F4A7C15L);
-    world = new DelayedWorld(14 + random.nextInt(2), LATEST, 14 + random.nextInt(2));
+    world = new DelayedWorld();
     world.backlog(PAGES, random.nextBoolean(), 100 * random.nextInt(2));
     long delay = (1 + random.nextInt(30)) * SECOND;
     world.delay = (from, to, sent) -> (long) (delay * random.nextDouble());

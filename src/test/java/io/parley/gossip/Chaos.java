@@ -57,16 +57,13 @@ final class Chaos {
     Scenario scenario = world.scenario();
     switch (random.nextInt(8)) {
       case 0 -> when(scenario.partitions(), this::partition);
-      case 1 -> when(scenario.crashes() && node.up(), () -> died(node));
+      case 1 -> when((scenario.crashes() || !node.isUpgraded()) && node.up(), () -> died(node));
       case 2 -> when(scenario.storeFailures() && node.up(), () -> failStore(node));
       case 3 -> when(scenario.lostDisks(), () -> loseDisk(node));
       case 4 -> when(scenario.clockJumps(), () -> jumpClock(node));
       case 5 -> when(scenario.clocksFarOff(), () -> putClockFarOff(node));
-      // Removing a peer declares that it no longer needs to understand new messages.
-      case 6 ->
-          when(
-              scenario.administration() && !scenario.mixedVersions() && node.up(),
-              () -> administrate(node));
+
+      case 6 -> when(scenario.administration() && node.up(), () -> administrate(node));
       default -> when(node.durable() != null && !node.rows().isDamaged(), () -> copyDisk(node));
     }
   }
@@ -251,7 +248,9 @@ final class Chaos {
         there = other.up() ? there.merge(other.vector()) : there;
       }
     }
-    if (!losable(node, copy, left, there)) {
+    // An older disk is noticed only through peers, and an upgrade splits the node from some.
+    if (!losable(node, copy, left, there)
+        || (copy != null && !keepsRunning && world.isUpgrading())) {
       return;
     }
     VersionVector remains = left;

@@ -94,16 +94,7 @@ final class CheckpointChecker {
         } else if (cell instanceof RemovalCell removal
             && removal.ofMany()
             && one.openedAt() <= removal.opened()) {
-          boolean older =
-              world.nodes().stream()
-                  .anyMatch(
-                      node ->
-                          node.id().equals(cell.origin().node())
-                              && !node.versions().include(BarrierCell.SERIES_SINCE));
-          world.count(
-              older
-                  ? "series outlived an older node's removal"
-                  : "series outlived a shared removal");
+          world.count("series outlived a shared removal");
         }
       }
     }

@@ -9,7 +9,6 @@ import io.parley.merkle.Hash;
 import io.parley.replica.CheckpointCell;
 import io.parley.replica.HeaderCell;
 import io.parley.replica.RemovalCell;
-import io.parley.replica.UnknownKindException;
 import io.parley.replica.WriteBatch;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -127,13 +126,9 @@ final class CheckpointWorkload implements Request {
     SortedSet<String> expected = someNodes(random, fresh);
     Duration timeout = TIMEOUTS[fresh ? random.nextInt(TIMEOUTS.length) : someTimeout(random)];
     boolean automatic = random.nextInt(3) > 0;
-    try {
-      if (checkpoints.open(series, id, expected, timeout, automatic && series == null).isEmpty()) {
-        world.count("checkpoint opening refused");
-      }
-    } catch (UnknownKindException e) {
-      Violation.unless(series != null, "an opening without a series waits for %s", e);
-      world.count("series gated");
+
+    if (checkpoints.open(series, id, expected, timeout, automatic && series == null).isEmpty()) {
+      world.count("checkpoint opening refused");
     }
   }
 
@@ -231,7 +226,7 @@ final class CheckpointWorkload implements Request {
       if (series == null) {
         removeUpTo(batch, last.openedAt());
       } else if (last.isIn(series)) {
-        batch.writeImplied(stamp -> new RemovalCell(stamp, null, last.openedAt(), series));
+        batch.write(stamp -> new RemovalCell(stamp, null, last.openedAt(), series));
       }
     }
   }

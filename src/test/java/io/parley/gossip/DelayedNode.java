@@ -40,17 +40,16 @@ final class DelayedNode {
   boolean blamedAClock;
 
   private final DelayedWorld world;
-  private final ProtocolVersions protocol;
+
   private final ArrayDeque<Message> inbox = new ArrayDeque<>();
   private final List<Write> writes = new ArrayList<>();
   private long inboxBytes;
   private boolean roundDue;
   private boolean busy;
 
-  DelayedNode(DelayedWorld world, String id, ProtocolVersions protocol) {
+  DelayedNode(DelayedWorld world, String id) {
     this.world = world;
     this.id = id;
-    this.protocol = protocol;
   }
 
   void start(MemoryStore store, long seed) {
@@ -58,7 +57,7 @@ final class DelayedNode {
       world.after(seed * 70_001 % DelayedWorld.ROUND, this::beat);
     }
     server = new Server(id, store, seed);
-    server.versions = protocol;
+
     inbox.clear();
     inboxBytes = 0;
   }

@@ -45,12 +45,9 @@ final class DelayedWorld {
   private long returned;
   private long writtenBytes;
 
-  /**
-   * @param protocols the highest protocol version of each node
-   */
-  DelayedWorld(int... protocols) {
-    for (int i = 0; i < protocols.length; i++) {
-      nodes.add(new DelayedNode(this, "n" + i, ProtocolVersions.upTo(protocols[i])));
+  DelayedWorld() {
+    for (int i = 0; i < 3; i++) {
+      nodes.add(new DelayedNode(this, "n" + i));
     }
     start(nodes.get(0), new MemoryStore());
     start(nodes.get(1), new MemoryStore());

@@ -5,7 +5,6 @@ import io.parley.replica.CellKey;
 import io.parley.replica.CellKind;
 import io.parley.replica.ElementCell;
 import io.parley.replica.Elements;
-import io.parley.replica.UnknownKindException;
 import io.parley.replica.WriteBatch;
 import java.util.HashMap;
 import java.util.List;
@@ -16,7 +15,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * A {@link RetentionWorld} whose nodes also change sets and maps. Some callers name values that
- * they have read earlier, at any node. Its older nodes are those of the last release.
+ * they have read earlier, at any node.
  */
 @NullMarked
 final class ElementWorld extends RetentionWorld {
@@ -25,7 +24,6 @@ final class ElementWorld extends RetentionWorld {
           "rivals kept",
           "rivals of one origin kept",
           "survived a removal",
-          "element gated",
           "alone",
           "rival reported",
           "purged",
@@ -62,11 +60,6 @@ final class ElementWorld extends RetentionWorld {
   }
 
   @Override
-  ProtocolVersions older() {
-    return ProtocolVersions.upTo(ElementCell.SINCE - 1);
-  }
-
-  @Override
   SimulatedWorld.Outcome run() {
     world.after(1, this::change);
     return super.run();
@@ -80,7 +73,7 @@ final class ElementWorld extends RetentionWorld {
     String name = ElementCell.nameOf("cart", "key" + random.nextInt(keys));
     for (int callers = 1 + random.nextInt(2); callers > 0; callers--) {
       SimulatedNode node = any(world.nodes());
-      if (node.up() && node.versions().include(ElementCell.SINCE)) {
+      if (node.up()) {
         node.ask(new Change(node, kind, name));
       }
     }
@@ -115,8 +108,6 @@ final class ElementWorld extends RetentionWorld {
         if (random.nextInt(3) == 0) {
           read.put(key, Elements.values(batch.named(kind, name), batch.now()));
         }
-      } catch (UnknownKindException e) {
-        world.count("element gated");
       } finally {
         RetentionWorkload.record(batch, history, staged);
       }

@@ -1,6 +1,5 @@
 package io.parley.gossip;
 
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -17,7 +16,6 @@ import io.parley.replica.Refusal;
 import io.parley.replica.Replicas;
 import io.parley.replica.StoreException;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -135,26 +133,6 @@ class ExchangeTest {
       b.receive(new PageMessage(sender, VersionVector.EMPTY, List.of(), false));
     }
     assertEquals(List.of(a.id), b.ignored);
-  }
-
-  @Test
-  void aNodeThatKnowsOfMoreOriginsIsNotHeldBackByAnAbsentPeer() {
-    b.gossip.register("absent");
-    assertEquals(Limits.MAX_MESSAGE_ORIGINS, b.gossip.status().maxOrigins());
-
-    a.turn(
-        batch ->
-            assertDoesNotThrow(
-                () ->
-                    batch.apply(
-                        IntStream.rangeClosed(0, Limits.MAX_MESSAGE_ORIGINS)
-                            .mapToObj(i -> new Delta(new Origin("x", i), 0, 1, List.of(), null))
-                            .toList(),
-                        Set.of(),
-                        origin -> Long.MAX_VALUE)));
-    a.round();
-    Server.settle(group);
-    assertEquals(Limits.MAX_ORIGINS, b.gossip.status().maxOrigins());
   }
 
   @Test

@@ -25,7 +25,6 @@ import io.parley.replica.Replicas;
 import io.parley.replica.Stamp;
 import io.parley.replica.UserCell;
 import io.parley.replica.WriteBatch;
-import io.parley.replica.internal.Readers;
 import io.parley.retention.internal.Originals;
 import java.time.Duration;
 import java.util.List;
@@ -191,23 +190,6 @@ class ForkResolverTest {
         });
     assertEquals(0, keeper.counter("taken"));
     forked.resolve(Request.of(origin));
-    assertEverywhere(2, 123, 1);
-    assertEquals(7, keeper.counter("taken"));
-  }
-
-  @Test
-  void whatOlderPeersTookOfThisSideIsNotWrittenAgain() {
-    third.protocol = 14;
-    fork(
-        batch -> batch.increment("c", 20),
-        batch -> {
-          batch.increment("c", 3);
-          batch.append("a/b", new byte[] {2});
-          batch.increment("taken", 7);
-        });
-    assertEquals(7, keeper.counter("taken"));
-    assertRefused("n2: runs an older release", forked, Request.of(origin));
-    forked.resolve(new Request(origin, null, false, Map.of(), Readers.NONE));
     assertEverywhere(2, 123, 1);
     assertEquals(7, keeper.counter("taken"));
   }

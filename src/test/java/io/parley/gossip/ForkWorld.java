@@ -66,9 +66,6 @@ final class ForkWorld {
     ForkResolver resolver;
     Repairs repairs;
 
-    /** The highest version that the others take it to speak. */
-    int protocol = ProtocolVersions.ALL.highest();
-
     /** Whether its disk lists the other nodes as peers. It takes effect at the next start. */
     boolean knowsPeers = true;
 
@@ -110,7 +107,6 @@ final class ForkWorld {
       if (knowsPeers) {
         for (Node other : others()) {
           gossip.register(other.id);
-          gossip.spoke(other.id, other.protocol);
         }
       }
     }
@@ -241,11 +237,6 @@ final class ForkWorld {
       return Counters.of(name, disk.store.named(CounterCell.KIND, name), gossip.state())
           .value()
           .longValueExact();
-    }
-
-    @Override
-    public ProtocolVersions versions(String node) {
-      return ProtocolVersions.upTo(nodes.get(Integer.parseInt(node.substring(1))).protocol);
     }
 
     @Override

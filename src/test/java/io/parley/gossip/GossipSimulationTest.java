@@ -39,7 +39,13 @@ class GossipSimulationTest {
                 SimulatedDamage.ACTS,
                 TakenOverNode.ACTS,
                 List.of(
-                    "BriefMessage", "BucketAnswer", "Ack", "confirmed", "PageRequest", "upgrades"))
+                    "BriefMessage",
+                    "BucketAnswer",
+                    "Ack",
+                    "confirmed",
+                    "PageRequest",
+                    "upgrades",
+                    "written beside another protocol"))
             .flatMap(List::stream)
             .toList());
   }
@@ -91,7 +97,7 @@ class GossipSimulationTest {
   }
 
   @Test
-  void eachSeriesOfCheckpointsKeepsItsOwnWhateverOthersAndOlderNodesRemove() {
+  void eachSeriesOfCheckpointsKeepsItsOwnWhateverOthersRemove() {
     simulate(seed -> new SeriesWorld(seed).run(), SeriesWorld.SERIES_REACHED, (SEEDS + 1) / 2);
   }
 

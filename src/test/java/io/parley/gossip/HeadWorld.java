@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * Nodes that sign through kills, power cuts, lost disks, new keys, restamping, and an upgrade or
+ * Nodes that sign through kills, power cuts, lost disks, new keys, restamping, and an upgrade and
  * retention, on a network that loses, doubles and delays messages (I17). It is apart from {@link
  * SimulatedWorld}, whose history cannot follow a restamping.
  */
@@ -61,12 +61,12 @@ final class HeadWorld {
     loss = random.nextInt(4) * 0.1;
     for (int i = 2 + random.nextInt(2); i > 0; i--) {
       SigningMachine machine = new SigningMachine("n" + machines.size());
-      machine.versions = random.nextInt(5) == 0 ? ProtocolVersions.upTo(7) : ProtocolVersions.ALL;
+      machine.protocol = random.nextInt(5) == 0 ? Protocol.VERSION - 1 : Protocol.VERSION;
       machine.start(random.nextLong(), 0);
       machines.add(machine);
     }
     Server.connect(servers());
-    retention = seed % 3 != 0 && machines.stream().allMatch(SigningMachine::signs);
+    retention = seed % 3 != 0;
   }
 
   SimulatedWorld.Outcome run() {
@@ -128,9 +128,9 @@ final class HeadWorld {
   }
 
   private void upgrade(SigningMachine machine) {
-    if (!machine.signs()) {
+    if (machine.isOlder()) {
       count("upgraded");
-      machine.versions = ProtocolVersions.ALL;
+      machine.protocol = Protocol.VERSION;
       restart(machine);
     }
   }
@@ -162,7 +162,7 @@ final class HeadWorld {
   /** Writes a day ahead, perhaps signs that, and corrects it. */
   private void restamp(SigningMachine machine) {
     Server server = machine.process.server;
-    if (!machine.signs() || !server.gossip.writable()) {
+    if (!server.gossip.writable()) {
       return;
     }
     Origin origin = machine.process.origin();
@@ -207,7 +207,7 @@ final class HeadWorld {
       while (!machine.tasks.isEmpty() && random.nextInt(8) > 0) {
         machine.tasks.remove().run();
       }
-      if (phase % STEPS_PER_TICK == 0 && machine.signs()) {
+      if (phase % STEPS_PER_TICK == 0) {
         tick(machine);
       }
       post(machine);
@@ -239,12 +239,7 @@ final class HeadWorld {
     boolean faulty = step < FAULTY_STEPS;
     for (Server.Sent sent : server.take()) {
       count(sent.message().getClass().getSimpleName());
-      Violation.unless(
-          !(sent.message() instanceof HeadMessage)
-              || machines.stream().allMatch(to -> to.signs() || !to.id.equals(sent.to())),
-          "%s sends heads to the older %s",
-          machine.id,
-          sent.to());
+
       if (cutOff.contains(machine.id)
           || cutOff.contains(sent.to())
           || (faulty && random.nextDouble() < loss)) {

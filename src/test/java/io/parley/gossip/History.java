@@ -2,17 +2,25 @@ package io.parley.gossip;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
-import io.parley.replica.Absence;
 import io.parley.replica.Cell;
 import io.parley.replica.CheckpointCell;
 import io.parley.replica.CounterCell;
 import io.parley.replica.Entry;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.ErasureLockCell;
 import io.parley.replica.ExpiryCell;
 import io.parley.replica.GroupCell;
 import io.parley.replica.Identity;
 import io.parley.replica.MaxCell;
+import io.parley.replica.MemberCell;
+import io.parley.replica.MovesCell;
+import io.parley.replica.PartitionCell;
 import io.parley.replica.RegisterCell;
+import io.parley.replica.ReplayCell;
+import io.parley.replica.RetentionCell;
+import io.parley.replica.RetentionLimits;
 import io.parley.replica.UserCell;
+import io.parley.replica.internal.Patterns;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -146,9 +154,24 @@ final class History {
 
   private boolean losesToOlder(Cell cell) {
     return (expires && cell instanceof Entry)
-        || cell.since() == Absence.SINCE
         || cell instanceof MaxCell
-        || cell.since() == GroupCell.SINCE;
+        || (cell instanceof Entry entry && entry.absence() != null && !entry.isArchived())
+        || (cell instanceof CounterCell counter
+            && (counter.start() != 0 || counter.reset() != null))
+        || (cell instanceof RegisterCell register
+            && (register.expires() != 0 || register.expired() != null))
+        || (cell instanceof RetentionCell policy && policy.archive().equals(RetentionLimits.NONE))
+        || (cell instanceof ErasureCell erasure
+            && erasure.scope() == null
+            && !erasure.narrowed()
+            && erasure.except().stream().noneMatch(Patterns::hasWildcard))
+        || cell instanceof ErasureLockCell
+        || cell instanceof ExpiryCell
+        || cell instanceof GroupCell
+        || cell instanceof MemberCell
+        || cell instanceof MovesCell
+        || cell instanceof PartitionCell
+        || cell instanceof ReplayCell;
   }
 
   private static String name(Cell cell) {

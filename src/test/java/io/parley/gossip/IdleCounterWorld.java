@@ -1,7 +1,6 @@
 package io.parley.gossip;
 
 import io.parley.replica.CellKinds;
-import io.parley.replica.UnknownKindException;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.CounterExpiry;
 import java.util.List;
@@ -41,8 +40,6 @@ final class IdleCounterWorld extends RetentionWorld {
           (batch, history, staged) -> {
             try {
               writeRule(batch);
-            } catch (UnknownKindException e) {
-              world.count("write gated");
             } finally {
               RetentionWorkload.record(batch, history, staged);
             }

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Forks whose sides have no entries, so that their logs cannot tell them apart. */
 @NullMarked
@@ -176,19 +175,6 @@ class LoneStartsTest {
     world.isolate();
     world.awaitFork(forked);
     assertTrue(forked.resolver.origins().contains(origin));
-  }
-
-  @ParameterizedTest
-  @ValueSource(ints = {0, 14})
-  void aPeerThatIsOrMayBeTooOldGetsNoMark(int storedProtocol) {
-    keeper.protocol = 14;
-    startAlone(forked.disk);
-    forked.gossip.spoke(keeper.id, storedProtocol);
-    long version = forked.state().version(origin);
-    add(1, 1);
-    assertEquals(version + 1, forked.state().version(origin));
-    world.isolate();
-    assertEverywhere(101);
   }
 
   @Test

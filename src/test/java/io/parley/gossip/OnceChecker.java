@@ -12,7 +12,6 @@ import io.parley.replica.EntryRef;
 import io.parley.replica.Feed;
 import io.parley.replica.Identity;
 import io.parley.replica.LogIndex;
-import io.parley.replica.LogStart;
 import io.parley.replica.NamedCell;
 import io.parley.replica.NewEntry;
 import io.parley.replica.Stamp;
@@ -69,9 +68,6 @@ final class OnceChecker {
   /** An erasure in the same commit can drop a body. */
   private final Map<Stamp, Entry> originals = new HashMap<>();
 
-  /** Beside an older peer, entries beyond the retention for ids are cut without a list. */
-  private VersionVector unlisted = VersionVector.EMPTY;
-
   void count(String what) {
     counted.merge(what, 1L, Long::sum);
   }
@@ -97,19 +93,11 @@ final class OnceChecker {
       }
     }
     for (NamedCell cell : changes.put()) {
-      Violation.unless(
-          cell.since() <= machine.versions.highest(), "the older %s gets %s", machine.id, cell);
+
       if (!cell.live()) {
         count("list deleted");
       }
       records.add(cell);
-    }
-  }
-
-  /** Call it for each commit while a node runs an older release. */
-  void besideOlder(Changes changes) {
-    for (LogStart cut : changes.attached(LogStart.class)) {
-      unlisted = unlisted.merge(VersionVector.EMPTY.with(cut.origin(), cut.version()));
     }
   }
 
@@ -249,7 +237,6 @@ final class OnceChecker {
       for (Written other : alike(one)) {
         Violation.unless(
             !delivered.contains(other.entry().stamp())
-                || EntryRef.of(other.entry()).isCoveredBy(unlisted)
                 || !(one.isSoonAfter(other) || other.isSoonAfter(one)),
             "I15 delivered twice: %s, and %s at %s",
             other.entry(),

@@ -8,9 +8,7 @@ import io.parley.replica.EntryAttributes;
 import io.parley.replica.Identity;
 import io.parley.replica.NewEntry;
 import io.parley.replica.RetentionLimits;
-import io.parley.replica.UnknownKindException;
 import io.parley.replica.WriteBatch;
-import io.parley.replica.internal.IdentityPolicy;
 import io.parley.replica.internal.SourceNumbers;
 import io.parley.retention.Erasures;
 import io.parley.retention.StreamPolicy;
@@ -77,10 +75,7 @@ final class OnceWorld {
           default -> new StreamPolicy(STREAM, none, new RetentionLimits(0, 300, 0), true, none);
         };
     for (int i = 0; i < 3; i++) {
-      join(
-          hasOlder && i == 1
-              ? ProtocolVersions.upTo(IdentityPolicy.SINCE - 1)
-              : ProtocolVersions.ALL);
+      join(hasOlder && i == 1 ? Protocol.VERSION - 1 : Protocol.VERSION);
     }
   }
 
@@ -94,7 +89,7 @@ final class OnceWorld {
       }
       cutOff.clear();
       machines.forEach(machine -> machine.failsIn = 0);
-      join(ProtocolVersions.ALL);
+      join(Protocol.VERSION);
       while (step < FAULTY_STEPS + QUIET_STEPS) {
         consume(any(consumers), any(machines));
         step();
@@ -114,7 +109,7 @@ final class OnceWorld {
     }
     if (hasOlder && step == FAULTY_STEPS / 3) {
       checker.count("upgraded");
-      machines.get(1).versions = ProtocolVersions.ALL;
+      machines.get(1).protocol = Protocol.VERSION;
       restart(machines.get(1));
     }
     int fault = random.nextInt(100);
@@ -145,18 +140,12 @@ final class OnceWorld {
     return machine.disk.store.index().identities().numbers(SourceNumbers.hashOf(SOURCE), 1, 1000);
   }
 
-  private void join(ProtocolVersions versions) {
+  private void join(int protocol) {
     ArchiveMachine machine = new ArchiveMachine("n" + machines.size(), objects);
-    machine.versions = versions;
-    // An older release does not declare its retention, so the nodes' settings must agree.
-    machine.idRetention = Duration.ofSeconds(machines.size() == 2 && !hasOlder ? 14 : 8);
-    machine.committing =
-        changes -> {
-          checker.committing(machine, changes);
-          if (machines.stream().anyMatch(one -> one.versions.highest() < IdentityPolicy.SINCE)) {
-            checker.besideOlder(changes);
-          }
-        };
+    machine.protocol = protocol;
+
+    machine.idRetention = Duration.ofSeconds(machines.size() == 2 ? 14 : 8);
+    machine.committing = changes -> checker.committing(machine, changes);
     machines.add(machine);
     restart(machine);
   }
@@ -167,7 +156,7 @@ final class OnceWorld {
   }
 
   private void produce(ArchiveMachine machine) {
-    write(machine, this::setPolicy);
+    write(machine, policy::write);
     write(
         machine,
         batch -> {
@@ -183,14 +172,6 @@ final class OnceWorld {
       write(
           machine,
           batch -> Erasures.key(batch, machine.disk.store, "erased", null, "request", "admin"));
-    }
-  }
-
-  private void setPolicy(WriteBatch batch) {
-    try {
-      policy.write(batch);
-    } catch (UnknownKindException e) {
-      checker.count("policy gated");
     }
   }
 

@@ -4,7 +4,6 @@ import static io.parley.replica.RetentionLimits.NONE;
 
 import io.parley.replica.CellKinds;
 import io.parley.replica.RetentionLimits;
-import io.parley.replica.UnknownKindException;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Policies;
 import io.parley.replica.internal.PolicyRule;
@@ -31,11 +30,8 @@ record PatternWorkload(SimulatedWorld world) {
     if (present.isConflict(KEPT) || present.isConflict(LOCKED)) {
       world.count("policy conflict");
     }
-    try {
-      change(batch, world.random());
-    } catch (UnknownKindException e) {
-      world.count("pattern gated");
-    }
+
+    change(batch, world.random());
   }
 
   private static boolean isUnlimited(@Nullable PolicyRule<RetentionLimits> rule) {

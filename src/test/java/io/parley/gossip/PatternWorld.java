@@ -1,11 +1,10 @@
 package io.parley.gossip;
 
-import io.parley.replica.internal.Patterns;
 import java.util.List;
 
 /**
  * A {@link RetentionWorld} whose streams get their policies from patterns, and whose nodes also
- * write definitions. Its older nodes know retention, but neither of these.
+ * write definitions.
  */
 final class PatternWorld extends RetentionWorld {
   static final List<String> PATTERNS_REACHED =
@@ -15,8 +14,7 @@ final class PatternWorld extends RetentionWorld {
           "policy conflict",
           "spared by a pattern",
           "definition written",
-          "definition deleted",
-          "pattern gated");
+          "definition deleted");
 
   PatternWorld(long seed) {
     super(seed);
@@ -25,10 +23,5 @@ final class PatternWorld extends RetentionWorld {
   @Override
   boolean hasPatterns() {
     return true;
-  }
-
-  @Override
-  ProtocolVersions older() {
-    return ProtocolVersions.upTo(Patterns.SINCE - 1);
   }
 }

@@ -24,7 +24,7 @@ class PeersTest {
   @Test
   void targetsAreDistinctAndEveryPeerIsOneAsOftenAsAnother() {
     for (int i = 0; i < 10; i++) {
-      peers.up("p" + i, "", 5, 0);
+      peers.up("p" + i, "", 0);
     }
     Map<String, Integer> chosen = new TreeMap<>();
     for (int i = 0; i < 10_000; i++) {
@@ -38,7 +38,7 @@ class PeersTest {
 
   @Test
   void aPeerIsStaleAfterSoManyOfThisNodesRoundsAndStillTriedNowAndThen() {
-    peers.up("a", "", 5, 5);
+    peers.up("a", "", 5);
     assertEquals(Peer.State.LIVE, state(5 + SETTINGS.staleRounds() - 1));
     assertEquals(Peer.State.STALE, state(5 + SETTINGS.staleRounds()));
     int tried = 0;
@@ -52,8 +52,8 @@ class PeersTest {
 
   @Test
   void whoIsAMemberAndSilentIsExpectedByNoCheckpoint() {
-    peers.up("silent", "", 5, 0);
-    peers.up("speaks", "", 5, 0);
+    peers.up("silent", "", 0);
+    peers.up("speaks", "", 0);
     peers.heard("speaks", 1, 7);
     peers.register("wanted", 0);
     peers.remember("of-before");
@@ -69,12 +69,12 @@ class PeersTest {
 
   @Test
   void aRemovedPeerIsNotSpokenToUntilItIsRegisteredAgain() {
-    peers.up("a", "", 5, 0);
+    peers.up("a", "", 0);
     peers.remove("a", 1);
     assertTrue(peers.isRemoved("a"));
     assertEquals(List.of(), peers.members());
     assertEquals(List.of(), peers.targets(SETTINGS, 1, random));
-    peers.up("a", "", 5, 2);
+    peers.up("a", "", 2);
     assertEquals(Peer.State.REMOVED, state(2));
     peers.register("a", 2);
     assertEquals(List.of("a"), peers.members());
@@ -112,8 +112,8 @@ class PeersTest {
   @Test
   void aMemberWithoutAPlaceGetsTheFirstThatIsFree() {
     fill(0, node -> peers.register(node, 0));
-    peers.up("later", "two", 5, 0);
-    peers.up("first", "one", 5, 0);
+    peers.up("later", "two", 0);
+    peers.up("first", "one", 0);
     assertFalse(peers.isKnown("first") || peers.isKnown("later"));
     peers.remove("p0000", 3);
     assertEquals(List.of("later"), peers.members());
@@ -128,32 +128,32 @@ class PeersTest {
     fill(3, node -> peers.register(node, 0));
     peers.remember("before this start");
     for (String node : List.of("a", "b")) {
-      peers.up(node, "", 5, 0);
+      peers.up(node, "", 0);
     }
     peers.down("a", 0);
     peers.down("b", 0);
     peers.heard("a", 1, 1);
-    peers.up("c", "", 5, 1);
-    peers.up("d", "", 5, 1);
-    peers.up("e", "", 5, 1);
+    peers.up("c", "", 1);
+    peers.up("d", "", 1);
+    peers.up("e", "", 1);
     assertEquals(List.of("before this start", "b", "a"), gone);
     assertEquals(List.of("c", "d", "e"), places().subList(0, 3));
     assertThrows(IllegalArgumentException.class, () -> peers.register("f", 1));
 
-    peers.up("waits", "", 5, 1);
+    peers.up("waits", "", 1);
     peers.down("d", 2);
     assertFalse(peers.isKnown("d"), "somebody waited for its place");
     assertTrue(peers.isKnown("waits"));
     peers.register("e", 2);
     peers.down("e", 2);
-    peers.up("f", "", 5, 3);
+    peers.up("f", "", 3);
     assertTrue(peers.isKnown("e"), "it is registered");
     assertFalse(peers.isKnown("f"));
   }
 
   @Test
   void whoWasRemovedIsRefusedAlthoughItHasNoPlaceAndTheFirstOfTooManyIsForgotten() {
-    peers.up("member", "", 5, 0);
+    peers.up("member", "", 0);
     peers.remove("member", 0);
     for (int i = 1; i < RemovedPeers.MAX_REMOVED; i++) {
       peers.register("r" + i, 0);

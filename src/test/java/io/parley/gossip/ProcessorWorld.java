@@ -18,7 +18,6 @@ import io.parley.replica.NamedCell;
 import io.parley.replica.PartitionCell;
 import io.parley.replica.PartitionCheckpoint;
 import io.parley.replica.Partitions;
-import io.parley.replica.UnknownKindException;
 import io.parley.replica.WriteBatch;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,7 +39,6 @@ final class ProcessorWorld extends StreamWorld {
   static final int PARTITIONS = 4;
   static final List<String> PROCESSORS_REACHED =
       List.of(
-          "group gated",
           "checkpoint",
           "restored",
           "fell back",
@@ -181,8 +179,6 @@ final class ProcessorWorld extends StreamWorld {
                   .forEach(cell -> staged.add(new History.Write(cell, batch.seen())));
             } catch (GroupRefusedException e) {
               world.count("refused " + e.reason());
-            } catch (UnknownKindException e) {
-              world.count("group gated");
             }
           }
 

@@ -3,16 +3,11 @@ package io.parley.gossip;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.local.MemoryStore;
-import io.parley.merkle.Hash;
-import io.parley.replica.BriefDigest;
 import io.parley.replica.Delta;
-import io.parley.replica.Digest;
-import io.parley.replica.Replicas;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -153,58 +148,6 @@ class ProtocolTest {
       assertEquals(forked, other.gossip.forks().get("n0").get(0).origin());
     }
     assertEquals(b.replica.state().entries(), c.replica.state().entries());
-  }
-
-  @Test
-  void i7AmongMembersThatItCannotAskANodeTakesNoWritesAndNamesThem() {
-    Server late = new Server("n3", new MemoryStore(), 9);
-    late.versions = new ProtocolVersions(90, 91);
-    List<Server> all = new ArrayList<>(group);
-    all.add(late);
-    Server.connect(all);
-    for (int i = 0; i < 100; i++) {
-      late.elapsed += 1_000_000;
-      late.round();
-      late.take();
-    }
-    assertFalse(late.gossip.writable());
-    assertEquals(
-        new Incompatible("n0", ProtocolVersions.ALL, late.versions),
-        late.gossip.incompatible().get(0));
-    assertEquals(3, late.gossip.incompatible().size());
-    assertTrue(a.gossip.writable());
-    assertEquals(Peer.State.STALE, a.peer(late).state());
-    assertEquals(
-        List.of(new Incompatible("n3", late.versions, ProtocolVersions.ALL)),
-        a.gossip.status().incompatible());
-  }
-
-  @Test
-  void theBriefDigestOfAnOlderNodeIsUnderstoodOrAnsweredInFull() {
-    grow();
-    a.append();
-    Server.settle(group);
-    a.versions = ProtocolVersions.upTo(5);
-    Server.connect(group);
-    Digest all = a.replica.digest();
-
-    b.receive(older(all.root()));
-    assertEquals(all, b.take(DigestMessage.class).get(0).digest());
-    assertNotEquals(all.vector(), b.peer(a).known());
-
-    b.receive(older(all.stateDigest()));
-    assertEquals(List.of(), b.take());
-    assertEquals(all.vector(), b.peer(a).known());
-  }
-
-  private Message older(Hash hash) {
-    return new BriefMessage(
-        a.replica.state().current(),
-        1,
-        Replicas.NOW,
-        new BriefDigest(Digest.EMPTY, hash),
-        DigestMessage.Want.LOST,
-        DigestMessage.Answer.IF_BEHIND);
   }
 
   @Test

@@ -133,19 +133,6 @@ class ReissueTest {
   }
 
   @Test
-  void anOlderPeerGetsPlainCopies() {
-    peer.versions = new ProtocolVersions(7, 7);
-    join();
-    owner.turn(batch -> batch.append("a/b", new byte[1]), DAY);
-    restamp();
-    owner.append();
-    converge(() -> {});
-    assertEquals(
-        List.of(EntryAttributes.NONE, EntryAttributes.NONE),
-        read(peer, VersionVector.EMPTY, 9).entries().stream().map(Entry::attributes).toList());
-  }
-
-  @Test
   void anUncorrectedCursorGetsAllCopiesWhicheverOriginalsItHadRead() {
     join();
     List<Identity> ids = List.of(Identity.of("x"), Identity.of("y"));

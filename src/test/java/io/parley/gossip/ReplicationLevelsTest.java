@@ -98,11 +98,10 @@ class ReplicationLevelsTest {
   }
 
   @Test
-  void anOlderPeerConfirmsByItsDigest() {
-    c.versions = ProtocolVersions.upTo(7);
-    Server.connect(group);
+  void aPeerWhoseAcknowledgementsAreLostConfirmsByItsDigest() {
     a.append();
     ReplicationWaits.Wait wait = await(ReplicationLevelsTest::all);
+    a.outbox.removeIf(sent -> sent.to().equals(c.id) && sent.message() instanceof AckRequest);
     Server.settle(group);
     assertFalse(wait.result().toCompletableFuture().isDone());
     Server.round(group);

@@ -18,7 +18,6 @@ import io.parley.replica.PartitionCell;
 import io.parley.replica.PartitionCheckpoint;
 import io.parley.replica.RetentionLimits;
 import io.parley.replica.Stamp;
-import io.parley.replica.UnknownKindException;
 import io.parley.replica.WriteBatch;
 import io.parley.retention.ErasureForbiddenException;
 import io.parley.retention.Erasures;
@@ -71,8 +70,6 @@ final class RetentionWorkload {
         } else {
           write(batch, node);
         }
-      } catch (UnknownKindException e) {
-        world.count("write gated");
       } finally {
         record(batch, history, staged);
       }

@@ -33,7 +33,6 @@ class RetentionWorld extends StreamWorld {
           "held by PEER",
           "held by GROUP",
           "held by STREAM",
-          "write gated",
           "counted past a reset",
           "register expired");
 
@@ -58,7 +57,7 @@ class RetentionWorld extends StreamWorld {
   @Override
   SimulatedWorld.Outcome run() {
     world.after(1, this::write);
-    if (!world.scenario().mixedVersions() && random.nextInt(3) == 0) {
+    if (random.nextInt(3) == 0) {
       // It must come before the quiet phase, which is early in a small scenario.
       int millis = Math.min(4_000, world.scenario().millis());
       world.after(500L * millis + random.nextInt(1_000 * millis), this::exile);
@@ -120,9 +119,7 @@ class RetentionWorld extends StreamWorld {
 
   @Override
   void expire(SimulatedNode node) {
-    if (!node.versions().include(Absence.SINCE)) {
-      return;
-    }
+
     if (node.gossip().peers().stream().anyMatch(peer -> peer.state() == Peer.State.REMOVED)) {
       checker.peerRemoved();
     }

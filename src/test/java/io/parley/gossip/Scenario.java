@@ -12,8 +12,7 @@ import java.util.Random;
  * @param latencyMillis the usual maximum latency; one message in fifty takes twenty times as long
  * @param frozenClocks all nodes read the same stopped clock, which causes ties
  * @param skewMillis the maximum difference between clocks
- * @param mixedVersions each process speaks one of two consecutive protocol versions, as during an
- *     upgrade or rollback
+ * @param mixedVersions nodes begin with the previous protocol, and are upgraded one by one
  * @param manyOrigins nodes begin new incarnations all the time
  * @param bigPayloads some entries and registers are big enough to need several pages
  * @param bigBatches some batches have enough writes to need several pages

@@ -1,30 +1,19 @@
 package io.parley.gossip;
 
-import io.parley.replica.BarrierCell;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * A {@link StreamWorld} in which two applications take checkpoints in series, beside those without
- * one. Its older nodes are those of the last release, and remove what they can.
+ * one. Now and then a node removes all that have none.
  */
 @NullMarked
 final class SeriesWorld extends StreamWorld {
   static final List<String> SERIES_REACHED =
-      List.of(
-          "series complete",
-          "series gated",
-          "one id in two series",
-          "series outlived a shared removal",
-          "series outlived an older node's removal");
+      List.of("series complete", "one id in two series", "series outlived a shared removal");
 
   SeriesWorld(long seed) {
     super(seed);
-  }
-
-  @Override
-  ProtocolVersions older() {
-    return ProtocolVersions.upTo(BarrierCell.SERIES_SINCE - 1);
   }
 
   @Override
@@ -38,7 +27,7 @@ final class SeriesWorld extends StreamWorld {
       return;
     }
     SimulatedNode node = any(world.nodes());
-    if (node.up() && !node.versions().include(BarrierCell.SERIES_SINCE)) {
+    if (node.up() && random.nextInt(20) == 0) {
       node.ask(CheckpointWorkload.removalOfAll());
     } else if (node.up()) {
       boolean inSeries = random.nextInt(4) > 0;

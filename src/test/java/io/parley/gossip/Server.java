@@ -13,6 +13,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
@@ -30,10 +31,10 @@ final class Server implements Transport {
   final List<Sent> outbox = new ArrayList<>();
   final List<String> ignored = new ArrayList<>();
 
-  /** This node's protocol versions, and those it knows for its peers. */
-  ProtocolVersions versions = ProtocolVersions.ALL;
+  int protocol = Protocol.VERSION;
 
-  private final Map<String, ProtocolVersions> told = new TreeMap<>();
+  /** The peers that speak another protocol. */
+  private final Set<String> incompatible = new TreeSet<>();
 
   /** The elapsed time and this node's wall clock offset, in microseconds. */
   long elapsed;
@@ -66,8 +67,13 @@ final class Server implements Transport {
   }
 
   void meets(Server other) {
-    told.put(other.id, other.versions);
-    gossip.peerUp(other.id, "");
+    if (other.protocol == protocol) {
+      incompatible.remove(other.id);
+      gossip.peerUp(other.id, "");
+    } else {
+      incompatible.add(other.id);
+      gossip.peerIncompatible(other.id, "", other.protocol);
+    }
   }
 
   /** Runs lossless rounds until all nodes accept writes. */
@@ -104,16 +110,6 @@ final class Server implements Transport {
   @Override
   public void ignore(String node) {
     ignored.add(node);
-  }
-
-  @Override
-  public ProtocolVersions versions() {
-    return versions;
-  }
-
-  @Override
-  public ProtocolVersions versions(String node) {
-    return told.getOrDefault(node, ProtocolVersions.UNSTATED);
   }
 
   /** Simulates one timer tick. */
@@ -198,11 +194,13 @@ final class Server implements Transport {
 
   @Override
   public void send(String node, Message message) {
-    outbox.add(new Sent(node, message));
+    if (!incompatible.contains(node)) {
+      outbox.add(new Sent(node, message));
+    }
   }
 
   @Override
   public void broadcast(PushMessage message) {
-    gossip.peers().forEach(peer -> outbox.add(new Sent(peer.node(), message)));
+    gossip.peers().forEach(peer -> send(peer.node(), message));
   }
 }

@@ -24,7 +24,7 @@ final class SigningMachine implements HeadStore {
 
   SigningServer process;
   MemoryStore store = new MemoryStore();
-  ProtocolVersions versions = ProtocolVersions.ALL;
+  int protocol = Protocol.VERSION;
   int key;
 
   long saves;
@@ -48,13 +48,12 @@ final class SigningMachine implements HeadStore {
     durable.logs().forEach((origin, log) -> heads.save(List.of(log), true));
     process = new SigningServer(new Server(id, store, seed), this, key, seed);
     process.executor = tasks::add;
-    process.server.versions = versions;
+    process.server.protocol = protocol;
     process.server.elapsed = elapsed;
   }
 
-  /** The last release neither signs nor knows the messages. */
-  boolean signs() {
-    return versions.highest() >= HeadMessage.SINCE;
+  boolean isOlder() {
+    return protocol < Protocol.VERSION;
   }
 
   void cutPower() {

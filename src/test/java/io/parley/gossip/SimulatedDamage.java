@@ -30,12 +30,12 @@ final class SimulatedDamage {
             .filter(one -> one.rows().isDamaged())
             .findFirst()
             .orElse(nodes.get(random.nextInt(nodes.size())));
-    if (!repairs(node) || world.chaos().unreadable(node) || world.chaos().calm()) {
+    if (world.chaos().unreadable(node) || world.chaos().calm()) {
       return;
     }
     VersionVector elsewhere =
         nodes.stream()
-            .filter(one -> one != node && repairs(one))
+            .filter(one -> one != node)
             .map(SimulatedNode::vector)
             .reduce(VersionVector.empty(), VersionVector::merge);
     List<Cell> cells =
@@ -67,9 +67,5 @@ final class SimulatedDamage {
         .stream()
         .map(Entry::absence)
         .anyMatch(absence -> absence != null && absence.time() == RetentionWorld.INVENTED);
-  }
-
-  private static boolean repairs(SimulatedNode node) {
-    return node.versions().highest() >= RepairMessage.SINCE;
   }
 }

@@ -36,7 +36,7 @@ final class SimulatedNetwork {
   }
 
   private void deliver(Envelope envelope) {
-    if (open(envelope.from(), envelope.to())) {
+    if (open(envelope.from(), envelope.to()) && !world.differInProtocol(envelope)) {
       int max = world.scenario().latencyMillis() * MICROS;
       long latency = 100L + world.random().nextInt(healed ? Math.min(max, 50 * MICROS) : max);
       if (!healed && world.random().nextInt(50) == 0) {

@@ -15,7 +15,6 @@ import io.parley.replica.WriteBatch;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,13 +59,7 @@ final class SimulatedNode implements Transport {
   private VersionVector vector = VersionVector.empty();
   private Optional<PushMessage> lingering = Optional.empty();
   private int dieAfterSends;
-  private ProtocolVersions versions = ProtocolVersions.ALL;
-
-  /** The last protocol version before the newer cell kinds. */
-  private static final ProtocolVersions BEFORE = ProtocolVersions.upTo(4);
-
-  /** The peers' protocol versions, as this process knows them. */
-  private final Map<String, ProtocolVersions> told = new HashMap<>();
+  private boolean upgraded;
 
   /** What the senders of brief digests had. A fetch of buckets must not end with more. */
   private final List<VersionVector> briefs = new ArrayList<>();
@@ -79,6 +72,7 @@ final class SimulatedNode implements Transport {
   SimulatedNode(String id, SimulatedWorld world) {
     this.id = id;
     this.world = world;
+    upgraded = !world.scenario().mixedVersions();
     disk(new MemoryStore(), null, VersionVector.empty());
   }
 
@@ -86,17 +80,7 @@ final class SimulatedNode implements Transport {
 
   /** Replaces the disk. */
   void disk(MemoryStore newStore, ReplicaState holds, VersionVector newLacks) {
-    if (holds != null
-        && holds.origins().keySet().stream()
-            .flatMap(
-                origin ->
-                    newStore
-                        .cells(origin, 0, Long.MAX_VALUE, Integer.MAX_VALUE, Long.MAX_VALUE)
-                        .stream())
-            .anyMatch(cell -> cell.since() > versions.highest())) {
-      // The last release cannot open this backup.
-      versions = ProtocolVersions.ALL;
-    }
+
     store = newStore;
     rows.use(store);
     durable = holds;
@@ -193,33 +177,24 @@ final class SimulatedNode implements Transport {
     Random random = new Random(world.random().nextLong());
     replica = Replica.open(id, rows, random.nextLong(), MAX_AHEAD, random);
     world.checker().reopened(this, replica.state());
-    // An upgrade is never rolled back, but an empty node may come back with the last release.
-    if (world.hasStreams() && world.scenario().mixedVersions()) {
-      boolean mayBeOlder =
-          !world.network().healed() && (durable == null || versions.equals(world.older()));
-      versions =
-          mayBeOlder && world.random().nextInt(life == 0 ? 6 : 2) == 0
-              ? world.older()
-              : ProtocolVersions.ALL;
-    } else if (life == 0 && world.scenario().mixedVersions()) {
-      versions = BEFORE;
-    }
-    if (versions.equals(BEFORE) && world.random().nextBoolean()) {
+    // An upgrade is never rolled back. It would split a restored node from those who know better.
+    if (!upgraded
+        && (world.network().healed()
+            || (!world.chaos().calm() && world.random().nextInt(life == 0 ? 4 : 2) == 0))) {
       world.count("upgrades");
-      versions = ProtocolVersions.ALL;
+      upgraded = true;
     }
-    told.clear();
     gossip = new Gossip(replica, this, random, world.scenario().settings());
     committer = new Committer(replica, gossip);
     repairs = new Repairs(replica, rows, gossip, committer, this, random);
     gossip.onRepair(repairs::receive);
     scrub = new Scrub(rows);
     if (!world.hasStreams()) {
-      told.put(TakenOverNode.ID, ProtocolVersions.ALL);
+
       gossip.peerUp(TakenOverNode.ID, "virtual");
     }
-    if (world.scenario().mixedVersions() || world.hasStreams()) {
-      // A node cannot ask an unknown peer for its protocol versions.
+    if (world.hasStreams()) {
+      // Stability covers only the peers that a node knows.
       world.nodes().stream().filter(one -> one != this).forEach(one -> gossip.remember(one.id));
     }
     up = true;
@@ -281,29 +256,20 @@ final class SimulatedNode implements Transport {
 
   /** The membership has told this node of another one. */
   void learned(SimulatedNode other) {
-    told.put(other.id, other.versions);
-    gossip.peerUp(other.id, "virtual");
+    if (other.upgraded == upgraded) {
+      gossip.peerUp(other.id, "virtual");
+    } else {
+      gossip.peerIncompatible(other.id, "virtual", Protocol.VERSION + (upgraded ? -1 : 1));
+    }
+  }
+
+  boolean isUpgraded() {
+    return upgraded;
   }
 
   void arrived(Envelope envelope) {
-    if (!world.hasStreams() || isOf(versions, envelope.message())) {
-      inbox.add(envelope);
-      turnSoon();
-    }
-  }
-
-  /**
-   * Returns whether a node with these versions can read the message. Each cell kind has a minimum
-   * version.
-   */
-  private static boolean isOf(ProtocolVersions versions, Message message) {
-    if (message instanceof Ack || message instanceof AckRequest || message instanceof PageRequest) {
-      return versions.highest() >= 8;
-    }
-    if (message instanceof RepairMessage) {
-      return versions.highest() >= RepairMessage.SINCE;
-    }
-    return deltas(message).stream().allMatch(delta -> delta.since() <= versions.highest());
+    inbox.add(envelope);
+    turnSoon();
   }
 
   /** Drops matching messages that have arrived but are still unread. */
@@ -384,6 +350,9 @@ final class SimulatedNode implements Transport {
       ran.forEach(Request::answered);
       if (!ran.isEmpty()) {
         world.levels().written(this);
+        if (!gossip.incompatible().isEmpty()) {
+          world.count("written beside another protocol");
+        }
       }
     }
     if (!inbox.isEmpty()) {
@@ -439,10 +408,7 @@ final class SimulatedNode implements Transport {
       committing = null;
       if (store.commits() > commits) {
         world.checker().committed(this, before, written);
-        // Older nodes do not say where their pages cut a commit.
-        if (!world.scenario().mixedVersions()) {
-          world.checker().commitsAreWhole(this, written);
-        }
+        world.checker().commitsAreWhole(this, written);
         world.checkpoints().committed(this, before, written);
       } else {
         mayBeHeld(taken);
@@ -524,19 +490,7 @@ final class SimulatedNode implements Transport {
       }
       return;
     }
-    // This node's view of the peer may be out of date.
-    ProtocolVersions there = world.node(node).versions;
-    // A peer may have come back older. It refuses what was sent before the sender could know.
-    boolean unaware =
-        world.hasStreams() && (!there.equals(versions(node)) || message instanceof PushMessage);
-    Violation.unless(
-        isOf(versions, message) && (unaware || isOf(there, message)),
-        "%s, which speaks %s, sends %s, which speaks %s, a %s",
-        id,
-        versions,
-        node,
-        there,
-        message.getClass().getSimpleName());
+
     sending(message);
     world.network().send(envelope(node, world.relayed(message)));
   }
@@ -584,16 +538,6 @@ final class SimulatedNode implements Transport {
     if (!world.hasStreams()) {
       send(TakenOverNode.ID, message);
     }
-  }
-
-  @Override
-  public ProtocolVersions versions() {
-    return versions;
-  }
-
-  @Override
-  public ProtocolVersions versions(String node) {
-    return told.getOrDefault(node, ProtocolVersions.UNSTATED);
   }
 
   private void sending(Message message) {

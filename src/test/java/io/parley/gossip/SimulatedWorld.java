@@ -207,11 +207,23 @@ final class SimulatedWorld {
 
   private void arrive(Envelope envelope) {
     SimulatedNode node = node(envelope.to());
-    if (node.up() && network.open(envelope.from(), envelope.to())) {
+    if (node.up() && network.open(envelope.from(), envelope.to()) && !differInProtocol(envelope)) {
       note(envelope.message().getClass().getSimpleName().hashCode());
       count(envelope.message().getClass().getSimpleName());
       node.arrived(envelope);
     }
+  }
+
+  /** The lying member speaks the protocol of whoever listens. */
+  boolean differInProtocol(Envelope envelope) {
+    return !envelope.from().equals(TakenOverNode.ID)
+        && !envelope.to().equals(TakenOverNode.ID)
+        && node(envelope.from()).isUpgraded() != node(envelope.to()).isUpgraded();
+  }
+
+  /** Whether some nodes are upgraded and others are not. */
+  boolean isUpgrading() {
+    return nodes.stream().map(SimulatedNode::isUpgraded).distinct().count() > 1;
   }
 
   /** Drops matching messages in flight. */
@@ -252,8 +264,14 @@ final class SimulatedWorld {
     for (SimulatedNode node : nodes) {
       node.skew(0);
       chaos.mend(node);
-      if (hasStreams()) {
-        streams.stopIfOlder(node);
+      if (node.up() && !node.isUpgraded()) {
+        dismissTakenOver(node);
+        Violation.unless(
+            node.gossip().forks().isEmpty(),
+            "%s reports forks before its upgrade: %s",
+            node.id(),
+            node.gossip().forks());
+        node.die();
       }
       if (!node.up()) {
         start(node);
@@ -392,10 +410,6 @@ final class SimulatedWorld {
   /** What leaves a node in place of its message. */
   Message relayed(Message message) {
     return streams instanceof RetentionWorld retention ? retention.withhold(message) : message;
-  }
-
-  ProtocolVersions older() {
-    return streams.older();
   }
 
   boolean hasStreams() {

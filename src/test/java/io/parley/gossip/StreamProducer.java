@@ -9,7 +9,6 @@ import io.parley.replica.EntryAttributes;
 import io.parley.replica.Identity;
 import io.parley.replica.LogIndex;
 import io.parley.replica.NewEntry;
-import io.parley.replica.UnknownKindException;
 import io.parley.replica.UserCell;
 import io.parley.replica.WriteBatch;
 import java.util.ArrayList;
@@ -38,17 +37,13 @@ final class StreamProducer {
 
   Request request(SimulatedNode node) {
     return (batch, history, staged) -> {
-      try {
-        for (int i = random.nextInt(3); i >= 0; i--) {
-          append(node, batch, next(), staged);
-        }
-        if (random.nextInt(20) == 0) {
-          Cell user =
-              batch.write(stamp -> new UserCell(stamp, "name0", "hash", List.of(), "readNames=a"));
-          staged.add(new History.Write(user, batch.seen()));
-        }
-      } catch (UnknownKindException e) {
-        world.count("append gated");
+      for (int i = random.nextInt(3); i >= 0; i--) {
+        append(node, batch, next(), staged);
+      }
+      if (random.nextInt(20) == 0) {
+        Cell user =
+            batch.write(stamp -> new UserCell(stamp, "name0", "hash", List.of(), "readNames=a"));
+        staged.add(new History.Write(user, batch.seen()));
       }
     };
   }
@@ -110,15 +105,7 @@ final class StreamProducer {
         copies);
     world.count("append " + want);
     if (want == Deduplicator.Status.NEW) {
-      Violation.unless(
-          got.entry().since() == 0
-              || world.nodes().stream()
-                  .allMatch(
-                      other ->
-                          node.gossip().version(other.id()).orElse(Entry.STREAMS_SINCE)
-                              >= Entry.STREAMS_SINCE),
-          "%s writes new fields beside an older member",
-          node.id());
+
       staged.add(new History.Write(got.entry(), batch.seen()));
     }
   }

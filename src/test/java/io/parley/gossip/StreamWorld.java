@@ -2,7 +2,6 @@ package io.parley.gossip;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
-import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.StreamPattern;
 import java.util.List;
@@ -19,13 +18,11 @@ class StreamWorld {
       List.of(
           "append DUPLICATE",
           "append CONFLICT",
-          "append gated",
           "copy skipped",
           "conflict delivered",
           "behind",
           "read past lost writes",
-          "id expired",
-          "too old for the data");
+          "id expired");
 
   /** With a fanout of 1, it takes many rounds until each node has heard from each. */
   static final int MAX_ROUNDS = 200;
@@ -64,10 +61,6 @@ class StreamWorld {
       } else if (!world.network().healed()) {
         node.ask(producer.request(node));
       }
-      if (node.gossip().incompatible().stream()
-          .anyMatch(one -> one.needed() == Entry.STREAMS_SINCE)) {
-        world.count("too old for the data");
-      }
     }
     world.after(random.nextInt(world.network().healed() ? 400_000 : 60_000), this::act);
   }
@@ -98,23 +91,6 @@ class StreamWorld {
   /** Whether a seed gets a {@link Scenario#small} scenario. The constructor calls it. */
   boolean isSmall(long seed) {
     return false;
-  }
-
-  /** What a node speaks before its upgrade: by default, the last release without streams. */
-  ProtocolVersions older() {
-    return ProtocolVersions.upTo(7);
-  }
-
-  /** Stops an older node, so that it is upgraded. */
-  void stopIfOlder(SimulatedNode node) {
-    if (node.up() && !node.versions().equals(ProtocolVersions.ALL)) {
-      Violation.unless(
-          node.gossip().forks().isEmpty(),
-          "the older %s reports forks: %s",
-          node.id(),
-          node.gossip().forks());
-      node.die();
-    }
   }
 
   void onlyLeft(VersionVector left) {

@@ -2,20 +2,16 @@ package io.parley.gossip;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.NewEntry;
-import io.parley.replica.UnknownKindException;
-import io.parley.replica.UserCell;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Stable writes, lost writes and older peers. */
+/** Stable writes and lost writes. */
 class StreamsProtocolTest {
   private static final NewEntry PLAIN =
       new NewEntry("default", "a/b", new byte[1], EntryAttributes.NONE.withWriter("ada"));
@@ -88,47 +84,5 @@ class StreamsProtocolTest {
       rounds(a);
     }
     assertFalse(firstWriteOfCIsLost());
-  }
-
-  @Test
-  void anOlderPeerIsNamedAndPlainAppendsGoOnWithoutTheirWriter() {
-    c.versions = ProtocolVersions.upTo(9);
-    Server.connect(group);
-    a.turn(
-        batch -> {
-          String message =
-              assertThrows(UnknownKindException.class, () -> batch.append(ORDER)).getMessage();
-          assertTrue(message.contains("node n2") && message.contains("streams"), message);
-          assertThrows(
-              UnknownKindException.class,
-              () ->
-                  batch.write(stamp -> new UserCell(stamp, "u", "hash", List.of(), "readNames=a")));
-          assertEquals(EntryAttributes.NONE, batch.append(PLAIN).attributes());
-        });
-    assertEquals(9, a.gossip.status().protocol());
-    assertEquals(1, a.version());
-  }
-
-  @Test
-  void anOlderNodeThatJoinsLaterIsIncompatibleWithoutAForkUntilItIsUpgraded() {
-    a.turn(batch -> batch.append(PLAIN));
-    Server.settle(List.of(a, b));
-    c.versions = ProtocolVersions.upTo(7);
-    Server.connect(group);
-    c.append();
-    rounds(a, b, c);
-
-    assertEquals(
-        "[n2 speaks version 4 to 7 and cannot catch up, because the data needs version 10; upgrade it]",
-        a.gossip.incompatible().toString());
-    assertEquals(
-        List.of(2L, 2L, 1L), group.stream().map(one -> one.replica.state().entries()).toList());
-    group.forEach(one -> assertEquals(Map.of(), one.gossip.forks()));
-
-    c.versions = ProtocolVersions.ALL;
-    Server.connect(group);
-    rounds(a, b, c);
-    assertEquals(List.of(), a.gossip.incompatible());
-    assertEquals(a.replica.digest(), c.replica.digest());
   }
 }

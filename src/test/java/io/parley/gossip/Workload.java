@@ -8,7 +8,6 @@ import io.parley.replica.CounterCell;
 import io.parley.replica.Entry;
 import io.parley.replica.MaxCell;
 import io.parley.replica.Stamp;
-import io.parley.replica.UnknownKindException;
 import io.parley.replica.UserCell;
 import io.parley.replica.WriteBatch;
 import java.util.List;
@@ -74,20 +73,17 @@ final class Workload implements Request {
         yield share(batch, history, staged, version, name, 0, amount);
       }
       case 6 -> batch.delete(name);
-      case 7 -> newerKind(batch, name, amount);
+      case 7 -> maximumOrUser(batch, name, amount);
       default -> batch.put(name, "text/plain", payload);
     };
   }
 
   /** Writes a register instead while any node lacks support for the kind. */
-  private static Cell newerKind(WriteBatch batch, String name, int value) {
-    try {
-      return value <= 3
-          ? batch.write(stamp -> new MaxCell(stamp, name, value))
-          : batch.write(stamp -> new UserCell(stamp, name, value == 4 ? "hash" : null, List.of()));
-    } catch (UnknownKindException e) {
-      return batch.delete(name);
-    }
+  private static Cell maximumOrUser(WriteBatch batch, String name, int value) {
+
+    return value <= 3
+        ? batch.write(stamp -> new MaxCell(stamp, name, value))
+        : batch.write(stamp -> new UserCell(stamp, name, value == 4 ? "hash" : null, List.of()));
   }
 
   private static Entry append(

@@ -48,6 +48,11 @@ final class CoreNode implements MembershipObserver {
   }
 
   @Override
+  public void nodeIncompatible(String nodeId, String address, int protocol) {
+    membership.add(() -> gossip.peerIncompatible(nodeId, address, protocol));
+  }
+
+  @Override
   public void nodeDown(String nodeId) {
     membership.add(() -> gossip.peerDown(nodeId));
   }

@@ -14,7 +14,7 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.topic.ITopic;
 import io.parley.concurrent.QueueBounds;
 import io.parley.gossip.Message;
-import io.parley.gossip.ProtocolVersions;
+import io.parley.gossip.Protocol;
 import io.parley.hazelcast.TransportFixture.Seen;
 import io.parley.wire.WireCodec;
 import java.io.IOException;
@@ -38,17 +38,43 @@ class ForeignMemberTest {
   }
 
   private static HazelcastInstance member(TransportFixture cluster, String nodeId, int index) {
+    return member(cluster, nodeId, index, Members.OWN_PROTOCOL);
+  }
+
+  private static HazelcastInstance member(
+      TransportFixture cluster, String nodeId, int index, String protocol) {
     HazelcastSettings settings = cluster.settings("x", index);
     Config config =
         MemberConfig.of(
             settings, "foreign-" + index, new MemberAddresses(settings), MemberConfig.JOIN);
     config.getMemberAttributeConfig().removeAttribute(Members.NODE_ATTRIBUTE);
+    config.getMemberAttributeConfig().setAttribute(Members.PROTOCOL_ATTRIBUTE, protocol);
     if (nodeId != null) {
       config.getMemberAttributeConfig().setAttribute(Members.NODE_ATTRIBUTE, nodeId);
     }
     HazelcastInstance instance = Hazelcast.newHazelcastInstance(config);
     cluster.closing(instance.getLifecycleService()::terminate);
     return instance;
+  }
+
+  @Test
+  void aMemberWithAnotherProtocolIsReportedAndNothingIsSentToIt() {
+    try (TransportFixture cluster = new TransportFixture("protocols", 2)) {
+      Seen seen = new Seen();
+      HazelcastTransport node = cluster.transport(cluster.settings("a", 0), seen);
+      node.start();
+      node.listen();
+      member(cluster, "before", 1, "4-19");
+      await("it is reported", () -> seen.events.contains("before speaks 19"));
+      assertEquals(0, seen.up.size());
+
+      node.send("before", push("a", 10));
+
+      await(
+          "the push is dropped",
+          () -> node.statistics().dropped().equals(Map.of(DropReason.NO_COMMON_VERSION, 1L)));
+      assertEquals(0, node.statistics().messagesSent());
+    }
   }
 
   @Test
@@ -62,7 +88,7 @@ class ForeignMemberTest {
       WireCodec codec = new WireCodec(TransportFixture.MAX_MESSAGE);
       byte[] genuine = codec.encode(push("evil", 10));
       byte[] otherVersion = genuine.clone();
-      otherVersion[1] = (byte) (ProtocolVersions.ALL.highest() + 1);
+      otherVersion[1] = (byte) (Protocol.VERSION + 1);
 
       for (String topic : List.of("parley.live", "parley.node.a")) {
         ITopic<Object> out = evil.getTopic(topic);

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.Machine;
 import io.parley.concurrent.QueueBounds;
-import io.parley.gossip.ProtocolVersions;
 import io.parley.hazelcast.TransportFixture.Seen;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -41,7 +40,6 @@ class FrozenMemberTest {
                   "",
                   addresses,
                   TransportFixture.MAX_MESSAGE,
-                  ProtocolVersions.ALL,
                   bounds,
                   bounds),
               null,

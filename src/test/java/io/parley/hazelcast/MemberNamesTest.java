@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.parley.Machine;
 import io.parley.concurrent.QueueBounds;
-import io.parley.gossip.ProtocolVersions;
 import io.parley.hazelcast.TransportFixture.Seen;
 import io.parley.it.Tier;
 import io.parley.it.support.Eventually;
@@ -31,16 +30,7 @@ class MemberNamesTest {
 
   private static HazelcastSettings settings(String node, String bind, int port, String... members) {
     return new HazelcastSettings(
-        node,
-        "names",
-        bind,
-        port,
-        "",
-        List.of(members),
-        1 << 20,
-        ProtocolVersions.ALL,
-        BOUNDS,
-        BOUNDS);
+        node, "names", bind, port, "", List.of(members), 1 << 20, BOUNDS, BOUNDS);
   }
 
   @Test

@@ -11,7 +11,6 @@ import com.hazelcast.spi.impl.NodeEngineImpl;
 import com.hazelcast.spi.impl.eventservice.impl.EventEnvelope;
 import com.hazelcast.spi.impl.eventservice.impl.operations.SendEventOperation;
 import com.hazelcast.topic.impl.TopicService;
-import io.parley.gossip.ProtocolVersions;
 import io.parley.hazelcast.TransportFixture.Seen;
 import io.parley.identity.ClusterSecret;
 import io.parley.identity.MemberIdentity;
@@ -27,7 +26,6 @@ import org.junit.jupiter.api.Test;
 /** I12 on real members: a message counts only if it came by its sender's own connection. */
 class PostmarksTest {
   private static final String SYNC_FREQUENCY = "hazelcast.event.sync.frequency";
-  private static final int VERSION = ProtocolVersions.ALL.highest();
 
   private static HazelcastTransport join(TransportFixture cluster, int index, Seen seen) {
     String node = "n" + index;
@@ -44,9 +42,9 @@ class PostmarksTest {
 
   /** A message as this node would publish it for n0. */
   private static byte[] of(String node) {
-    WireCodec codec = new WireCodec(TransportFixture.MAX_MESSAGE, ProtocolVersions.ALL);
-    return new MessageAuthenticator(node, other -> List.of(), other -> List.of())
-        .seal(List.of("n0"), codec.encode(push(node, 10), VERSION), VERSION);
+    WireCodec codec = new WireCodec(TransportFixture.MAX_MESSAGE);
+    return new MessageAuthenticator(node, other -> List.of())
+        .seal(List.of("n0"), codec.encode(push(node, 10)));
   }
 
   @Test

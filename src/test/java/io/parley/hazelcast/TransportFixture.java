@@ -5,7 +5,6 @@ import com.hazelcast.core.HazelcastInstance;
 import io.parley.concurrent.QueueBounds;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
-import io.parley.gossip.ProtocolVersions;
 import io.parley.gossip.PushMessage;
 import io.parley.identity.MemberIdentity;
 import io.parley.it.server.Ports;
@@ -42,6 +41,11 @@ public final class TransportFixture implements AutoCloseable {
     public void nodeUp(String nodeId, String address) {
       up.add(nodeId);
       events.add("up " + nodeId + " " + address);
+    }
+
+    @Override
+    public void nodeIncompatible(String nodeId, String address, int protocol) {
+      events.add(nodeId + " speaks " + protocol);
     }
 
     @Override
@@ -102,24 +106,8 @@ public final class TransportFixture implements AutoCloseable {
         advertised,
         members,
         MAX_MESSAGE,
-        ProtocolVersions.ALL,
         BOUNDS,
         inbox);
-  }
-
-  /** The same node, speaking only these versions. */
-  static HazelcastSettings speaking(ProtocolVersions versions, HazelcastSettings of) {
-    return new HazelcastSettings(
-        of.nodeId(),
-        of.clusterName(),
-        of.bindAddress(),
-        of.port(),
-        of.advertised(),
-        of.members(),
-        of.maxMessageBytes(),
-        versions,
-        of.outbox(),
-        of.inbox());
   }
 
   /** The member of a transport that was started. */

@@ -173,18 +173,6 @@ class MemberIdentityTest {
             .trusts(shown("n1", marked.get().get(0))));
   }
 
-  /** An older node knows one authority: that of the line with its mark. */
-  @Test
-  void olderNodesWithTheSameMarkedFileStillConnect() throws Exception {
-    String line = BOM + "0123456789abcdefghijklmnopqrstu";
-    SecretAuthority older = new SecretAuthority(ClusterSecret.of(line));
-    SecretFile file = saved(line + "\r\n", StandardCharsets.UTF_8);
-    shown("n1", file.get().get(0)).get(0).verify(older.anchor().getTrustedCert().getPublicKey());
-    assertTrue(
-        MemberIdentity.ofSecrets("n1", file, () -> NOW)
-            .trusts(List.of(older.certify("n2", CertificateFiles.keys(), BigInteger.TEN, NOW))));
-  }
-
   @Test
   void aSecretInUtf16IsNamedAsSuch() throws IOException {
     for (String mark : List.of(BOM, "")) {

@@ -46,13 +46,12 @@ class ServerKeyStoreTest {
 
   @ParameterizedTest
   @ValueSource(strings = {SECRET, Utf8.BOM + SECRET})
-  void theOnlyAuthorityIsTheOneWithWhichReleasedNodesSign(String secret) throws Exception {
+  void theOnlyAuthorityIsThatOfTheSecretWithoutItsMark(String secret) throws Exception {
     ServerKeyStore store = ofSecrets(secret);
     assertEquals(1, authorities().size());
     store.certificate().verify(authorities().get(0).getPublicKey());
-    // Releases sign with the secret as it is written, and their ca.pem has that authority too.
-    Certificate released = new SecretAuthority(ClusterSecret.of(secret)).anchor().getTrustedCert();
-    assertEquals(released.getPublicKey(), authorities().get(0).getPublicKey());
+    Certificate plain = new SecretAuthority(ClusterSecret.of(SECRET)).anchor().getTrustedCert();
+    assertEquals(plain.getPublicKey(), authorities().get(0).getPublicKey());
   }
 
   @Test

@@ -9,7 +9,6 @@ import io.parley.gossip.ClockStatus;
 import io.parley.gossip.GossipStatistics;
 import io.parley.gossip.GossipStatus;
 import io.parley.hazelcast.TransportStatistics;
-import io.parley.replica.Limits;
 import io.parley.replica.Refusal;
 import io.parley.replica.ReplicaState;
 import java.lang.ref.WeakReference;
@@ -75,9 +74,7 @@ class MetricsTest {
         Map.of(),
         Set.of(),
         new ClockStatus(count, false, OptionalLong.empty()),
-        Limits.MAX_ORIGINS,
         VersionVector.EMPTY,
-        1,
         false,
         paused);
   }

@@ -112,7 +112,7 @@ class CutIdentitiesTest {
         peer,
         batch -> {
           IdentityRecords<EntrySummary> records = deduplicator.records(batch, any -> true);
-          assertTrue(records.remember(block, peer.state().version(), Replicas.NOW));
+          records.remember(block, peer.state().version(), Replicas.NOW);
           records.share(SourceNumbers.hashOf("till"), 1);
           batch.pruner().cut(block);
         });

@@ -18,7 +18,6 @@ import io.parley.persistence.query.LogReader;
 import io.parley.persistence.schema.Migration;
 import io.parley.persistence.transaction.Transactions;
 import io.parley.replica.Changes;
-import io.parley.replica.Compatibility;
 import io.parley.replica.DamagedException;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
@@ -269,7 +268,7 @@ class LogIndexTest {
     Replica replica = Replica.open("a", store, 1, Replicas.MAX_AHEAD, new SplittableRandom(1));
     Restamping restamping = replica.restamping(limit / 2, limit);
     assertEquals(9, restamping.count());
-    replica.reissue(restamping, 99, Compatibility.NEWEST);
+    replica.reissue(restamping, 99);
     replica.reload();
     states.putAll(replica.state().origins());
     all.replaceAll(

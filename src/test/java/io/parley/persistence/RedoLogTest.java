@@ -12,7 +12,6 @@ import io.parley.crdt.Origin;
 import io.parley.persistence.h2.RedoFiles;
 import io.parley.persistence.query.LogReader;
 import io.parley.replica.Changes;
-import io.parley.replica.Compatibility;
 import io.parley.replica.LocalRecord;
 import io.parley.replica.Replica;
 import io.parley.replica.StoreException;
@@ -151,7 +150,7 @@ class RedoLogTest {
   void aReplayBringsNoRemovedEntryBack() {
     write(300);
     Origin old = replica.state().current();
-    replica.reissue(replica.restamping(0, 600), 2, Compatibility.NEWEST);
+    replica.reissue(replica.restamping(0, 600), 2);
     database.crash();
     replica.reload();
     assertEquals(new Origin("a", 2), replica.state().current());

@@ -22,7 +22,6 @@ import io.parley.replica.Cell;
 import io.parley.replica.CellKind;
 import io.parley.replica.CellKinds;
 import io.parley.replica.Changes;
-import io.parley.replica.Compatibility;
 import io.parley.replica.CounterCell;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
@@ -200,9 +199,7 @@ abstract class StoreContract {
     assertEquals(3, checkTiles(database, replica));
 
     replica.reissue(
-        replica.restamping(Replicas.NOW, Replicas.NOW + Replicas.MAX_AHEAD.toMillis() * 1000),
-        8,
-        Compatibility.NEWEST);
+        replica.restamping(Replicas.NOW, Replicas.NOW + Replicas.MAX_AHEAD.toMillis() * 1000), 8);
     replica.reload();
     assertEquals(3, checkTiles(database, replica));
 
@@ -305,7 +302,7 @@ abstract class StoreContract {
         replica.restamping(Replicas.NOW, Replicas.NOW + Replicas.MAX_AHEAD.toMillis() * 1000);
     assertEquals(6, restamping.count());
 
-    replica.reissue(restamping, 8, Compatibility.NEWEST);
+    replica.reissue(restamping, 8);
     replica.reload();
 
     List<Cell> after = new ArrayList<>(store.cells(origin, 0, 99, 99, 100_000));
@@ -379,8 +376,7 @@ abstract class StoreContract {
     Replica replica = writeTwoParts();
     Origin old = replica.state().current();
     List<Entry> before = store.entries(old, 0, 999, 999, 1 << 20);
-    replica.reissue(
-        replica.restamping(Replicas.NOW, Replicas.NOW + 1_000_000), 2, Compatibility.NEWEST);
+    replica.reissue(replica.restamping(Replicas.NOW, Replicas.NOW + 1_000_000), 2);
     replica.reload();
 
     assertEquals(new Origin("a", 2), replica.state().current());
@@ -663,14 +659,14 @@ abstract class StoreContract {
   @Test
   void peersAreReadBackInTheOrderInWhichTheyWereLastWritten() {
     var peers = database.peers();
-    var p = new StoredPeer("p", StoredPeer.State.MEMBER, Optional.of("[::1]:5701"), 5);
-    var q = new StoredPeer("q", StoredPeer.State.REGISTERED, Optional.empty(), 0);
-    var a = new StoredPeer("a", StoredPeer.State.MEMBER, Optional.of("h:1"), 4);
+    var p = new StoredPeer("p", StoredPeer.State.MEMBER, Optional.of("[::1]:5701"));
+    var q = new StoredPeer("q", StoredPeer.State.REGISTERED, Optional.empty());
+    var a = new StoredPeer("a", StoredPeer.State.MEMBER, Optional.of("h:1"));
     peers.change(List.of(p, q, a), List.of("nobody"));
     assertEquals(List.of(p, q, a), peers.all());
     peers.put(p);
     assertEquals(List.of(q, a, p), database.peers().all());
-    var removed = new StoredPeer("q", StoredPeer.State.REMOVED, Optional.empty(), 0);
+    var removed = new StoredPeer("q", StoredPeer.State.REMOVED, Optional.empty());
     peers.change(List.of(removed), List.of("a"));
     assertEquals(List.of(p, removed), peers.all());
   }

@@ -18,7 +18,6 @@ import io.parley.node.state.Appended;
 import io.parley.node.writer.Operation;
 import io.parley.node.writer.Write;
 import io.parley.node.writer.Writes;
-import io.parley.replica.Compatibility;
 import io.parley.replica.CopyNote;
 import io.parley.replica.CounterCell;
 import io.parley.replica.Delta;
@@ -168,8 +167,7 @@ class SuffixRemovalTest {
   }
 
   private void reissue() {
-    node.replica.reissue(
-        node.replica.restamping(Replicas.NOW, Replicas.NOW + HOUR / 2), 2, Compatibility.NEWEST);
+    node.replica.reissue(node.replica.restamping(Replicas.NOW, Replicas.NOW + HOUR / 2), 2);
     node.replica.reload();
   }
 

@@ -7,11 +7,7 @@ package io.parley.replica;
 public record PlainCell(Stamp stamp, String name, String text) implements NamedCell {
   public static final CellKind<PlainCell> KIND =
       new CellKind<>(
-          1000,
-          0,
-          PlainCell.class,
-          false,
-          (stamp, in) -> new PlainCell(stamp, in.name(), in.name()));
+          1000, PlainCell.class, false, (stamp, in) -> new PlainCell(stamp, in.name(), in.name()));
 
   @Override
   public CellKind<PlainCell> kind() {

@@ -136,20 +136,6 @@ class WriteBatchTest {
   }
 
   @Test
-  void aKindThatANodeDoesNotKnowIsNotWrittenAndTheNodeIsNamed() {
-    WriteBatch batch =
-        a.begin(Replicas.NOW, since -> since > 4 ? Optional.of("old") : Optional.empty());
-    UnknownKindException e =
-        assertThrows(
-            UnknownKindException.class,
-            () -> batch.write(stamp -> new MaxCell(stamp, "high-water", 1)));
-    assertTrue(e.getMessage().contains("node old"), e.getMessage());
-    assertTrue(batch.isEmpty());
-    batch.increment("c", 1);
-    assertFalse(batch.isEmpty());
-  }
-
-  @Test
   void whatIsNoNameOrNoAmountIsRefusedAndNothingIsStaged() {
     WriteBatch batch = a.begin(Replicas.NOW);
     for (Executable wrong :
@@ -545,19 +531,6 @@ class WriteBatchTest {
     return IntStream.range(0, count)
         .mapToObj(i -> new Delta(new Origin("x", i), 0, 1, List.of(), null))
         .toList();
-  }
-
-  @Test
-  void besideAnOlderNodeAllOriginsMustFitOneMessage() throws RefusedException {
-    WriteBatch batch = b.begin(Replicas.NOW, version -> Optional.of("older"));
-    batch.apply(newOrigins(Limits.MAX_MESSAGE_ORIGINS - 1), Set.of(), origin -> Long.MAX_VALUE);
-    RefusedException refused =
-        assertThrows(
-            RefusedException.class,
-            () ->
-                batch.apply(
-                    newOrigins(Limits.MAX_MESSAGE_ORIGINS), Set.of(), origin -> Long.MAX_VALUE));
-    assertEquals(Refusal.TOO_MANY_ORIGINS, refused.reason());
   }
 
   @Test

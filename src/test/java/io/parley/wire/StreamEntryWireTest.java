@@ -1,13 +1,11 @@
 package io.parley.wire;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.gossip.Message;
-import io.parley.gossip.ProtocolVersions;
 import io.parley.gossip.PushMessage;
 import io.parley.merkle.Hash;
 import io.parley.replica.Cell;
@@ -66,19 +64,5 @@ class StreamEntryWireTest {
                 stream, "a", new byte[0], new EntryAttributes("k", Identity.of("i"), null)),
             2000,
             VersionVector.EMPTY));
-  }
-
-  @Test
-  void aNodePinnedToAnOlderProtocolRefusesTheNewFields() {
-    WireCodec pinned = new WireCodec(Limits.MIN_MESSAGE_BYTES, ProtocolVersions.upTo(9));
-    for (NewEntry entry :
-        List.of(
-            new NewEntry("orders", "a/b", new byte[0], EntryAttributes.NONE),
-            new NewEntry("default", "a/b", new byte[0], EntryAttributes.NONE.withWriter("ada")))) {
-      byte[] bytes = codec.encode(push(entry, 1, VersionVector.EMPTY), 9);
-      String message =
-          assertThrows(MalformedMessageException.class, () -> pinned.decode(bytes)).getMessage();
-      assertTrue(message.contains("version 10"), message);
-    }
   }
 }

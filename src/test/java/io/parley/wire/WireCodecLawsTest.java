@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.CodedOutputStream;
 import io.parley.gossip.Message;
-import io.parley.gossip.ProtocolVersions;
+import io.parley.gossip.Protocol;
 import io.parley.hazelcast.Damage;
 import io.parley.replica.Limits;
 import io.parley.wire.MalformedMessageException.Reason;
@@ -76,7 +76,7 @@ class WireCodecLawsTest {
   @Property(tries = 1_000)
   void anyOtherVersionIsRefusedWhateverFollows(@ForAll long version, @ForAll long seed)
       throws IOException {
-    if (ProtocolVersions.ALL.include(version)) {
+    if (version == Protocol.VERSION) {
       return;
     }
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();

@@ -23,7 +23,7 @@ import io.parley.gossip.BucketRequest;
 import io.parley.gossip.DigestMessage;
 import io.parley.gossip.Message;
 import io.parley.gossip.PageMessage;
-import io.parley.gossip.ProtocolVersions;
+import io.parley.gossip.Protocol;
 import io.parley.gossip.PushMessage;
 import io.parley.merkle.Hash;
 import io.parley.replica.AbortCell;
@@ -38,7 +38,6 @@ import io.parley.replica.EntryHeader;
 import io.parley.replica.HeaderCell;
 import io.parley.replica.Limits;
 import io.parley.replica.LogHead;
-import io.parley.replica.MaxCell;
 import io.parley.replica.RegisterCell;
 import io.parley.replica.RemovalCell;
 import io.parley.replica.Stamp;
@@ -342,29 +341,6 @@ class WireCodecTest {
 
   // ---- versions ----
 
-  @Test
-  void whoIsPinnedToAVersionReadsNoLaterOne() {
-    WireCodec pinned = new WireCodec(Limits.MIN_MESSAGE_BYTES, ProtocolVersions.upTo(4));
-    byte[] bytes = codec.encode(new PushMessage(SENDER, delta(), VersionVector.empty()));
-
-    assertRefused(Reason.WRONG_VERSION, () -> pinned.decode(bytes));
-  }
-
-  @Test
-  void whoIsPinnedToAVersionKnowsNoLaterKindOfCell() throws Exception {
-    WireCodec pinned = new WireCodec(Limits.MIN_MESSAGE_BYTES, ProtocolVersions.upTo(4));
-    MaxCell maximum = new MaxCell(new Stamp(SENDER, 1, 0), "high", 7);
-    PushMessage push =
-        new PushMessage(
-            SENDER,
-            new io.parley.replica.Delta(SENDER, 0, 1, List.of(maximum), null),
-            VersionVector.empty());
-    byte[] bytes = codec.encode(push, 4);
-
-    assertEquals(push, codec.decode(bytes).gossip());
-    assertRefused(Reason.INVALID, () -> pinned.decode(bytes));
-  }
-
   private static io.parley.replica.Delta delta() {
     return new io.parley.replica.Delta(SENDER, MANY, MANY + 1, cells(SENDER, 1), null);
   }
@@ -422,8 +398,7 @@ class WireCodecTest {
   void oneOriginTooManyIsRefused() {
     DigestBody.Builder digest = DigestBody.newBuilder();
     PushBody.Builder push = PushBody.newBuilder().setDelta(Delta.getDefaultInstance());
-    Envelope valid =
-        Encoding.envelope(greatest().findFirst().orElseThrow(), ProtocolVersions.ALL.highest());
+    Envelope valid = Encoding.envelope(greatest().findFirst().orElseThrow());
     digest.addAllOrigins(valid.getDigest().getOriginsList());
     digest.addOrigins(valid.getDigest().getOrigins(0).toBuilder().setOrigin(WIRE_SENDER));
     digest
@@ -602,7 +577,7 @@ class WireCodecTest {
   }
 
   private static Envelope.Builder envelope() {
-    return Envelope.newBuilder().setVersion(ProtocolVersions.ALL.highest()).setSender(WIRE_SENDER);
+    return Envelope.newBuilder().setVersion(Protocol.VERSION).setSender(WIRE_SENDER);
   }
 
   private interface Decode {

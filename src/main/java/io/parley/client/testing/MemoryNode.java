@@ -241,26 +241,6 @@ final class MemoryNode implements NodeStatus {
   }
 
   @Override
-  public boolean acceptsStreams() {
-    return true;
-  }
-
-  @Override
-  public boolean acceptsGroups() {
-    return true;
-  }
-
-  @Override
-  public boolean acceptsArchive() {
-    return true;
-  }
-
-  @Override
-  public boolean acceptsRetention() {
-    return true;
-  }
-
-  @Override
   public long time() {
     return network.time();
   }

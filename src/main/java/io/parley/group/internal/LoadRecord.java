@@ -38,8 +38,7 @@ import org.jspecify.annotations.NullMarked;
  * parked entry off the list. The write that does so therefore also stores a <b>mark</b>, a cell
  * which says for the rest of the epoch that the partition was overtaken.
  *
- * <p>The record and the marks are {@link PartitionCell}s of other names, so that older nodes
- * replicate them.
+ * <p>The record and the marks are {@link PartitionCell}s of other names.
  */
 @NullMarked
 public final class LoadRecord {

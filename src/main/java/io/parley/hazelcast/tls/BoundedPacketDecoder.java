@@ -103,7 +103,7 @@ final class BoundedPacketDecoder extends PacketDecoder {
    */
   private void stamp(byte[] packet, int end) {
     if (channel.attributeMap().get(TlsSession.class) instanceof TlsSession session) {
-      session.receivedKey().postmark().stamp(packet, end);
+      session.inbound().postmark().stamp(packet, end);
     }
   }
 

@@ -8,10 +8,7 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
-import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -23,14 +20,13 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import javax.crypto.Mac;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 
 /**
  * Tracks one member's connections. It limits the number and age of unauthenticated connections. For
- * each authenticated ("proved") connection it knows the node and the message keys, and it closes
- * the connection when the node's certificate is no longer trusted. Thread-safe.
+ * each authenticated ("proved") connection it knows the node, and it closes the connection when the
+ * node's certificate is no longer trusted. Thread-safe.
  */
 public final class Connections implements AutoCloseable, TlsSession.Observer {
   private static final Logger LOG = System.getLogger(Connections.class.getName());
@@ -56,14 +52,6 @@ public final class Connections implements AutoCloseable, TlsSession.Observer {
   };
 
   /**
-   * The most keys of one node that a message is sealed or verified with; see {@link #few}. A node
-   * normally has one connection, or two while one closes. The oldest is always included, because if
-   * two nodes share an id, it belongs to the first. The limit keeps further connections from making
-   * messages longer or slower to verify.
-   */
-  private static final int KEYS = 3;
-
-  /**
    * The connection limit per node, with room for closing connections. Beyond it, the second oldest
    * is closed. The oldest may belong to a node whose id another uses by mistake.
    */
@@ -71,7 +59,6 @@ public final class Connections implements AutoCloseable, TlsSession.Observer {
 
   private final MemberIdentity identity;
   private final Duration handshake;
-  private final SecureRandom random = new SecureRandom();
   private final ConnectionLog log = new ConnectionLog();
   private final ScheduledThreadPoolExecutor thread;
 
@@ -84,13 +71,9 @@ public final class Connections implements AutoCloseable, TlsSession.Observer {
   /** The proved sessions of each node, the oldest first. */
   private final Map<String, Set<TlsSession>> proved = new HashMap<>();
 
-  /**
-   * Derived from {@link #proved}, like the next field. Both are replaced whole, so reads need no
-   * lock.
-   */
-  private volatile Map<String, List<Mac>> keysTo = Map.of();
+  /** Derived from {@link #proved}. It is replaced whole, so reads need no lock. */
+  private volatile Map<String, List<Inbound>> inbound = Map.of();
 
-  private volatile Map<String, List<ReceivedKey>> keysFrom = Map.of();
   private long refused;
   private long changes;
 
@@ -140,9 +123,8 @@ public final class Connections implements AutoCloseable, TlsSession.Observer {
     parameters.setCipherSuites(CIPHERS);
     parameters.setNeedClientAuth(true);
     engine.setSSLParameters(parameters);
-    byte[] key = new byte[TlsSession.KEY_BYTES];
-    random.nextBytes(key);
-    TlsSession session = new TlsSession(channel, engine, key, thread, this);
+
+    TlsSession session = new TlsSession(channel, engine, thread, this);
     TlsSession oldest = null;
     synchronized (this) {
       // Only incoming connections count. At the limit an old one is closed, because refusing the
@@ -188,7 +170,7 @@ public final class Connections implements AutoCloseable, TlsSession.Observer {
         // It is closed on another thread, because an observer must not block.
         after(Duration.ZERO, () -> refuse(second, why));
       }
-      setKeys(node);
+      publish(node);
     }
     // The secret may have changed since this handshake began.
     after(Duration.ZERO, () -> requireTrust(session));
@@ -210,7 +192,7 @@ public final class Connections implements AutoCloseable, TlsSession.Observer {
     }
     String node = session.node();
     if (node != null && proved.containsKey(node) && proved.get(node).remove(session)) {
-      setKeys(node);
+      publish(node);
     }
   }
 
@@ -265,50 +247,21 @@ public final class Connections implements AutoCloseable, TlsSession.Observer {
     return refused;
   }
 
-  /**
-   * HMAC-SHA256 with the keys that this node sent to another on connecting. Covers the oldest and
-   * the newest connections, {@link #KEYS} at most.
-   */
-  public List<Mac> keysTo(String node) {
-    return keysTo.getOrDefault(node, List.of());
+  /** All connections of the other node, because it may send by any of them. */
+  public List<Inbound> from(String node) {
+    return inbound.getOrDefault(node, List.of());
   }
 
-  /** The keys that the other node sent, on all its connections: it may send by any of them. */
-  public List<ReceivedKey> keysFrom(String node) {
-    return keysFrom.getOrDefault(node, List.of());
-  }
-
-  private void setKeys(String node) {
+  private void publish(String node) {
     Set<TlsSession> now = proved.getOrDefault(node, Set.of());
+    Map<String, List<Inbound>> changed = new HashMap<>(inbound);
     if (now.isEmpty()) {
       proved.remove(node);
-    }
-    keysTo = with(keysTo, node, few(now).stream().map(TlsSession::sentKey).toList());
-    keysFrom = with(keysFrom, node, now.stream().map(TlsSession::receivedKey).toList());
-  }
-
-  private static <K> Map<String, List<K>> with(
-      Map<String, List<K>> keys, String node, List<K> ofNode) {
-    Map<String, List<K>> changed = new HashMap<>(keys);
-    if (ofNode.isEmpty()) {
       changed.remove(node);
     } else {
-      changed.put(node, ofNode);
+      changed.put(node, now.stream().map(TlsSession::inbound).toList());
     }
-    return changed;
-  }
-
-  /** The first one and the last ones, {@link #KEYS} at most. */
-  public static <T> List<T> few(Collection<T> all) {
-    List<T> few = new ArrayList<>();
-    int i = 0;
-    for (T one : all) {
-      if (i == 0 || i > all.size() - KEYS) {
-        few.add(one);
-      }
-      i++;
-    }
-    return few;
+    inbound = changed;
   }
 
   /** Runs a short task after a while, unless this is closed before. */

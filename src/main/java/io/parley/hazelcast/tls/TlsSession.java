@@ -6,15 +6,12 @@ import io.parley.identity.MemberIdentity;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.security.GeneralSecurityException;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
@@ -24,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The TLS session of one connection between members. After the handshake, each side first sends a
- * random key, with which its messages are authenticated. The session counts as <b>proved</b> once
- * the other side's certificate and key have both arrived.
+ * greeting, which shows that it has accepted the other. The session counts as <b>proved</b> once
+ * the other side's certificate and greeting have both arrived.
  *
  * <p>One Hazelcast thread decrypts and another encrypts. A third thread runs the handshake's
  * expensive tasks.
@@ -36,12 +33,12 @@ final class TlsSession {
 
   private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
-  /** The size of the random key that each side sends first and authenticates its messages with. */
-  static final int KEY_BYTES = 32;
+  /** The greeting's size. Its content means nothing. */
+  private static final int GREETING_BYTES = 32;
 
   /** Told what becomes of a session; must not block. */
   interface Observer {
-    /** The other side has proved which node it is, and has sent its key. */
+    /** The other side has proved which node it is, and has sent its greeting. */
     void proved(TlsSession session);
   }
 
@@ -50,11 +47,11 @@ final class TlsSession {
   private final Executor taskExecutor;
   private final Observer observer;
 
-  /** This side's key. Its remaining bytes have yet to be sent. */
-  private final ByteBuffer sentKey;
+  /** This side's greeting. Its remaining bytes have yet to be sent. */
+  private final ByteBuffer sentGreeting = ByteBuffer.allocate(GREETING_BYTES);
 
-  /** Collects the other side's key, which is complete once no room remains. */
-  private final ByteBuffer receivedKey = ByteBuffer.allocate(KEY_BYTES);
+  /** Collects the other side's greeting, which is complete once no room remains. */
+  private final ByteBuffer receivedGreeting = ByteBuffer.allocate(GREETING_BYTES);
 
   /** Decrypted bytes that have not been passed on yet. It is kept ready for reading. */
   private ByteBuffer plain;
@@ -65,21 +62,20 @@ final class TlsSession {
   /** Whether the executor has been asked to run the handshake's tasks, and has not finished. */
   private boolean runningTasks;
 
-  /** Whether the TLS handshake has finished. The keys are exchanged only after that. */
+  /** Whether the TLS handshake has finished. The greetings are exchanged only after that. */
   private boolean established;
 
   private List<X509Certificate> chain = List.of();
-  private @Nullable ReceivedKey completeKey;
+  private final Inbound inbound = new Inbound();
   private volatile @Nullable String node;
 
-  TlsSession(
-      Channel channel, SSLEngine engine, byte[] key, Executor taskExecutor, Observer observer)
+  TlsSession(Channel channel, SSLEngine engine, Executor taskExecutor, Observer observer)
       throws SSLException {
     this.channel = channel;
     this.engine = engine;
     this.taskExecutor = taskExecutor;
     this.observer = observer;
-    sentKey = ByteBuffer.wrap(key.clone());
+
     plain = ByteBuffer.allocate(engine.getSession().getApplicationBufferSize());
     plain.flip();
     engine.beginHandshake();
@@ -99,29 +95,8 @@ final class TlsSession {
     return node;
   }
 
-  /** HMAC-SHA256 with the key that this side sent. */
-  Mac sentKey() {
-    return mac(sentKey.array());
-  }
-
-  /** The key that the other side sent; always the same instance. */
-  synchronized ReceivedKey receivedKey() {
-    ReceivedKey key = completeKey;
-    if (key == null) {
-      key = new ReceivedKey(mac(receivedKey.array()));
-      completeKey = key;
-    }
-    return key;
-  }
-
-  private static Mac mac(byte[] key) {
-    try {
-      Mac mac = Mac.getInstance("HmacSHA256");
-      mac.init(new SecretKeySpec(key, "HmacSHA256"));
-      return mac;
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("This JVM has no HMAC-SHA256", e);
-    }
+  Inbound inbound() {
+    return inbound;
   }
 
   /** The other side's certificate chain. */
@@ -139,10 +114,10 @@ final class TlsSession {
    */
   synchronized HandlerStatus read(ByteBuffer src, ByteBuffer dst) throws IOException {
     while (true) {
-      // The first decrypted bytes are the other side's key, which Hazelcast must not see.
-      if (plain.hasRemaining() && receivedKey.hasRemaining()) {
-        move(plain, receivedKey);
-        if (!receivedKey.hasRemaining()) {
+      // The first decrypted bytes are the other side's greeting, which Hazelcast must not see.
+      if (plain.hasRemaining() && receivedGreeting.hasRemaining()) {
+        move(plain, receivedGreeting);
+        if (!receivedGreeting.hasRemaining()) {
           observer.proved(this);
         }
       }
@@ -234,12 +209,15 @@ final class TlsSession {
     }
   }
 
-  /** Chooses what to encrypt: nothing during the handshake, then this side's key, then the data. */
+  /**
+   * Chooses what to encrypt: nothing during the handshake, then this side's greeting, then the
+   * data.
+   */
   private ByteBuffer toSend(ByteBuffer src) {
     if (!established) {
       return NOTHING;
     }
-    return sentKey.hasRemaining() ? sentKey : src;
+    return sentGreeting.hasRemaining() ? sentGreeting : src;
   }
 
   /**

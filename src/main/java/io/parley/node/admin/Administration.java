@@ -146,7 +146,7 @@ public final class Administration {
     long ahead = here.lacks(peer.known());
     boolean duplicate = transport.statistics().duplicateNodeIds().contains(peer.node());
     List<Fork> forks = gossip.forks().getOrDefault(peer.node(), List.of());
-    return new PeerView(peer, behind, ahead, gossip.version(peer.node()), duplicate, forks);
+    return new PeerView(peer, behind, ahead, duplicate, forks);
   }
 
   /** A registered peer, and what its return after a removal may undo. */

@@ -22,7 +22,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The replicated users, cached because every request needs one. Thread-safe. */
 public final class ClusterUsers implements Users {
@@ -65,15 +64,7 @@ public final class ClusterUsers implements Users {
   }
 
   void put(User user) {
-    // An older node ignores a role that it does not know, and must still let a corrector write.
-    List<String> roles =
-        user.roles().stream()
-            .flatMap(
-                role -> role == Role.CORRECTOR ? Stream.of(role, Role.WRITER) : Stream.of(role))
-            .map(Role::label)
-            .distinct()
-            .sorted()
-            .toList();
+    List<String> roles = user.roles().stream().map(Role::label).sorted().toList();
     writer.write(
         user.name(),
         stamp ->
@@ -147,7 +138,7 @@ public final class ClusterUsers implements Users {
             .map(Role::of)
             .flatMap(Optional::stream)
             .collect(Collectors.toCollection(HashSet::new));
-    // Undo what put has added for older nodes.
+    // A stored corrector may also have the role of a writer, which its own includes.
     if (roles.contains(Role.CORRECTOR)) {
       roles.remove(Role.WRITER);
     }

@@ -56,7 +56,6 @@ public final class PeerRegistry {
       case REGISTERED -> gossip.register(peer.node());
       case REMOVED -> gossip.remove(peer.node());
     }
-    gossip.spoke(peer.node(), peer.protocol());
   }
 
   /**
@@ -73,6 +72,12 @@ public final class PeerRegistry {
           node,
           address);
     }
+  }
+
+  /** Handles a node with another protocol joining the transport. It is expected and stored. */
+  public void incompatible(Gossip gossip, String node, String address, int protocol) {
+    gossip.peerIncompatible(node, address, protocol);
+    store(gossip);
   }
 
   /** Handles a node leaving the transport. */
@@ -101,9 +106,7 @@ public final class PeerRegistry {
       PLACES.require(PLACES.max(), 1);
     }
     StoredPeer before = stored.get(node);
-    put(
-        new StoredPeer(
-            node, StoredPeer.State.REGISTERED, Optional.empty(), gossip.highestVersion(node)));
+    put(new StoredPeer(node, StoredPeer.State.REGISTERED, Optional.empty()));
     gossip.register(node);
     store(gossip);
     if (before == null || hasPlace(before)) {
@@ -121,7 +124,7 @@ public final class PeerRegistry {
   /** Stores the removal, then applies it; see {@link Gossip#remove}. */
   void remove(Gossip gossip, String node) {
     gossip.checkPeer(node);
-    put(new StoredPeer(node, StoredPeer.State.REMOVED, Optional.empty(), 0));
+    put(new StoredPeer(node, StoredPeer.State.REMOVED, Optional.empty()));
     gossip.remove(node);
     store(gossip);
   }
@@ -146,15 +149,8 @@ public final class PeerRegistry {
     places.forEach(
         (node, peer) -> {
           StoredPeer before = stored.get(node);
-          int protocol = gossip.highestVersion(node);
-          if (!peer.expected()) {
-            return;
-          }
-          if (before == null || !hasPlace(before)) {
-            Optional<String> address = Optional.of(peer.address());
-            written.add(new StoredPeer(node, StoredPeer.State.MEMBER, address, protocol));
-          } else if (before.protocol() != protocol) {
-            written.add(new StoredPeer(node, before.state(), before.address(), protocol));
+          if (peer.expected() && (before == null || !hasPlace(before))) {
+            written.add(new StoredPeer(node, StoredPeer.State.MEMBER, Optional.of(peer.address())));
           }
         });
     Set<String> forgotten =

@@ -2,6 +2,7 @@ package io.parley.node.admin;
 
 import io.parley.gossip.Fork;
 import io.parley.gossip.Peer;
+import io.parley.gossip.Protocol;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -11,16 +12,18 @@ import java.util.OptionalInt;
  *
  * @param behind versions that this node has and the peer is not known to have
  * @param ahead versions that the peer has and this node lacks
- * @param protocol the protocol version in use; empty if the peer is not a member or shares no
- *     version
  * @param duplicate whether several members use its id
  * @param forks origins whose history differs between the peer and this node
  */
-public record PeerView(
-    Peer peer, long behind, long ahead, OptionalInt protocol, boolean duplicate, List<Fork> forks) {
+public record PeerView(Peer peer, long behind, long ahead, boolean duplicate, List<Fork> forks) {
   /** Copies the list. */
   public PeerView {
     forks = List.copyOf(forks);
+  }
+
+  /** The protocol version in use; empty if the peer is not a member. */
+  public OptionalInt protocol() {
+    return peer.member() ? OptionalInt.of(Protocol.VERSION) : OptionalInt.empty();
   }
 
   /** Whether the peer has reported its versions recently. If not, it may have anything. */

@@ -1,6 +1,5 @@
 package io.parley.node.config;
 
-import io.parley.gossip.ProtocolVersions;
 import io.parley.replica.Limits;
 import java.time.Duration;
 import java.util.List;
@@ -54,18 +53,6 @@ public final class ProtocolSettings {
               + " peer that is far behind receives its data in pages of 512 KiB, or of a single"
               + " value if that value is larger.");
 
-  /** The highest version of the protocol. */
-  public static final Setting<Integer> MAX_PROTOCOL =
-      Setting.number(
-          "parley.gossip.max-protocol",
-          ProtocolVersions.ALL.highest(),
-          ProtocolVersions.ALL.lowest(),
-          ProtocolVersions.ALL.highest(),
-          "",
-          "The highest protocol version that this node uses. Two nodes use the highest"
-              + " version that both support. Set it only to keep a downgrade possible, to the"
-              + " protocol version of the older release.");
-
   /** Clock tolerance. */
   public static final Setting<Duration> MAX_AHEAD =
       Setting.duration(
@@ -78,7 +65,7 @@ public final class ProtocolSettings {
               + " it is off by more than half of this time, and by more than two seconds.");
 
   static final List<Setting<?>> ALL =
-      List.of(INTERVAL, FANOUT, STALE_ROUNDS, MAX_MESSAGE, MAX_PROTOCOL, MAX_AHEAD);
+      List.of(INTERVAL, FANOUT, STALE_ROUNDS, MAX_MESSAGE, MAX_AHEAD);
 
   private ProtocolSettings() {}
 }

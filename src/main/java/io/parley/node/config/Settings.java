@@ -2,7 +2,6 @@ package io.parley.node.config;
 
 import io.parley.concurrent.QueueBounds;
 import io.parley.gossip.GossipSettings;
-import io.parley.gossip.ProtocolVersions;
 import io.parley.hazelcast.HazelcastSettings;
 import java.net.InetAddress;
 import java.net.URI;
@@ -211,7 +210,6 @@ public final class Settings {
         get(MemberSettings.ADVERTISED),
         get(MemberSettings.MEMBERS),
         get(ProtocolSettings.MAX_MESSAGE),
-        ProtocolVersions.upTo(get(ProtocolSettings.MAX_PROTOCOL)),
         queue,
         queue,
         get(AccessSettings.ADVERTISED).map(URI::toString).orElse(""));

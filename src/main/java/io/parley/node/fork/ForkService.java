@@ -12,7 +12,6 @@ import io.parley.node.error.ReplicationException;
 import io.parley.node.error.UnknownNameException;
 import io.parley.node.writer.Writer;
 import io.parley.replica.ForkComparison;
-import io.parley.replica.UnknownKindException;
 import io.parley.text.internal.Warning;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -298,7 +297,7 @@ public final class ForkService {
         case UNAVAILABLE -> new ReplicationException(message);
       };
     }
-    return failure instanceof UnknownKindException || failure instanceof ArithmeticException
+    return failure instanceof ArithmeticException
         ? new MergeConflictException("fork: a write cannot be copied: " + message)
         : failure;
   }

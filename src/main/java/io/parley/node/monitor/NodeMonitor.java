@@ -199,7 +199,7 @@ public final class NodeMonitor {
   public List<Warning> warnings() {
     List<Warning> warnings = ReadinessProblems.warnings(writer.status(), transport);
     warnings.addAll(RemovedMembers.warnings(writer.status().peers()));
-    warnings.addAll(OlderPeers.warnings(writer.status().peers(), writer.status().protocol()));
+
     CatchUp.State now = catchingUp();
     now.waiting()
         .filter(text -> !awaitsCatchUp)

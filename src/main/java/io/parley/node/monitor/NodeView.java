@@ -11,7 +11,7 @@ import java.util.OptionalLong;
  *
  * @param self whether it is this one
  * @param heard when something was last heard from it, microseconds since the epoch; empty: never
- * @param report its latest report; empty if none has arrived or the node runs an earlier release
+ * @param report its latest report; empty if none has arrived
  * @param known its last reported version vector, plus its own later writes
  * @param lag what it lacked when it last reported its versions; {@link Lag#NONE} if it is not live
  */

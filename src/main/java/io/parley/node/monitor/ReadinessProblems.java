@@ -5,14 +5,12 @@ import io.parley.gossip.Fork;
 import io.parley.gossip.GossipStatus;
 import io.parley.gossip.NodeReport;
 import io.parley.gossip.Peer;
-import io.parley.gossip.ProtocolVersions;
 import io.parley.hazelcast.HazelcastTransport;
 import io.parley.node.writer.GroupCommit;
 import io.parley.node.writer.NodeClock;
 import io.parley.node.writer.Writer;
 import io.parley.persistence.admin.StoredSettings;
 import io.parley.replica.StoreException;
-import io.parley.replica.internal.MovedRange;
 import io.parley.text.internal.Warning;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -20,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.function.Function;
 
 /** What keeps a node from being ready, in sentences for an administrator. */
 public final class ReadinessProblems {
@@ -40,11 +37,7 @@ public final class ReadinessProblems {
     } else if (transport.secondOfItsId()) {
       problems.add(GroupCommit.duplicateId(writer.state().current().node()));
     } else if (!status.writable()) {
-      problems.add(
-          GroupCommit.notJoined(status.incompatible())
-              + (status.incompatible().isEmpty()
-                  ? ""
-                  : ". Upgrade the older nodes, and compare parley.gossip.max-protocol at all nodes"));
+      problems.add(GroupCommit.NOT_JOINED);
     }
     if (status.hasNoRoomFor(writer.state().current())) {
       problems.add(GroupCommit.NO_ROOM);
@@ -105,7 +98,7 @@ public final class ReadinessProblems {
     status
         .incompatible()
         .forEach(one -> warnings.add(new Warning("protocol-incompatible", "protocol: " + one)));
-    warnings.addAll(withoutMarks(status.peers(), transport::versions));
+
     // A fork makes this node unready only if its peers outvote it; see Gossip.contradicted.
     // Every other fork is a warning. For example, two nodes that disagree have one vote
     // each, and both stay ready.
@@ -117,26 +110,6 @@ public final class ReadinessProblems {
                     .filter(fork -> !status.contradicted().contains(fork.origin()))
                     .forEach(fork -> warnings.add(new Warning("fork", text(peer, fork)))));
     return warnings;
-  }
-
-  /**
-   * Warns of connected peers that are too old for the marks of starts. No node writes marks then,
-   * and without them one side of a fork can pass for the beginning of the other.
-   */
-  static List<Warning> withoutMarks(List<Peer> peers, Function<String, ProtocolVersions> versions) {
-    List<String> older =
-        peers.stream()
-            .filter(peer -> peer.member() && peer.state() != Peer.State.REMOVED)
-            .map(Peer::node)
-            .filter(node -> versions.apply(node).highest() < MovedRange.SINCE)
-            .toList();
-    return older.isEmpty()
-        ? List.of()
-        : List.of(
-            new Warning(
-                "forks-undetected",
-                "protocol: a fork can go unnoticed, because the version is below %d at %s. Upgrade there, or raise parley.gossip.max-protocol. Until then, start a restored node only while its peers run"
-                    .formatted(MovedRange.SINCE, String.join(", ", older))));
   }
 
   /** A pause outlasts a restart, so it is easy to forget. */

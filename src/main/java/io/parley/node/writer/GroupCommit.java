@@ -4,7 +4,6 @@ import io.parley.gossip.ClockReading;
 import io.parley.gossip.Committer;
 import io.parley.gossip.Gossip;
 import io.parley.gossip.GossipStatus;
-import io.parley.gossip.Incompatible;
 import io.parley.gossip.Message;
 import io.parley.node.error.LimitReachedException;
 import io.parley.node.error.ReplicationException;
@@ -24,7 +23,6 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +38,10 @@ public final class GroupCommit {
    */
   public static final String NO_ROOM =
       "origins: this node's peers have reached their limit of origins, and would not accept its writes; write to a node with an older database";
+
+  /** Why a node that has not joined takes no writes. */
+  public static final String NOT_JOINED =
+      "node: still joining, it takes no writes yet; try again in a moment";
 
   /**
    * Dequeued writes deferred to the next turn, because the last turn reached its limit on replaced
@@ -234,10 +236,7 @@ public final class GroupCommit {
     Optional<String> unable =
         gossip.writable()
             ? NodeClock.fault(batch.now())
-            : Optional.of(
-                gossip.duplicate()
-                    ? duplicateId(batch.current().node())
-                    : notJoined(gossip.incompatible()));
+            : Optional.of(gossip.duplicate() ? duplicateId(batch.current().node()) : NOT_JOINED);
     // A local operation only stores records that stay on this node. It needs no version or
     // timestamp, so it may run although the node takes no replicated writes.
     boolean replicated = !write.operation().isLocal();
@@ -272,13 +271,5 @@ public final class GroupCommit {
     return "parley.node-id: another member has the id "
         + node
         + " and was there before this node; restart this one with another id, which keeps its data";
-  }
-
-  /** Why a node that has not joined takes no writes. */
-  public static String notJoined(List<Incompatible> incompatible) {
-    return incompatible.isEmpty()
-        ? "node: still joining, it takes no writes yet; try again in a moment"
-        : "node: takes no writes, because its peers use incompatible protocols: "
-            + incompatible.stream().map(Incompatible::toString).collect(Collectors.joining("; "));
   }
 }

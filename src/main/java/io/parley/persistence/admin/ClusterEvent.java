@@ -39,7 +39,7 @@ public record ClusterEvent(long id, long micros, Kind kind, String node, String 
     CLOCK_WRONG(Severity.WARNING),
     CLOCK_RIGHT(Severity.INFO),
     FORK(Severity.ERROR),
-    /** The node shares no protocol version with this node. */
+    /** The node speaks another protocol. */
     INCOMPATIBLE(Severity.ERROR),
     INCARNATION(Severity.WARNING);
 

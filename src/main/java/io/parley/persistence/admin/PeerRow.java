@@ -21,16 +21,13 @@ class PeerRow {
   @Column(nullable = false)
   long changed;
 
-  @Column(nullable = false)
-  int protocol;
-
   protected PeerRow() {}
 
   PeerRow(StoredPeer peer, long changed) {
     node = peer.node();
     state = peer.state().name();
     address = peer.address().orElse(null);
-    protocol = peer.protocol();
+
     this.changed = changed;
   }
 }

@@ -8,9 +8,8 @@ import java.util.Optional;
  * A peer as it was last seen, registered or removed. Liveness is not stored.
  *
  * @param address where it was last seen; at most {@link #MAX_ADDRESS_CHARS} characters
- * @param protocol the highest version of the protocol that it has said it speaks; 0: none yet
  */
-public record StoredPeer(String node, State state, Optional<String> address, int protocol) {
+public record StoredPeer(String node, State state, Optional<String> address) {
 
   /** The state that an administrator or the membership gave the peer. */
   public enum State {

@@ -36,8 +36,7 @@ public final class StoredPeers {
                         new StoredPeer(
                             row.node,
                             StoredPeer.State.valueOf(row.state),
-                            Optional.ofNullable(row.address),
-                            row.protocol))
+                            Optional.ofNullable(row.address)))
                 .toList());
   }
 

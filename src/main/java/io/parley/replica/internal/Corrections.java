@@ -7,8 +7,6 @@ import org.jspecify.annotations.Nullable;
  * or replaces.
  */
 public final class Corrections {
-  /** The first protocol version whose nodes know them. */
-  public static final int SINCE = 17;
 
   /** No user may append an entry of this type. */
   public static final String MEDIA_TYPE = "application/vnd.parley.correction+json";

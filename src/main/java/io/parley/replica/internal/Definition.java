@@ -7,8 +7,6 @@ package io.parley.replica.internal;
  * @param time of its write, in microseconds since the epoch
  */
 public record Definition(String kind, String name, String json, long time) {
-  /** The first protocol version that knows definitions. */
-  public static final int SINCE = 16;
 
   /** The limit of {@link #json} in UTF-8. */
   public static final int MAX_BYTES = 32 * 1024;

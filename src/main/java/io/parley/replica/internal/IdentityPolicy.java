@@ -26,8 +26,6 @@ import java.util.function.BiPredicate;
  * the state that they read.
  */
 public final class IdentityPolicy {
-  /** The first protocol version with the records of identities. */
-  public static final int SINCE = 15;
 
   /** The key of a local record that exists while some cuts are not {@link #isSettled settled}. */
   public static final String UNSETTLED = "identities/unsettled";

@@ -10,11 +10,8 @@ import java.util.UUID;
  * @param <E> the type of an entry's summary
  */
 public interface IdentityRecords<E> {
-  /**
-   * Lists the identities of a block, if they are still needed. Returns whether the block may be
-   * cut: false while an older peer would not understand the list.
-   */
-  boolean remember(List<E> block, VersionVector stable, long now);
+  /** Lists the identities of a block, if they are still needed. */
+  void remember(List<E> block, VersionVector stable, long now);
 
   /** The names of the first {@code max} lists after this one that may be too old to be needed. */
   List<String> due(String after, long now, int max);

@@ -31,8 +31,6 @@ import io.parley.crdt.VersionVector;
  */
 public record MovedRange(
     Origin origin, long common, long after, long upTo, long since, boolean restamped) {
-  /** The first protocol version that knows these records, and {@link StartMark}s. */
-  public static final int SINCE = 15;
 
   /** Whether a cursor from before the move has passed entries that are not in their place now. */
   public boolean affects(VersionVector cursor) {

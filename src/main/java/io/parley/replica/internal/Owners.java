@@ -7,16 +7,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads and writes, within one batch, who has created each stream and consumer group. */
 public interface Owners {
-  /** The first protocol version that knows owners. */
-  int SINCE = 15;
 
   Optional<Owner> of(String subject);
 
   /** By subject. */
   Map<String, Owner> all();
-
-  /** Whether all nodes understand the records, so that {@link #put} works. */
-  boolean areUnderstood();
 
   /** Stages a record in place of the subject's present one. */
   void put(String subject, @Nullable Hash user, long generation);

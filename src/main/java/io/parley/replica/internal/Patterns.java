@@ -7,8 +7,6 @@ import java.util.Optional;
 
 /** Compares valid stream patterns. A stream's name is the pattern that matches only that stream. */
 public final class Patterns {
-  /** The first protocol version that knows policies by pattern. */
-  public static final int SINCE = 16;
 
   /**
    * The most specific first: at the first token where two differ, a name comes before {@code *},

@@ -9,8 +9,7 @@ package io.parley.replica.internal;
 public interface PolicyWrites<L> {
   /**
    * Gives a stream or a pattern limits of its own. A stream that is given no limits at all gets an
-   * <b>exemption</b>, which keeps it from inheriting a pattern's. While a peer is too old for
-   * patterns, the exemption is written only if a pattern is known to apply.
+   * <b>exemption</b>, which keeps it from inheriting a pattern's.
    *
    * @param exempt whether to store an exemption even if the stream gets limits. Its own limits take
    *     precedence, so the exemption takes effect only if they are lifted later

@@ -19,9 +19,6 @@ import org.jspecify.annotations.Nullable;
 public record Provenance(
     String site, Origin origin, long sequence, long timestamp, long time, long skew, byte[] proof) {
 
-  /** The first protocol version that knows such copies. */
-  public static final int SINCE = 16;
-
   /** What a site calls its headquarters. */
   public static final String HQ = "hq";
 
@@ -43,8 +40,6 @@ public record Provenance(
    *     first written before it
    */
   public record Scope(String site, boolean ofEntry, long time, long from, long to) {
-    /** The first protocol version that knows such erasures. */
-    public static final int SINCE = 17;
 
     /**
      * The time before which the covered copies have arrived for certain. For an entry, {@link #to}

@@ -15,8 +15,8 @@ public final class StatementStreams {
   public static final String NOTICES = "_thresholds.";
 
   /**
-   * Has the manifests of sites. No view can have its name, and earlier releases already keep users,
-   * views and links away from it.
+   * Has the manifests of sites. No view can have its name, and its prefix keeps users, views and
+   * links away from it.
    */
   public static final String MANIFESTS = PREFIX + "_manifests";
 

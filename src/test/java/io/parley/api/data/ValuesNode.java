@@ -93,7 +93,7 @@ final class ValuesNode implements Writes, AutoCloseable {
   @Override
   public GossipStatus status() {
     // The services ask only for the peers, and this node has none.
-    return new GossipStatus(true, null, List.of(), List.of(), Map.of(), Set.of(), null, 0);
+    return new GossipStatus(true, null, List.of(), List.of(), Map.of(), Set.of(), null);
   }
 
   @Override

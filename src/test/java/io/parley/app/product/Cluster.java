@@ -5,7 +5,6 @@ import io.parley.archive.MemoryObjects;
 import io.parley.archive.ObjectStore;
 import io.parley.export.MemoryBackup;
 import io.parley.gossip.Message;
-import io.parley.gossip.ProtocolVersions;
 import io.parley.replica.Changes;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -85,9 +84,8 @@ final class Cluster {
     for (Server other : nodes.values()) {
       if (!other.id.equals(id)) {
         other.gossip.peerDown(id);
-        // A server stores its peers with their versions.
+        // A server stores its peers.
         started.gossip.register(other.id);
-        started.gossip.spoke(other.id, ProtocolVersions.ALL.highest());
       }
     }
     isolate(isolated);

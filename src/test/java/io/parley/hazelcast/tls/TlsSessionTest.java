@@ -17,8 +17,7 @@ class TlsSessionTest {
   void aStrangerWhoSendsRecordsWithoutEndIsCutOff() throws Exception {
     SSLEngine engine = SSLContext.getDefault().createSSLEngine();
     engine.setUseClientMode(false);
-    TlsSession session =
-        new TlsSession(null, engine, new byte[TlsSession.KEY_BYTES], Runnable::run, s -> {});
+    TlsSession session = new TlsSession(null, engine, Runnable::run, s -> {});
     ByteBuffer plain = ByteBuffer.allocate(64 * 1024);
     int[] sent = {0};
     SSLException cutOff =

@@ -4,7 +4,6 @@ import static io.parley.it.support.Eventually.eventually;
 
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
-import io.parley.gossip.ProtocolVersions;
 import io.parley.hazelcast.HazelcastTransport;
 import io.parley.identity.MemberIdentity;
 import io.parley.identity.SecretFile;
@@ -26,25 +25,20 @@ public final class BareMember implements AutoCloseable {
 
   /** Joins the cluster. Returns when this member and every server know each other. */
   BareMember(Cluster cluster, String node) {
-    this(cluster, node, ProtocolVersions.ALL);
-  }
 
-  public BareMember(Cluster cluster, String node, ProtocolVersions versions) {
     this.cluster = cluster;
     this.node = node;
     this.port = Ports.reserved();
     List<String> members = cluster.servers().stream().map(Server::memberAddress).toList();
     transport =
-        new HazelcastTransport(
-            Forger.settings(node, port, members, versions), identity(node), executor);
+        new HazelcastTransport(Forger.settings(node, port, members), identity(node), executor);
     transport.start();
     transport.listen();
     for (Server server : cluster.servers()) {
       eventually(
           server + " and " + node + " know each other",
           () -> server.client().call("GET", "/peers/" + node, null, null).status(),
-          status ->
-              status == 200 && transport.versions(server.name()).equals(ProtocolVersions.ALL));
+          status -> status == 200 && transport.httpAddresses().containsKey(server.name()));
     }
   }
 

@@ -8,7 +8,6 @@ import io.parley.gossip.Fork;
 import io.parley.gossip.ForkMessage;
 import io.parley.gossip.Message;
 import io.parley.gossip.PageMessage;
-import io.parley.gossip.ProtocolVersions;
 import io.parley.hazelcast.HazelcastSettings;
 import io.parley.hazelcast.HazelcastTransport;
 import io.parley.merkle.Hash;
@@ -83,11 +82,10 @@ final class Forger {
   }
 
   /** The settings of a member on loopback that may flood. */
-  static HazelcastSettings settings(
-      String node, int port, List<String> members, ProtocolVersions versions) {
+  static HazelcastSettings settings(String node, int port, List<String> members) {
     // Holds several seconds of a flood, so that a pause of the sender does not lower its rate.
     QueueBounds bounds = new QueueBounds(100_000, 128 << 20);
     return new HazelcastSettings(
-        node, "parley", "127.0.0.1", port, "", members, 2 << 20, versions, bounds, bounds);
+        node, "parley", "127.0.0.1", port, "", members, 2 << 20, bounds, bounds);
   }
 }

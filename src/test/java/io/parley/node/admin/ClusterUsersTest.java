@@ -3,7 +3,6 @@ package io.parley.node.admin;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.parley.access.PasswordHash;
 import io.parley.access.Role;
@@ -12,14 +11,10 @@ import io.parley.replica.Changes;
 import io.parley.replica.Damage;
 import io.parley.replica.DamagedException;
 import io.parley.replica.NamedCell;
-import io.parley.replica.Replicas;
 import io.parley.replica.StoreException;
-import io.parley.replica.UnknownKindException;
 import io.parley.replica.UserCell;
-import io.parley.replica.WriteBatch;
 import java.security.SecureRandom;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
@@ -101,18 +96,6 @@ class ClusterUsersTest {
         replica.write(stamp -> new UserCell(stamp, "ann", HASH, List.of(), "readGroups=a")));
 
     assertEquals(List.of(), names());
-  }
-
-  @Test
-  void aRestrictedUserWaitsUntilEveryPeerKnowsRights() {
-    WriteBatch batch =
-        Replicas.open("n1")
-            .begin(1, version -> version > 9 ? Optional.of("old") : Optional.empty());
-
-    batch.write(stamp -> new UserCell(stamp, "ann", HASH, List.of()));
-    assertThrows(
-        UnknownKindException.class,
-        () -> batch.write(stamp -> new UserCell(stamp, "bob", HASH, List.of(), "readNames=a")));
   }
 
   @Test

@@ -9,7 +9,6 @@ import io.parley.gossip.Gossip;
 import io.parley.gossip.GossipSettings;
 import io.parley.gossip.Message;
 import io.parley.gossip.Peer;
-import io.parley.gossip.ProtocolVersions;
 import io.parley.gossip.PushMessage;
 import io.parley.gossip.Transport;
 import io.parley.it.Tier;
@@ -127,10 +126,11 @@ class PeerRegistryTest {
   }
 
   @Test
-  void whatAPeerSpeaksIsKnownAfterARestartToo() {
-    up("a", "h:1");
+  void aNodeWithAnotherProtocolIsStillExpectedAfterARestart() {
+    registry.incompatible(gossip, "a", "h:1", 19);
     start();
-    assertEquals(ProtocolVersions.ALL.highest(), gossip.highestVersion("a"));
+    assertEquals(
+        List.of("a"), gossip.peers().stream().filter(Peer::expected).map(Peer::node).toList());
   }
 
   @Test

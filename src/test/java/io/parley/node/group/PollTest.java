@@ -17,7 +17,6 @@ import io.parley.node.group.PollService.Item;
 import io.parley.node.group.PollService.Request;
 import io.parley.node.group.PollService.Result;
 import io.parley.node.state.FeedService;
-import io.parley.replica.Compatibility;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;
@@ -141,8 +140,7 @@ class PollTest {
   void theReplayOfARestampedEntryDeliversItsCopy() {
     Entry parked = park(node.append(0));
     acknowledge(stored(10));
-    node.replica.reissue(
-        node.replica.restamping(node.now, parked.timestamp() - 1), 99, Compatibility.NEWEST);
+    node.replica.reissue(node.replica.restamping(node.now, parked.timestamp() - 1), 99);
     node.replica.reload();
     requestReplay();
 

@@ -16,7 +16,6 @@ import io.parley.persistence.LocalTransactions;
 import io.parley.persistence.admin.ClusterEvent;
 import io.parley.persistence.admin.ClusterEvent.Kind;
 import io.parley.persistence.admin.StoredClusterEvents;
-import io.parley.replica.Limits;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,8 +61,7 @@ class ClusterWatchTest {
         List.of(),
         forks,
         Set.of(),
-        new ClockStatus(0, false, OptionalLong.empty()),
-        Limits.MAX_ORIGINS);
+        new ClockStatus(0, false, OptionalLong.empty()));
   }
 
   private static List<NodeView> n2(Presence presence) {

@@ -146,31 +146,6 @@ class PeerWatchTest {
     assertTrue(warnings.get(0).message().contains("n3 was removed"));
   }
 
-  @Test
-  void aPeerOfAReleaseThatRecordsNoChangesIsAWarning() {
-    List<Warning> warnings =
-        OlderPeers.warnings(List.of(running("n2", "1.1.0"), running("n3", "1.2.0")), 18);
-    assertEquals(List.of("conflicts-undetected"), warnings.stream().map(Warning::code).toList());
-    assertTrue(warnings.get(0).message().startsWith("peers: n2 may run"));
-    assertEquals(
-        List.of(), OlderPeers.warnings(List.of(running("n2", "1.10.0"), removed("n3", true)), 18));
-  }
-
-  @Test
-  void theProtocolDecidesForAPeerThatHasNotReportedItsRelease() {
-    Peer silent =
-        new Peer(
-            "n2", "", Peer.State.STALE, false, true, -1, 0, version(1), CLOCK, Optional.empty());
-    assertEquals(1, OlderPeers.warnings(List.of(silent), 18).size());
-    assertEquals(List.of(), OlderPeers.warnings(List.of(silent), 19));
-  }
-
-  private static Peer running(String node, String release) {
-    NodeReport report = new NodeReport(release, STARTED, "", 0, 0, Digest.EMPTY.stateDigest());
-    return new Peer(
-        node, "", Peer.State.LIVE, true, true, 1, 1, version(1), CLOCK, Optional.of(report));
-  }
-
   private static Peer removed(String node, boolean member) {
     return new Peer(
         node, "", Peer.State.REMOVED, member, false, -1, 0, version(1), CLOCK, Optional.empty());

@@ -12,8 +12,8 @@ import io.parley.gossip.Committer;
 import io.parley.gossip.DigestMessage;
 import io.parley.gossip.Gossip;
 import io.parley.gossip.GossipSettings;
+import io.parley.gossip.Incompatible;
 import io.parley.gossip.Message;
-import io.parley.gossip.ProtocolVersions;
 import io.parley.gossip.PushMessage;
 import io.parley.gossip.Transport;
 import io.parley.local.MemoryStore;
@@ -63,7 +63,6 @@ class WriterTest {
   private final List<Integer> observedAtPush = new ArrayList<>();
   private final AtomicLong wall = new AtomicLong(1_700_000_000_000_000L);
   private final AtomicLong elapsed = new AtomicLong();
-  private ProtocolVersions others = ProtocolVersions.ALL;
   private Writer writer;
 
   @BeforeEach
@@ -94,11 +93,6 @@ class WriterTest {
           public void broadcast(PushMessage message) {
             pushed.add(message);
             observedAtPush.add(committed.size());
-          }
-
-          @Override
-          public ProtocolVersions versions(String node) {
-            return others;
           }
         };
     WriterObserver observer =
@@ -364,22 +358,18 @@ class WriterTest {
   }
 
   @Test
-  void i7WhoCannotAskTheOthersRefusesWritesAndNamesThemWithBothRanges() {
+  void aNodeWhosePeersAllSpeakAnotherProtocolTakesWrites() {
     writer = writer(new WriterSettings(8, 10_000, 4, 2_000));
-    others = new ProtocolVersions(90, 91);
-    writer.tell(gossip -> gossip.peerUp("n2", "192.0.2.2:5701"));
+    writer.tell(gossip -> gossip.peerIncompatible("n2", "192.0.2.2:5701", 19));
     for (int round = 0; round < 60; round++) {
       writer.roundDue();
       runTasks();
       elapsed.addAndGet(1_000_000);
     }
-    CompletableFuture<Entry> refused = append("a");
+    CompletableFuture<Entry> written = append("a");
     runTasks();
-    String why =
-        "n2 speaks version 90 to 91, this node "
-            + ProtocolVersions.ALL
-            + ", and they exchange nothing";
-    assertTrue(failure(refused).getMessage().endsWith(why), failure(refused).getMessage());
+    assertEquals(0, written.getNow(null).sequence());
+    assertEquals(List.of(new Incompatible("n2", 19)), writer.status().incompatible());
   }
 
   @Test

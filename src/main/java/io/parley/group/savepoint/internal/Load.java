@@ -27,8 +27,8 @@ import java.util.stream.IntStream;
 
 /**
  * Puts a consumer group back to a {@link Savepoint}. A load writes what a deletion and a creation
- * would, but with the saved checkpoints and a {@link LoadRecord}, and it keeps the leases. So every
- * release understands it, and the new epoch fences the members.
+ * would, but with the saved checkpoints and a {@link LoadRecord}, and it keeps the leases. The new
+ * epoch fences the members.
  *
  * <p>It also begins a new generation. Unlike a rewind, it must not take over the entries that are
  * parked concurrently at another node, because the saved states may reflect them (I16).

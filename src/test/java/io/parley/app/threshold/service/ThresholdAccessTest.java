@@ -19,17 +19,11 @@ import io.parley.app.view.EntryReader;
 import io.parley.app.view.ViewDefinition;
 import io.parley.crdt.InvalidInputException;
 import io.parley.crdt.VersionVector;
-import io.parley.node.error.ReplicationException;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
-import io.parley.replica.Replica;
 import io.parley.replica.StreamPattern;
-import io.parley.replica.WriteBatch;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
-import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -151,18 +145,6 @@ class ThresholdAccessTest extends ThresholdFixture {
   void aWrongThresholdNamesItsCause(String json, String part) {
     String message = assertThrows(InvalidInputException.class, () -> a.put("x", json)).getMessage();
     assertTrue(message.contains(part), message);
-  }
-
-  @Test
-  void anOlderPeerPreventsThresholds() {
-    WriteBatch batch =
-        Replica.open("a", a.node.store, 1, Duration.ofMinutes(1), new Random(1))
-            .begin(network.time(), version -> version > 16 ? Optional.of("old") : Optional.empty());
-    var write = a.thresholds.putting(a.node.views.get(VIEW), "x", "{\"value\":\"n\",\"at\":1}");
-
-    String message =
-        assertThrows(ReplicationException.class, () -> write.operation().stage(batch)).getMessage();
-    assertTrue(message.contains("old"), message);
   }
 
   @Test

@@ -1,17 +1,15 @@
 package io.parley.hazelcast.tls;
 
 import java.util.BitSet;
-import javax.crypto.Mac;
 
 /**
- * The key that authenticates the other side's messages, with a replay window. Each message number
- * is accepted once (RFC 4303, section 3.4.3). Thread-safe.
+ * What authenticates the messages that arrive by one connection: its postmark, and a replay window.
+ * Each message number is accepted once (RFC 4303, section 3.4.3). Thread-safe.
  */
-public final class ReceivedKey {
+public final class Inbound {
   /** Two threads send, so one message may overtake some others. */
   public static final int WINDOW = 4096;
 
-  private final Mac mac;
   private final Postmark postmark = new Postmark();
 
   /** A ring that says which of the {@link #WINDOW} numbers up to {@link #highest} were accepted. */
@@ -19,28 +17,9 @@ public final class ReceivedKey {
 
   private long highest;
 
-  /**
-   * Creates a key that has accepted no message yet.
-   *
-   * @param mac with its key; only copies of it are used
-   */
-  public ReceivedKey(Mac mac) {
-    this.mac = mac;
-  }
-
-  /** HMAC-SHA256 with this key; to be copied before it is used. */
-  public Mac mac() {
-    return mac;
-  }
-
-  /** What this key's connection writes into the messages that it receives. */
+  /** What the connection writes into the messages that it receives. */
   public Postmark postmark() {
     return postmark;
-  }
-
-  /** Whether a message with a number has arrived. From then on, one without a number is refused. */
-  public synchronized boolean isNumbered() {
-    return highest > 0;
   }
 
   /**
