@@ -72,7 +72,7 @@ class ReleasedKafkaIT extends KafkaSample {
     if (release == Released.newest()) {
       observeMetrics(metrics);
       observeCommands(kept);
-      seen.assertCover(List.of(release), "kafka-commands.txt");
+      seen.assertCover("kafka-commands.txt");
     }
   }
 

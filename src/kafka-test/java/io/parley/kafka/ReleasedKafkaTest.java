@@ -7,7 +7,6 @@ import com.sun.net.httpserver.HttpServer;
 import io.parley.cli.support.CommandException;
 import io.parley.it.support.JsonText;
 import io.parley.released.Observations;
-import io.parley.released.Released;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
@@ -152,7 +151,7 @@ class ReleasedKafkaTest {
       settings(ROLLS_UP, setting);
       seen.add("accepts " + setting);
     }
-    seen.assertCover(List.of(Released.newest()), "kafka-settings.txt");
+    seen.assertCover("kafka-settings.txt");
   }
 
   @Test
@@ -162,7 +161,7 @@ class ReleasedKafkaTest {
     deliver("copy with ids: ", settings("parley.id=/id"), INPUT);
     deliver("copy without ids: ", settings(), INPUT);
     deliver("sender: ", settings(ROLLS_UP), List.of("{\"key\":\"acme\"}"));
-    seen.assertCover(List.of(Released.newest()), "kafka-records.txt");
+    seen.assertCover("kafka-records.txt");
   }
 
   private void rollUp(String run, Settings settings) {

@@ -61,7 +61,7 @@ class ReleasedLinkIT {
       shapes.get("/sites/@#forked").is(200);
       shapes.call("POST", "/sites/@/resync", null, null).is(200);
       finish(sales);
-      shapes.assertCover(List.of(RELEASE), "responses-of-headquarters.txt");
+      shapes.assertCover("responses-of-headquarters.txt");
     }
   }
 
@@ -82,7 +82,7 @@ class ReleasedLinkIT {
       shapes.get("/link#forked").is(200);
       post(sales.hq(), SampleSales.SITE + "/resync");
       finish(sales);
-      shapes.assertCover(List.of(RELEASE), "responses-of-a-shop.txt");
+      shapes.assertCover("responses-of-a-shop.txt");
     }
   }
 
