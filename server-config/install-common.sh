@@ -78,7 +78,7 @@ protected() { # what it is, folder
     [ -z "$open" ] || fail "$1: user $user may change $open, want it to be root's alone (chown -R root: and chmod -R go-w)"
 }
 
-# Makes root the owner of BASE. In older releases the node's user owned it. Nobody else can replace it.
+# Makes root the owner of BASE, even if the node's user has owned it. Nobody else can replace it.
 own() {
     root_alone "$(dirname "$1")"
     [ ! -L "$1" ] || fail "$1 is a link, want a folder"

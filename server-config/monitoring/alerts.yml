@@ -84,7 +84,7 @@ groups:
         for: 1m
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }} exchanges nothing with {{ $value }} members, which speak another version."
+          summary: "{{ $labels.instance }} exchanges nothing with {{ $value }} members, which speak another protocol version. Finish the upgrade."
 
       - alert: ParleyStranger
         expr: delta(parley_connections_refused[10m]) > 0
