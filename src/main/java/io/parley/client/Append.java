@@ -22,12 +22,9 @@ record Append(String stream, String mediaType, byte[] bytes, AppendOptions optio
     return options.identity().isPresent();
   }
 
-  /**
-   * Whether it has a stream, a key or an identity, which a cluster with nodes before protocol 10
-   * refuses.
-   */
-  boolean needsStreams() {
-    return !stream.equals(DEFAULT_STREAM) || options.key().isPresent() || hasIdentity();
+  /** Whether it has no stream, key or identity, and so consists of its payload alone. */
+  boolean isPlain() {
+    return stream.equals(DEFAULT_STREAM) && options.key().isEmpty() && !hasIdentity();
   }
 
   /** With this id, unless it has an identity. */
@@ -36,18 +33,15 @@ record Append(String stream, String mediaType, byte[] bytes, AppendOptions optio
   }
 
   /**
-   * Encodes the append, and chooses how a node is to recognize its retry. An append that needs
-   * streams anyway gets a random id, which every node recognizes. A plain one gets an id only if
-   * its node turns out to take ids; see {@link Write#plainAppends}.
+   * Encodes the append, and chooses how a node is to recognize its retry. Unless it has an identity
+   * or an idempotency key, it gets a random id, which every node recognizes.
    */
   Write write() {
     if (options.idempotencyKey().isPresent() && !hasIdentity()) {
       // A random id would make the application's own retry a different request.
-      return Write.forOneNode(json(), Line.Repetition.OWN_KEY, needsStreams());
+      return Write.forOneNode(json(), Line.Repetition.OWN_KEY);
     }
-    return needsStreams()
-        ? Write.identified(identified(newId()).json(), Line.Repetition.IDENTITY)
-        : Write.plainAppends(json(), Line.Repetition.SHARED_KEY);
+    return Write.identified(identified(newId()).json(), Line.Repetition.IDENTITY);
   }
 
   String json() {

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,25 +36,18 @@ public final class AtomicBatch {
    * @param line its JSON; empty for an append, which gets a new id in each commit
    */
   private record Part(Kind kind, String name, String line, @Nullable Append append) {
-    boolean needsStreams() {
-      return append != null && append.needsStreams();
-    }
-
     boolean hasIdentity() {
       return append != null && append.hasIdentity();
     }
 
-    String json(boolean identified) {
-      if (append == null) {
-        return line;
-      }
-      return (identified ? append.identified(Append.newId()) : append).json();
+    /** Its JSON, in which an append without an identity has this id. */
+    String json(String id) {
+      return append == null ? line : append.identified(id).json();
     }
   }
 
   private final List<Part> writes = new ArrayList<>();
   private Nodes nodes;
-  private Write.Needs needs = Write.Needs.NOTHING;
 
   /** The only node that may get the batch; null if it has no floor. */
   private @Nullable String floorNode;
@@ -143,13 +138,11 @@ public final class AtomicBatch {
 
   /** As {@link Counter#reset}. The result has no value for it, unless a later write sets one. */
   public AtomicBatch reset(Counter counter) {
-    needs = needs.and(Write.Needs.RETENTION);
     return with(Kind.COUNTER_RESET, counter.name(), counter.resetting());
   }
 
   /** As {@link #reset(Counter)}, for a maximum. */
   public AtomicBatch reset(Maximum maximum) {
-    needs = needs.and(Write.Needs.RETENTION);
     return with(Kind.MAXIMUM_RESET, maximum.name(), maximum.resetting());
   }
 
@@ -246,12 +239,10 @@ public final class AtomicBatch {
   }
 
   private AtomicBatch withElement(String line) {
-    needs = Write.Needs.COLLECTIONS;
     return with(Kind.ELEMENT, "", line);
   }
 
   private AtomicBatch withValue(Register<?> register, String line) {
-    needs = needs.and(register.isExpiring() ? Write.Needs.RETENTION : Write.Needs.NOTHING);
     return with(Kind.REGISTER, register.name(), line);
   }
 
@@ -279,40 +270,35 @@ public final class AtomicBatch {
   }
 
   private CompletableFuture<String> send(Write write) {
-    if (floorNode != null) {
-      return Feature.FLOORS.explained(nodes.at(floorNode).write(write));
-    }
-    return needs == Write.Needs.COLLECTIONS
-        ? Feature.COLLECTIONS.explained(nodes.write(write))
-        : nodes.write(write);
+    return (floorNode == null ? nodes : nodes.at(floorNode)).write(write);
   }
 
   OrderedWrite forOutbox() {
     if (floorNode != null) {
-      // Senders of earlier releases share the table, and would give the row to any node.
       throw new IllegalArgumentException(
           "An outbox cannot take a batch with a floor, which would be checked only after the transaction has committed. Commit that batch directly");
     }
-    return OrderedWrite.batch(nodes.level(), writes.stream().map(part -> part.json(true)));
+    return OrderedWrite.batch(nodes.level(), lines(writes));
+  }
+
+  /** The JSON of each write. The appends share one random id, to which each adds its position. */
+  private static Stream<String> lines(List<Part> parts) {
+    String id = Append.newId();
+    return IntStream.range(0, parts.size()).mapToObj(i -> parts.get(i).json(id + "." + i));
   }
 
   /**
-   * Encodes the batch, and chooses where a retry may go. A batch of appends with identities can be
-   * repeated at any node. If one append needs streams, all get an identity, so that the whole batch
-   * can.
+   * Encodes the batch, and chooses where a retry may go. A batch of appends can be repeated at any
+   * node.
    */
-  private Write write(List<Part> parts) {
-    boolean needsStreams = parts.stream().anyMatch(Part::needsStreams);
-    String lines =
-        parts.stream().map(part -> part.json(needsStreams)).collect(Collectors.joining("\n"));
+  private static Write write(List<Part> parts) {
+    String lines = lines(parts).collect(Collectors.joining("\n"));
     if (parts.stream().anyMatch(part -> part.kind() != Kind.ENTRY)) {
       // The retry must go to the same node. Another one would recognize the appends, but apply the
       // other writes a second time.
-      return Write.atomicUpdate(lines, needsStreams, needs);
+      return Write.forOneNode(lines, Line.Repetition.ATOMIC);
     }
-    return needsStreams
-        ? Write.identified(lines, Line.Repetition.ATOMIC)
-        : Write.plainAppends(lines, Line.Repetition.ATOMIC);
+    return Write.identified(lines, Line.Repetition.ATOMIC);
   }
 
   private static BatchResult result(List<Part> sent, List<String> items) {

@@ -35,14 +35,6 @@ record Batch(List<Line> lines, Optional<String> key) {
     return lines.stream().allMatch(Line::isDone);
   }
 
-  /**
-   * Whether the batch has an idempotency key, and is atomic or changes named values such as
-   * counters. Older nodes take a key only for appends.
-   */
-  boolean hasKeyedUpdates() {
-    return key.isPresent() && (isAtomic() || lines.get(0).repetition() == Line.Repetition.UPDATE);
-  }
-
   boolean isAtomic() {
     return lines.get(0).repetition() == Line.Repetition.ATOMIC;
   }

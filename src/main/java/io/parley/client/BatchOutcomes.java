@@ -3,9 +3,7 @@ package io.parley.client;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CancellationException;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,14 +21,6 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  */
 record BatchOutcomes(Lane lane, Health health) {
-  private static final int INVALID = 400;
-  private static final int UNAVAILABLE = 503;
-
-  /** How nodes before protocol 10 refuse the fields of streams. */
-  private static final Pattern UNKNOWN_FIELD =
-      Pattern.compile(
-          "^line \\d+: field \"?(stream|entryKey|id|source|sourceSequence)\"?: unknown");
-
   /** Handles the end of a request, which has either a response or a failure. */
   void ended(
       Batch batch,
@@ -51,7 +41,7 @@ record BatchOutcomes(Lane lane, Health health) {
         return;
       }
       lane.route().hit();
-      answered(batch, target, answers, answer);
+      answered(batch, answers, answer);
     } else {
       refused(batch, target, answer);
     }
@@ -88,11 +78,7 @@ record BatchOutcomes(Lane lane, Health health) {
     }
   }
 
-  /**
-   * Handles a response that refuses the whole batch. The order of the cases matters: a refusal
-   * because of an older peer is a 503 like a temporary one, and one by an older node is a 400 like
-   * that of a bad line.
-   */
+  /** Handles a response that refuses the whole batch. */
   private void refused(Batch batch, Route.Target target, HttpResponse<byte[]> answer) {
     RefusedException refusal = Calls.refusal(answer).orElse(null);
     List<Line> lines = batch.lines();
@@ -109,17 +95,9 @@ record BatchOutcomes(Lane lane, Health health) {
         health.fail();
       }
       notTaken(batch, refusal);
-    } else if (lines.stream().allMatch(line -> hasOlderPeer(target, line, refusal))) {
-      lines.forEach(line -> line.awaitUpgrade(refusal));
-    } else if (UNKNOWN_FIELD.matcher(refusal.detail()).find()
-        && lines.stream().noneMatch(Line::isPinned)) {
-      refusedByOlderNode(lines, target, refusal);
     } else if (Calls.isTemporary(refusal)) {
       health.fail();
       refusedTemporarily(batch, refusal);
-    } else if (refusesKey(batch, answer)) {
-      lane.route().withoutKeys(target);
-      notTaken(batch, refusal);
     } else if (lines.size() == 1 || !maySucceedInPart(batch, refusal) || batch.isDoubtful()) {
       // Halves cannot help here, or are not allowed: a doubtful batch must stay unchanged.
       lines.forEach(line -> line.refused(refusal.copy()));
@@ -132,59 +110,19 @@ record BatchOutcomes(Lane lane, Health health) {
   }
 
   /**
-   * Whether the node has refused a write only because one of its peers is too old for it. The node
-   * is then not marked as down, because it takes all other writes.
-   */
-  private static boolean hasOlderPeer(Route.Target target, Line line, RefusedException refusal) {
-    return line.needsUpgradeOf(target)
-        && !line.isPinned()
-        && refusal.status() == UNAVAILABLE
-        && !Calls.isDoubtful(refusal);
-  }
-
-  /**
-   * Handles a node that does not know the fields of streams. Plain appends are sent again without
-   * ids, and the writes that need streams wait for a node that has them.
-   */
-  private void refusedByOlderNode(List<Line> lines, Route.Target target, RefusedException refusal) {
-    lane.route().withoutStreams(target);
-    RefusedException why =
-        new RefusedException(
-            refusal.status(),
-            refusal.type(),
-            "Streams, keys and identities need protocol 10; upgrade this node",
-            target.address());
-    List<Line> plain = lines.stream().filter(line -> !line.needsStreams()).toList();
-    lines.stream().filter(Line::needsStreams).forEach(line -> line.awaitUpgrade(why));
-    notTaken(new Batch(plain, Optional.empty()), refusal);
-  }
-
-  /**
-   * Whether an older node has refused the batch's idempotency key, as happens behind a balancer
-   * during an upgrade. Such a node does not name itself in its response.
-   */
-  private static boolean refusesKey(Batch batch, HttpResponse<byte[]> answer) {
-    return batch.hasKeyedUpdates()
-        && !batch.isDoubtful()
-        && answer.statusCode() == INVALID
-        && Route.servedBy(answer).isEmpty();
-  }
-
-  /**
    * Whether smaller batches may succeed. Besides a bad line, the cause may be a limit: a batch with
    * a key is one commit, which may replace only so many bytes.
    */
   private static boolean maySucceedInPart(Batch batch, RefusedException refusal) {
     return Calls.mayBeDueToOneLine(refusal)
-        || (batch.hasKeyedUpdates() && refusal.status() == Calls.LIMIT_REACHED);
+        || (batch.key().isPresent() && refusal.status() == Calls.LIMIT_REACHED);
   }
 
   /**
    * Handles a response with a result for each line. The first pass records the results and the
    * node's health. Only the second completes the writes, which runs the application's callbacks.
    */
-  private void answered(
-      Batch batch, Route.Target target, List<LineResult> answers, HttpResponse<byte[]> response) {
+  private void answered(Batch batch, List<LineResult> answers, HttpResponse<byte[]> response) {
     boolean failing = false;
     for (int i = 0; i < answers.size(); i++) {
       Line line = batch.lines().get(i);
@@ -194,7 +132,7 @@ record BatchOutcomes(Lane lane, Health health) {
         line.recordResponse(
             answers.get(i).body(), NotReplicatedException.of(response).orElse(null));
       } else {
-        failing |= Calls.isTemporary(refusal) && !hasOlderPeer(target, line, refusal);
+        failing |= Calls.isTemporary(refusal);
       }
     }
     if (failing) {
@@ -213,9 +151,7 @@ record BatchOutcomes(Lane lane, Health health) {
         // The node repeats the results of a key, so this is the result of every attempt.
         line.clearDoubt();
       }
-      if (hasOlderPeer(target, line, refusal)) {
-        line.awaitUpgrade(refusal);
-      } else if (Calls.isTemporary(refusal)) {
+      if (Calls.isTemporary(refusal)) {
         refusedTemporarily(Batch.of(line), refusal);
       } else {
         line.refused(refusal);

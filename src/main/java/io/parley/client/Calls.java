@@ -117,18 +117,17 @@ final class Calls {
                 request(node, batch.isAtomic() ? "batch?atomic=true" : "batch", timeout))
             .header("Content-Type", "application/x-ndjson")
             .POST(BodyPublishers.ofByteArray(body));
-    batch.key().ifPresent(key -> request.header("Idempotency-Key", key));
     askFor(level, batch::timeLeft, request);
-    if (batch.hasKeyedUpdates()) {
+    if (batch.key().isPresent()) {
+      request.header("Idempotency-Key", batch.key().get());
       // The node stores the response for a day, and only the stamps of registers are read here.
       request.header("Prefer", "return=minimal");
     }
-    // LocalTransport has no atomic batches, and an older node (no keys) ignores the level there.
-    boolean mayBeLocal = !batch.isAtomic() && (target.hasKeys() || !level.needsPeers());
+    // LocalTransport has no atomic batches.
     return authorised(
         request,
         ready ->
-            mayBeLocal && local.serves(node)
+            !batch.isAtomic() && local.serves(node)
                 ? within(timeout, local.send(node, ready, body))
                     .thenCompose(
                         answer ->
@@ -199,8 +198,8 @@ final class Calls {
       ReplicationLevel level,
       Duration timeout) {
     HttpRequest.Builder request = request(target.address(), call, timeout);
-    if (target.hasKeys()) {
-      only(target.name(), request).header("Idempotency-Key", key);
+    if (!target.name().isEmpty()) {
+      request.header(Route.TARGET, target.name()).header("Idempotency-Key", key);
     }
     askFor(level, () -> timeout, request);
     return inSession(request, timeout);

@@ -69,11 +69,10 @@ public final class Checkpoints {
                 expectedNodes.stream().map(Json::quoted).collect(Collectors.joining(",")),
                 series == null ? "" : ",\"series\":" + Json.quoted(series),
                 timeout == null ? "" : ",\"timeout\":" + Json.quoted(timeout.toString()));
-    return Feature.SERIES
-        .explained(
-            nodes.call(
-                new SingleCall.Request(
-                    "POST", "checkpoints", "application/json", BodyPublishers.ofString(opening))))
+    return nodes
+        .call(
+            new SingleCall.Request(
+                "POST", "checkpoints", "application/json", BodyPublishers.ofString(opening)))
         .thenApply(Calls::object)
         .thenApply(Checkpoint::of);
   }
@@ -187,7 +186,7 @@ public final class Checkpoints {
         "checkpoints?limit=100"
             + filter
             + (series == null ? "" : "&series=" + Nodes.segment(series));
-    return Feature.SERIES.explained(pages(path, "", new ArrayList<>(), enough));
+    return pages(path, "", new ArrayList<>(), enough);
   }
 
   private CompletableFuture<List<Checkpoint>> pages(

@@ -6,7 +6,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
 
@@ -18,8 +17,6 @@ import java.util.function.Function;
  * @since 1.0.0
  */
 public final class ConsumerGroup {
-  static final String NO_SUCH_PATH = "urn:parley:problem:no-such-path";
-
   private static final System.Logger LOG = System.getLogger(ConsumerGroup.class.getName());
 
   private final Nodes nodes;
@@ -103,7 +100,7 @@ public final class ConsumerGroup {
       try {
         StoredPartition stored =
             StoredPartition.fetch(
-                partition, state.name()::equals, below -> await(nodes.download(path + below)));
+                partition, state.name()::equals, below -> Outcome.of(nodes.download(path + below)));
         List<Restore.Skipped> skipped = stored.restore().skipped();
         if (skipped.isEmpty() || skipped.get(0).reason() == Restore.Result.DAMAGED) {
           return stored;
@@ -125,7 +122,7 @@ public final class ConsumerGroup {
 
   /** Its members, partitions and statistics. */
   public GroupStatus status() {
-    return GroupStatus.of(Calls.object(await(nodes.read(path))));
+    return GroupStatus.of(Calls.object(Outcome.of(nodes.read(path))));
   }
 
   /** See {@link GroupStatus#lag}. */
@@ -136,7 +133,7 @@ public final class ConsumerGroup {
   /** The parked entries of all partitions. */
   public List<ParkedEntry> parked() {
     return List.copyOf(
-        await(new Listing(nodes, path + "/parked").readBy("ref", ParkedEntry::of)).values());
+        Outcome.of(new Listing(nodes, path + "/parked").readBy("ref", ParkedEntry::of)).values());
   }
 
   /** Asks the owners to try these parked entries once more. Returns their number. */
@@ -194,24 +191,6 @@ public final class ConsumerGroup {
   }
 
   private HttpResponse<byte[]> call(String method, String below, String json) {
-    return await(nodes.call(MemberCalls.request(method, path + below, json)));
-  }
-
-  private static <T> T await(CompletableFuture<T> request) {
-    try {
-      return Outcome.of(request);
-    } catch (RefusedException e) {
-      throw explained(e);
-    }
-  }
-
-  /** A node from before groups only says that it has no such route. */
-  static RuntimeException explained(RefusedException refusal) {
-    return refusal.type().equals(NO_SUCH_PATH)
-        ? new IllegalStateException(
-            "The node does not have the feature \"groups\"; upgrade all nodes. "
-                + refusal.getMessage(),
-            refusal)
-        : refusal;
+    return Outcome.of(nodes.call(MemberCalls.request(method, path + below, json)));
   }
 }

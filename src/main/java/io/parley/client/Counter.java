@@ -45,7 +45,7 @@ public final class Counter {
     if (change == 0) {
       return valueAsync();
     }
-    return nodes.write(Write.update(adding(change), false)).thenApply(Counter::value);
+    return nodes.write(Write.update(adding(change))).thenApply(Counter::value);
   }
 
   String adding(long change) {
@@ -72,9 +72,10 @@ public final class Counter {
    * @since 1.2.0
    */
   public CompletableFuture<Boolean> trySubtractAsync(long amount, Floor floor) {
-    Write write = Write.update(subtracting(amount, floor), false);
-    return Feature.FLOORS
-        .explained(nodes.at(floor.node()).write(write))
+    Write write = Write.update(subtracting(amount, floor));
+    return nodes
+        .at(floor.node())
+        .write(write)
         .thenApply(response -> true)
         .exceptionallyCompose(
             failure ->
@@ -105,7 +106,7 @@ public final class Counter {
   /** As {@link #reset}, without waiting. */
   public CompletableFuture<BigInteger> resetAsync() {
     return nodes
-        .write(Write.update(resetting(), true))
+        .write(Write.update(resetting()))
         .thenApply(response -> nodes.warnings.logged(Json.members(response)))
         .thenApply(result -> new BigInteger(result.result("removed")));
   }

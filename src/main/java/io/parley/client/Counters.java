@@ -113,7 +113,7 @@ public final class Counters {
    * @since 1.2.0
    */
   public CompletableFuture<Optional<Duration>> expiryAsync() {
-    return RepeatableCall.read(nodes, Feature.COUNTER_EXPIRY, EXPIRIES)
+    return RepeatableCall.read(nodes, EXPIRIES)
         .thenApply(
             page ->
                 Json.items(page.json("items")).stream()
@@ -129,8 +129,6 @@ public final class Counters {
           "An expiry needs a prefix, so that it cannot reset all counters. Name one in counters(prefix)");
     }
     String path = EXPIRIES + "/" + Nodes.segment(prefix);
-    return Feature.COUNTER_EXPIRY
-        .explained(nodes.call(MemberCalls.request(method, path, json)))
-        .thenApply(Calls::json);
+    return nodes.call(MemberCalls.request(method, path, json)).thenApply(Calls::json);
   }
 }

@@ -58,8 +58,7 @@ public final class CustomerLink {
   }
 
   /**
-   * Warnings about what the link reveals, or that its key or site matches no entry. An older node
-   * gives none.
+   * Warnings about what the link reveals, or that its key or site matches no entry.
    *
    * @since 1.2.0
    */

@@ -92,7 +92,7 @@ record ElementLines(Nodes nodes, Type type, String name, String expires) {
   }
 
   CompletableFuture<String> send(String line) {
-    return Feature.COLLECTIONS.explained(nodes.write(Write.update(line, Write.Needs.COLLECTIONS)));
+    return nodes.write(Write.update(line));
   }
 
   CompletableFuture<Written> write(String key, String fields) {
@@ -108,9 +108,8 @@ record ElementLines(Nodes nodes, Type type, String name, String expires) {
   /** Reads all pages of the collection, by member or key. */
   <T> CompletableFuture<Map<String, T>> list(Function<JsonObject, T> item) {
     boolean set = type == Type.SET;
-    return Feature.COLLECTIONS.explained(
-        new Listing(nodes, (set ? "sets/" : "maps/") + Nodes.segment(name))
-            .readBy(set ? "member" : "key", json -> item.apply(Json.members(json))));
+    return new Listing(nodes, (set ? "sets/" : "maps/") + Nodes.segment(name))
+        .readBy(set ? "member" : "key", json -> item.apply(Json.members(json)));
   }
 
   /** Removes the values that a listing finds. */

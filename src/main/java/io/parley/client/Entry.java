@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param bytes as written, except that line breaks between JSON values become spaces; not copied
  * @param stream the name of its stream
  * @param key see {@link AppendOptions#withKey}
- * @param writer the user who appended it; empty if a node of protocol 9 or older was in the cluster
+ * @param writer the user who appended it; empty if the entry was stored without one
  * @param identity the application's, or the one that the client gave it
  * @param conflict whether another entry has this identity with other content; only the feed tells
  * @param copyOf names the original, if this entry was written again after a fork or restamping

@@ -27,12 +27,10 @@ import java.util.stream.Collectors;
  * @param copiesUnknown whether the entry had no body any more, so that equal entries could not be
  *     recognised and may remain
  * @param correctionsUnknown whether the archive could not be searched to the end for other versions
- *     of the erased events. Unless it is {@code incomplete}, a node from 1.2.0 on does that later.
- *     Since 1.2.0
+ *     of the erased events. Unless it is {@code incomplete}, the node does that later. Since 1.2.0
  * @param incomplete whether something could not be searched and never will be, so that data may
  *     remain after the erasure has finished. Since 1.2.0
- * @param warnings what remains, and what the erasure does to bills. A node before 1.2.0 gives none.
- *     Since 1.2.0
+ * @param warnings what remains, and what the erasure does to bills. Since 1.2.0
  * @param warningCodes the stable code of each warning, in the same order. Since 1.2.0
  * @since 1.0.0
  */

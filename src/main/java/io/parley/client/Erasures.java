@@ -32,7 +32,7 @@ public final class Erasures {
 
   /**
    * The same, but erasing a key also takes the entries and statement lines that have it as a view's
-   * key or as a field's value. A node of an earlier release refuses that.
+   * key or as a field's value.
    */
   public Erasures withMentions() {
     return new Erasures(nodes, true, keepsCredits);
@@ -44,7 +44,7 @@ public final class Erasures {
    * closed again. The {@link RefusedException} then has the type {@code confirmation-required}.
    *
    * <p>Erasing many {@linkplain #withMentions mentions} takes several requests, so some may be
-   * erased before one is refused. A node before 1.2.0 refuses every erasure with this option.
+   * erased before one is refused.
    *
    * @since 1.2.0
    */

@@ -41,9 +41,8 @@ public final class EventLog extends LogView {
 
   /**
    * The same log, for callers who prefer a duplicate to waiting for an unreachable node. It matters
-   * for appends without an identity: those with an idempotency key, and all while the cluster has
-   * older nodes. If one stays unconfirmed for a few seconds, it goes to the next node, and
-   * consumers may get it twice.
+   * only for appends with an idempotency key, because all others have an identity. If one stays
+   * unconfirmed for a few seconds, it goes to the next node, and consumers may get it twice.
    */
   public EventLog atLeastOnce() {
     return new EventLog(nodes, filter, stream, true);
@@ -193,9 +192,7 @@ public final class EventLog extends LogView {
    */
   public Stream<Correction> corrections() {
     String streams = filter.patterns().isEmpty() ? "**" : stream;
-    return new ViewPages(
-            nodes, "streams/" + streams + "/corrections", page -> {}, Feature.CORRECTIONS)
-        .items(Correction::new);
+    return new ViewPages(nodes, "streams/" + streams + "/corrections").items(Correction::new);
   }
 
   /**

@@ -234,8 +234,7 @@ final class Lane {
       }
       Route.Target target = Objects.requireNonNull(route.target());
       // On another thread, because the application's callbacks must not run under this lock.
-      Batch batch =
-          queue.next(target).sentTo(target, lost -> calls.threads().execute(lost::giveUp));
+      Batch batch = queue.next().sentTo(target, lost -> calls.threads().execute(lost::giveUp));
       if (!batch.isEmpty()) {
         begun++;
         linesUnderWay += batch.lines().size();

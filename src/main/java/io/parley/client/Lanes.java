@@ -1,7 +1,6 @@
 package io.parley.client;
 
 import java.net.URI;
-import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -13,8 +12,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * <b>parked</b> here until a node recovers or the write times out. Thread-safe.
  */
 final class Lanes {
-  private static final Duration UPGRADE_PAUSE = Duration.ofMillis(250);
-
   private final Calls calls;
   private final ReplicationLevel level;
   private final List<Lane> lanes = new CopyOnWriteArrayList<>();
@@ -92,22 +89,6 @@ final class Lanes {
     parked.add(line);
     // A lane may have recovered since the offer, and found nothing parked.
     unpark();
-  }
-
-  /** Dispatches a write after a pause, if possible to a node that takes streams. */
-  void retryWithStreams(Line line) {
-    var unused =
-        calls
-            .after(UPGRADE_PAUSE)
-            .thenRun(
-                () -> {
-                  for (Lane lane : lanes) {
-                    if (!lane.route().refusesStreams() && lane.offer(line)) {
-                      return;
-                    }
-                  }
-                  dispatch(line);
-                });
   }
 
   private boolean offer(Line line) {

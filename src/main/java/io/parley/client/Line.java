@@ -20,12 +20,10 @@ import org.jspecify.annotations.Nullable;
 final class Line {
   /** How a node recognizes a retried write. */
   enum Repetition {
-    /** A counter or register: by the key of its request, which older nodes do not take. */
+    /** A counter or register: by the key of its request. */
     UPDATE,
     /** By a key of its own. */
     OWN_KEY,
-    /** A plain append: by an id if the node takes one, otherwise by the key of its request. */
-    SHARED_KEY,
     /** By its identity, at any node. */
     IDENTITY,
     /** All lines of an atomic batch: in a request of their own, by its key or their identities. */
@@ -43,9 +41,6 @@ final class Line {
   private volatile Route.@Nullable Target node;
 
   private volatile boolean doubtful;
-
-  /** Whether the latest attempt had an identity. */
-  private volatile boolean identified;
 
   private final AtomicInteger hedges = new AtomicInteger();
 
@@ -70,33 +65,13 @@ final class Line {
     this.write = write;
   }
 
-  /** How a retry is recognized. A plain append that may be stored with an id keeps to that id. */
   Repetition repetition() {
-    return write.repetition() == Repetition.SHARED_KEY && needsStreams()
-        ? Repetition.IDENTITY
-        : write.repetition();
+    return write.repetition();
   }
 
-  /**
-   * Whether the write needs a cluster that supports streams and identities. That includes a plain
-   * append once a node may have stored it with an id, because its retries must have that id too.
-   */
-  boolean needsStreams() {
-    return write.needsStreams() || (identified && doubtful);
-  }
-
-  /** Whether the target or one of its peers is known to be too old for this write. */
-  boolean needsUpgradeOf(Route.Target target) {
-    return (needsStreams() && !target.hasStreams()) || write.needs().compareTo(target.takes()) > 0;
-  }
-
-  /**
-   * Whether the write is sent to this target with an identity. The retry of a doubtful write must
-   * have the same form as the earlier attempt.
-   */
-  boolean isIdentifiedAt(Route.Target target) {
-    return write.hasIdentity()
-        || (doubtful ? identified : write.optionalId() != null && target.hasStreams());
+  /** Whether every node recognizes its repeat. */
+  boolean hasIdentity() {
+    return write.hasIdentity();
   }
 
   /**
@@ -104,7 +79,7 @@ final class Line {
    * recognize the repeat.
    */
   boolean isPinned() {
-    return doubtful && !identified;
+    return doubtful && !hasIdentity();
   }
 
   /**
@@ -112,7 +87,7 @@ final class Line {
    * filling with copies.
    */
   boolean mayHedge() {
-    return identified && !isDone() && hedges.get() < lanes.all().size() - 1;
+    return hasIdentity() && !isDone() && hedges.get() < lanes.all().size() - 1;
   }
 
   /** Sends it to another node, although its request is still open. */
@@ -120,12 +95,6 @@ final class Line {
     doubtful = true;
     hedges.incrementAndGet();
     lanes.dispatch(this);
-  }
-
-  /** Retries later, because the node or one of its peers is too old for it. */
-  void awaitUpgrade(RefusedException why) {
-    notTaken(why);
-    lanes.retryWithStreams(this);
   }
 
   long nanosLeft() {
@@ -137,7 +106,7 @@ final class Line {
   }
 
   void writeTo(ByteArrayOutputStream body) {
-    write.writeTo(body, identified);
+    body.writeBytes(write.json());
   }
 
   /**
@@ -207,22 +176,16 @@ final class Line {
     // Set the node before checking for the end. A timeout in between then reports the write as
     // unconfirmed, and never as not taken.
     node = target;
-    identified = isIdentifiedAt(target);
     return !answer.isDone();
   }
 
   /**
    * Whether the write may be sent to this target. A pinned write may go only to the incarnation
    * that may have taken it, because a new one may have lost the key while its peers have the write.
-   * If the earlier target had only a node's id, as an older node does, any incarnation of that node
-   * matches.
    */
   boolean mayGoTo(Route.Target target) {
     Route.Target taker = node;
-    return !isPinned()
-        || taker == null
-        || taker.name().equals(target.name())
-        || taker.name().equals(Route.nodeOf(target.name()));
+    return !isPinned() || taker == null || taker.name().equals(target.name());
   }
 
   /** Ends a write whose outcome will stay unknown. */
@@ -277,7 +240,7 @@ final class Line {
   boolean doubt(Throwable why, boolean keyed) {
     lastFailure = why;
     doubtful = true;
-    boolean again = keyed || identified || repetition() == Repetition.OWN_KEY;
+    boolean again = keyed || hasIdentity() || repetition() == Repetition.OWN_KEY;
     if (!again) {
       giveUp();
     }

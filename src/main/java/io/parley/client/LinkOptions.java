@@ -6,8 +6,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What a {@link CustomerLink} shows. A node of release 1.0.0 refuses a link that shows less than
- * everything, or has a name. Immutable.
+ * What a {@link CustomerLink} shows. Immutable.
  *
  * @since 1.1.0
  */

@@ -22,10 +22,9 @@ import org.jspecify.annotations.Nullable;
  * cluster until it is closed. A read takes no lock and makes no request, so it may not yet show a
  * write that has just returned. Thread-safe.
  *
- * <p>It shows an {@linkplain AtomicBatch atomic batch} whole, if its node does. An iteration or a
- * {@link #snapshot} has all of the batch or none of it. Once {@link #get} has returned one of the
- * batch's values, it returns no older value for the others, unless the map moves to a node that
- * lacks the batch. With a node older than 1.2.0, the values change one by one.
+ * <p>It shows an {@linkplain AtomicBatch atomic batch} whole. An iteration or a {@link #snapshot}
+ * has all of the batch or none of it. Once {@link #get} has returned one of the batch's values, it
+ * returns no older value for the others, unless the map moves to a node that lacks the batch.
  *
  * @param <V> the values, which all readers share
  * @since 1.2.0
@@ -56,7 +55,7 @@ public sealed class LiveMap<V> extends AbstractMap<String, V> implements AutoClo
   /**
    * Whether its node has reported that it is cut off: the node and the peers that it reaches are no
    * majority of the cluster. The map still shows that node's writes, and does not become stale.
-   * Without a connection, this is the last report. A node older than 1.2.0 never makes one.
+   * Without a connection, this is the last report.
    */
   public boolean isCutOff() {
     return stream.isCutOff();

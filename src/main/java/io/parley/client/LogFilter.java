@@ -15,9 +15,7 @@ record LogFilter(
     return new LogFilter(Stream.of(patterns).map(Arguments::pattern).toList(), null, null, null);
   }
 
-  /**
-   * Adds the query parameters. Older nodes refuse them, so they never return unfiltered entries.
-   */
+  /** Adds the query parameters. */
   String addTo(String path) {
     String result = path;
     for (String pattern : patterns) {

@@ -100,11 +100,9 @@ public class LogView {
   }
 
   CompletableFuture<JsonObject> feed(String cursor, int max, boolean changes) {
-    var page =
-        nodes.readAfter(
-            filter.addTo("log/feed?limit=" + limit(max) + (changes ? "&changes=true" : "")),
-            cursor);
-    return (changes ? Feature.CORRECTIONS.explained(page) : page)
+    return nodes
+        .readAfter(
+            filter.addTo("log/feed?limit=" + limit(max) + (changes ? "&changes=true" : "")), cursor)
         .thenApply(Calls::object)
         .thenApply(nodes.losses::check);
   }
@@ -171,7 +169,7 @@ public class LogView {
   }
 
   /**
-   * As {@link #consumer}, but it also follows corrections. It needs nodes of version 1.1.0.
+   * As {@link #consumer}, but it also follows corrections.
    *
    * @since 1.1.0
    */

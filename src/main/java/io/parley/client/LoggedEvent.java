@@ -1,6 +1,5 @@
 package io.parley.client;
 
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -8,7 +7,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Names an event of a stream in order to correct it, which needs the role {@code parley-corrector}.
@@ -106,38 +104,10 @@ public final class LoggedEvent {
   }
 
   private CompletableFuture<Corrected> post(Map<String, String> request) {
-    String body = Json.object(request);
-    return Feature.CORRECTIONS
-        .explained(
-            send(body)
-                .exceptionallyCompose(
-                    failure ->
-                        Calls.cause(failure) instanceof RefusedException refusal
-                                && refusesOp(refusal)
-                            ? send(withoutOp(body))
-                            : CompletableFuture.failedFuture(failure)))
+    return nodes
+        .call(MemberCalls.request("POST", path(), Json.object(request)))
         .thenApply(Calls::object)
         .thenApply(Corrected::new);
-  }
-
-  private CompletableFuture<HttpResponse<byte[]>> send(String body) {
-    return nodes.call(MemberCalls.request("POST", path(), body));
-  }
-
-  /**
-   * Whether the node does not know the field {@code op}. That is a node of 1.0.0, which takes the
-   * same request {@link #withoutOp} as a void.
-   */
-  static boolean refusesOp(@Nullable RefusedException refusal) {
-    return refusal != null && refusal.detail().matches("field \"?op\"?: unknown.*");
-  }
-
-  static String withoutOp(String request) {
-    JsonObject members = Json.members(request);
-    Map<String, String> rest = new LinkedHashMap<>();
-    members.names().forEach(member -> rest.put(member, members.json(member)));
-    rest.remove("op");
-    return Json.object(rest);
   }
 
   OrderedWrite forOutbox(Map<String, String> request) {

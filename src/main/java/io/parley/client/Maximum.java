@@ -42,7 +42,7 @@ public final class Maximum {
 
   /** As {@link #raise}, without waiting. */
   public CompletableFuture<Long> raiseAsync(long value) {
-    return nodes.write(Write.update(raising(value), false)).thenApply(Maximum::parse);
+    return nodes.write(Write.update(raising(value))).thenApply(Maximum::parse);
   }
 
   String raising(long value) {
@@ -62,7 +62,7 @@ public final class Maximum {
   /** As {@link #reset}, without waiting. */
   public CompletableFuture<OptionalLong> resetAsync() {
     return nodes
-        .write(Write.update(resetting(), true))
+        .write(Write.update(resetting()))
         .thenApply(response -> Json.members(response).findNumber("removed"));
   }
 

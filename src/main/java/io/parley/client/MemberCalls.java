@@ -121,10 +121,7 @@ final class MemberCalls {
    * can go on.
    */
   static boolean needsRenewal(Throwable failure) {
-    return is(failure, STALE_EPOCH)
-        || is(failure, NOT_OWNER)
-        || is(failure, Calls.UNKNOWN_NAME)
-        || is(failure, ConsumerGroup.NO_SUCH_PATH);
+    return is(failure, STALE_EPOCH) || is(failure, NOT_OWNER) || is(failure, Calls.UNKNOWN_NAME);
   }
 
   static SingleCall.Request request(String method, String path, String json) {
@@ -153,7 +150,7 @@ final class MemberCalls {
           .calls()
           .recordCursor(await(node.send(request("PUT", group, options.definition()), timeout)));
     } catch (RefusedException e) {
-      throw Calls.isTemporary(e) ? node.failOver(lane, e) : ConsumerGroup.explained(e);
+      throw Calls.isTemporary(e) ? node.failOver(lane, e) : e;
     }
   }
 
@@ -187,10 +184,6 @@ final class MemberCalls {
    * node checks that when the processor starts, but a creation at another node can still win.
    */
   private void requireOwnGroup(JsonObject lease) {
-    // The lease of an older node has neither.
-    if (!lease.has("streams")) {
-      return;
-    }
     if (asked.has("streams")) {
       requireSame(
           "streams", new TreeSet<>(lease.texts("streams")), new TreeSet<>(asked.texts("streams")));
@@ -242,8 +235,7 @@ final class MemberCalls {
             + limit
             + (wait ? "&wait=" + POLL_WAIT : "")
             + (options.changeHandler() == null ? "" : "&changes=true");
-    var page = node.send(request("POST", path, body), nodes.timeout().plus(POLL_WAIT));
-    return (options.changeHandler() == null ? page : Feature.CORRECTIONS.explained(page))
+    return node.send(request("POST", path, body), nodes.timeout().plus(POLL_WAIT))
         .thenApply(Calls::object)
         .thenApply(Page::of);
   }

@@ -13,10 +13,7 @@ import java.util.Optional;
  * @param origin the incarnation of the node that gets the request, and that alone knows the key
  */
 record OrderedClaim(Stage stage, long time, String key, String origin) {
-  /**
-   * Begins the column {@code node} of every ordered row. Older clients on the same table take it
-   * for an address that they cannot reach, and skip the row.
-   */
+  /** Begins the column {@code node} of every ordered row. */
   static final String PREFIX = "ordered://";
 
   /** The column of a row that is not claimed. */

@@ -47,7 +47,7 @@ public final class Outbox implements Runnable, AutoCloseable {
 
   /**
    * Whether appends go through the {@link OrderedSender}. Until the first batch or correction sets
-   * it, they get rows that older clients can send too.
+   * it, they are sent many at a time, in approximate order.
    */
   private volatile boolean ordered;
 

@@ -67,14 +67,10 @@ final class OutboxRoutes {
       return true;
     }
     try {
-      if (route.probe().join() && !route.refusesStreams()) {
+      if (route.probe().join()) {
         return true;
       }
-      lastFailure =
-          route.description()
-              + (route.refusesStreams()
-                  ? " or one of its peers must be upgraded"
-                  : " is not ready");
+      lastFailure = route.description() + " is not ready";
     } catch (CompletionException e) {
       lastFailure = route.description() + ": " + Calls.cause(e);
     }
@@ -93,7 +89,7 @@ final class OutboxRoutes {
   /** Sends a request that only this origin may take. */
   Attempt send(Route route, String origin, OrderedWrite write, String key)
       throws InterruptedException {
-    Route.Target target = new Route.Target(route.address(), origin, true);
+    Route.Target target = new Route.Target(route.address(), origin);
     Attempt result =
         MemberCalls.await(
             nodes
@@ -108,15 +104,6 @@ final class OutboxRoutes {
         // A load balancer may choose the right node next time.
         return send(route, origin, write, key);
       }
-    }
-    // A node of 1.0.0 does not know the field "op", and takes the same request without it as a
-    // void.
-    if (write.isCorrection()
-        && LoggedEvent.refusesOp(result.refusal())
-        && Json.members(write.body()).has("op")) {
-      String body = LoggedEvent.withoutOp(write.body());
-      return send(
-          route, origin, new OrderedWrite(write.path(), write.level(), write.event(), body), key);
     }
     behind = result.isBehind() ? behind + 1 : 0;
     // As many responses as there are nodes have lacked writes that this client has seen. Those may

@@ -13,9 +13,8 @@ import org.jspecify.annotations.Nullable;
  */
 record OutboxRow(String id, long written, String mediaType, byte[] payload) {
   /**
-   * Begins the column {@code node} of a row that must always be sent with an identity. Older
-   * clients on the same table would send it without one, but they take this for an unusable address
-   * and skip the row.
+   * Begins the column {@code node} of a row that is sent with an identity. A stored claim without
+   * it names a node that may have the row under an idempotency key.
    */
   static final String IDENTIFIED = "identified:";
 
@@ -28,7 +27,7 @@ record OutboxRow(String id, long written, String mediaType, byte[] payload) {
     String id = Append.newId();
     long now = System.currentTimeMillis();
     // A payload of a reserved type is wrapped too, or it would be taken for a line.
-    return append.needsStreams()
+    return !append.isPlain()
             || List.of(BATCH_LINE, OrderedWrite.MEDIA_TYPE).contains(append.mediaType())
         ? new OutboxRow(
             id, now, BATCH_LINE, append.identified(id).json().getBytes(StandardCharsets.UTF_8))

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * row at the claimed node, which recognizes the repeat.
  *
  * <p>A claim has the form {@code address#id}, because an address may lead to other nodes later, or
- * from another machine. Older clients on the same table write only the address, and ignore the id.
+ * from another machine. A stored claim that has only an address gets the id of the node there.
  *
  * <p>A row with an identity could go to any node. It is claimed all the same, so that several
  * senders do not each store a copy, but it is <b>released</b> when its node fails.
@@ -74,8 +74,8 @@ final class OutboxSender {
   private final Map<String, String> underWay = new HashMap<>();
 
   /**
-   * Until when each node is skipped, by {@link System#nanoTime}. The claims {@code UNCLAIMED} and
-   * {@link #POSTPONED} rest here too, which pauses the work on their rows.
+   * Until when each node is skipped, by {@link System#nanoTime}. The claim {@link #POSTPONED} rests
+   * here too, which pauses the work on its rows.
    */
   private final Map<String, Long> resting = new HashMap<>();
 
@@ -243,45 +243,32 @@ final class OutboxSender {
    * row.
    */
   private boolean claim() throws SQLException {
-    // Free rows are plain appends, which any node takes. The others need a node with streams.
     List<String> free = table.free(PAGE);
-    List<String> identified =
-        isResting(UNCLAIMED) ? List.of() : table.ids(UNCLAIMED, Long.MAX_VALUE, PAGE);
+    List<String> identified = table.ids(UNCLAIMED, Long.MAX_VALUE, PAGE);
     if (free.isEmpty() && identified.isEmpty()) {
       return false;
     }
-    boolean awaitsUpgrade = false;
     for (Lane lane : nodes.lanes()) {
       Route route = lane.route();
       if (isResting(name(route))) {
         continue;
       }
       boolean ready = isReady(route);
-      boolean hasStreams = !route.refusesStreams();
-      String node = (hasStreams ? IDENTIFIED : "") + name(route);
+      String node = IDENTIFIED + name(route);
       if (!ready) {
         rest(node, ABSENCE);
-      } else if (!hasStreams && free.isEmpty()) {
-        awaitsUpgrade = true;
       } else if (table.claimed(node) < MAX_OF_NODE) {
         table.claim(free, node);
-        if (hasStreams) {
-          table.move(identified, UNCLAIMED, node);
-        }
+        table.move(identified, UNCLAIMED, node);
         hasWarnedOfNoNode = false;
         return true;
       }
-    }
-    if (awaitsUpgrade) {
-      rest(UNCLAIMED, REST);
     }
     if (!hasWarnedOfNoNode && HostServer.expectsNode()) {
       hasWarnedOfNoNode = true;
       LOG.log(
           System.Logger.Level.WARNING,
-          awaitsUpgrade
-              ? "Appends with a stream, key or identity wait until all nodes speak protocol 10"
-              : "Appends wait: no node takes them now. They stay in parley_outbox. Check that a node is ready and accepts this login");
+          "Appends wait: no node takes them now. They stay in parley_outbox. Check that a node is ready and accepts this login");
     }
     return false;
   }
@@ -358,7 +345,7 @@ final class OutboxSender {
       }
       return false;
     }
-    if (identified && (lane.route().refusesStreams() || (!lane.isUp() && !isReady(lane.route())))) {
+    if (identified && !lane.isUp() && !isReady(lane.route())) {
       release(node, client);
       return true;
     }
@@ -366,7 +353,7 @@ final class OutboxSender {
       return false;
     }
     if (!identified && !node.contains("#") && !lane.route().node().isEmpty()) {
-      // An older client's claim. All senders must agree on its node before one sends.
+      // The claim has only an address. All senders must agree on its node before one sends.
       table.reclaim(node, name(lane.route()));
       clientsByClaim.remove(node);
       client.close();

@@ -120,8 +120,8 @@ public final class Parley implements AutoCloseable {
     if (!id.matches("[a-z0-9]+")) {
       throw new IllegalArgumentException("id: want a token's id, and not the token or its URL");
     }
-    return Feature.TOKENS
-        .explained(nodes.call(MemberCalls.request("DELETE", "tokens/" + id, "")))
+    return nodes
+        .call(MemberCalls.request("DELETE", "tokens/" + id, ""))
         .thenApply(Calls::json)
         .thenAccept(body -> {});
   }
@@ -133,7 +133,7 @@ public final class Parley implements AutoCloseable {
 
   /** As {@link #listViews}, without waiting. */
   public CompletableFuture<List<ViewStatus>> listViewsAsync() {
-    return RepeatableCall.readView(nodes, "views")
+    return RepeatableCall.read(nodes, "views")
         .thenApply(list -> list.objects("items", ViewStatus::of));
   }
 
@@ -176,12 +176,6 @@ public final class Parley implements AutoCloseable {
     String path = "sources/" + Nodes.segment(Arguments.attribute("source", source));
     return nodes
         .read(Nodes.withParameter(path, "stream", Arguments.stream(stream)))
-        .exceptionallyCompose(
-            // An older node refuses the parameter.
-            failure ->
-                Calls.cause(failure) instanceof RefusedException refusal && refusal.status() == 400
-                    ? nodes.read(path)
-                    : CompletableFuture.failedFuture(failure))
         .thenApply(Calls::object)
         .thenApply(SourceStatus::of);
   }
@@ -257,10 +251,7 @@ public final class Parley implements AutoCloseable {
   }
 
   private List<String> collections(String path, String prefix) {
-    return List.copyOf(
-        Outcome.of(
-                Feature.COLLECTIONS.explained(new Listing(nodes, path, prefix).read(json -> json)))
-            .keySet());
+    return List.copyOf(Outcome.of(new Listing(nodes, path, prefix).read(json -> json)).keySet());
   }
 
   /** A number that only rises. */

@@ -194,8 +194,8 @@ public final class ProcessorBuilder {
   }
 
   /**
-   * Makes the processor follow corrections, which needs nodes of version 1.1.0. All members of the
-   * group must do so. Rewind a group that has already skipped some.
+   * Makes the processor follow corrections. All members of the group must do so. Rewind a group
+   * that has already skipped some.
    *
    * @since 1.1.0
    */

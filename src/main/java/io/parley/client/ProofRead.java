@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class ProofRead<T> {
   private static final String NOT_SIGNED = "urn:parley:problem:not-signed";
-  private static final String NO_SUCH_PATH = "urn:parley:problem:no-such-path";
 
   private final Function<HttpResponse<byte[]>, T> parser;
   private final int nodes;
@@ -70,15 +69,6 @@ final class ProofRead<T> {
       }
     }
     RefusedException refusal = read.refusal();
-    if (refusal != null && refusal.type().equals(NO_SUCH_PATH)) {
-      skip(
-          new RefusedException(
-              refusal.status(),
-              refusal.type(),
-              "This node has no receipts; upgrade it to a release of protocol 12 or newer",
-              refusal.node().orElse(null)));
-      return false;
-    }
     // Any other failure may pass, so this node is still worth asking in the next round.
     unableInRow = 0;
     if (refusal != null && List.of(NOT_SIGNED, Calls.UNKNOWN_NAME).contains(refusal.type())) {

@@ -159,8 +159,7 @@ public final class Receipts {
             .orElseThrow(
                 () ->
                     new InvalidReceiptException(
-                        source + ": got the entry's own, because the node has no sites; upgrade it",
-                        null));
+                        source + ": got no header Parley-Timestamp, want one", null));
     return new Appended(origin, sequence, Instant.parse(written));
   }
 }

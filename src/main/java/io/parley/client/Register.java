@@ -55,10 +55,6 @@ public final class Register<T> {
     return new Register<>(nodes, name, codec, time.toString());
   }
 
-  boolean isExpiring() {
-    return !expires.isEmpty();
-  }
-
   /** Its name. */
   public String name() {
     return name;
@@ -143,7 +139,7 @@ public final class Register<T> {
 
   private String line(T value, String condition) {
     return ("{\"op\":\"put\",\"name\":" + Json.quoted(name) + fields(value, codec) + condition)
-        + (isExpiring() ? ",\"expires\":" + Json.quoted(expires) + "}" : "}");
+        + (expires.isEmpty() ? "}" : ",\"expires\":" + Json.quoted(expires) + "}");
   }
 
   /** The fields of a value in a batch line, each after a comma. */
@@ -153,7 +149,7 @@ public final class Register<T> {
   }
 
   private CompletableFuture<String> write(String line) {
-    return nodes.write(Write.update(line, isExpiring())).thenApply(Register::stamp);
+    return nodes.write(Write.update(line)).thenApply(Register::stamp);
   }
 
   /** Deletes the register. Succeeds even if it does not exist. */

@@ -1,7 +1,5 @@
 package io.parley.client;
 
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,9 +13,6 @@ import java.util.function.BiConsumer;
  * @since 1.0.0
  */
 public final class Registers<T> {
-  /** Concurrent reads of one list, far below a node's limit for a user. */
-  private static final int READS = 8;
-
   private final Nodes nodes;
   private final String prefix;
   private final Codec<T> codec;
@@ -52,15 +47,7 @@ public final class Registers<T> {
 
   /** As {@link #list}, without waiting. */
   public CompletableFuture<Map<String, Stored<T>>> listAsync() {
-    return new Listing(nodes, "registers?values=true", prefix)
-        .read(this::shown)
-        .exceptionallyCompose(
-            // A node of version 1.0.0 lists only names.
-            failure ->
-                Calls.cause(failure) instanceof RefusedException refusal
-                        && Feature.isMissing(refusal)
-                    ? namesAsync().thenCompose(this::values)
-                    : CompletableFuture.failedFuture(failure));
+    return new Listing(nodes, "registers?values=true", prefix).read(this::shown);
   }
 
   /**
@@ -71,34 +58,6 @@ public final class Registers<T> {
    */
   public RegisterMap<T> map() {
     return new RegisterMap<>(nodes, prefix, codec);
-  }
-
-  /**
-   * Reads each register separately, {@link #READS} at a time, for a node that cannot list values.
-   */
-  private CompletableFuture<Map<String, Stored<T>>> values(List<String> names) {
-    Map<String, Stored<T>> values = new LinkedHashMap<>();
-    CompletableFuture<?> done = CompletableFuture.completedFuture(values);
-    for (int i = 0; i < names.size(); i += READS) {
-      List<String> some = names.subList(i, Math.min(i + READS, names.size()));
-      done = done.thenCompose(unused -> readInto(values, some));
-    }
-    return done.thenApply(unused -> Collections.unmodifiableMap(values));
-  }
-
-  /**
-   * Starts all these reads at once. The chain adds their results one after another and in the order
-   * of the names, so the map needs no lock.
-   */
-  private CompletableFuture<?> readInto(Map<String, Stored<T>> values, List<String> names) {
-    CompletableFuture<?> done = CompletableFuture.completedFuture(values);
-    for (String name : names) {
-      done =
-          done.thenAcceptBoth(
-              listed(name).getAsync(),
-              (unused, found) -> found.ifPresent(value -> values.put(name, value)));
-    }
-    return done;
   }
 
   /**

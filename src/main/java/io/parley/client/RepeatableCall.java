@@ -3,10 +3,8 @@ package io.parley.client;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -15,8 +13,7 @@ import org.jspecify.annotations.Nullable;
  * A request that is safe to repeat at any node, and on which a healthy node may spend seconds, such
  * as a view's query or the closing of a period. A short timeout cannot tell such a node from a
  * frozen one, so the node is probed while the request is open. The call moves on from a node that
- * fails, does not respond to the probe, or is too old to have the route. Its attempts run one after
- * another.
+ * fails or does not respond to the probe. Its attempts run one after another.
  */
 final class RepeatableCall {
   /** A node works on a view for this long before it says that the view is behind. */
@@ -29,11 +26,15 @@ final class RepeatableCall {
 
   private static final Duration PROBE_AFTER = Duration.ofSeconds(1);
 
-  private final Nodes nodes;
-  private final Feature feature;
+  private enum Kind {
+    /** A request without a response has changed nothing that the caller must know of. */
+    READ,
+    CLOSING,
+    APPEND
+  }
 
-  /** Whether a request without a response may have changed something; see {@link #doubt}. */
-  private final boolean writes;
+  private final Nodes nodes;
+  private final Kind kind;
 
   /** How long a healthy node may hold the request. It is added to each attempt's timeout. */
   private final Duration wait;
@@ -43,8 +44,6 @@ final class RepeatableCall {
 
   /** The deadline of the whole call, by {@link System#nanoTime}. */
   private final long end;
-
-  private final Set<Lane> tooOld = new HashSet<>();
 
   /**
    * The latest reason that a node gave. It is kept for the final message, because the deadline may
@@ -57,53 +56,44 @@ final class RepeatableCall {
 
   private RepeatableCall(
       Nodes nodes,
-      Feature feature,
-      boolean writes,
+      Kind kind,
       Duration wait,
       BiFunction<Lane, Duration, CompletableFuture<HttpResponse<byte[]>>> sender) {
     this.nodes = nodes;
-    this.feature = feature;
-    this.writes = writes;
+    this.kind = kind;
     this.wait = wait;
     this.sender = sender;
     this.end = System.nanoTime() + nodes.timeout().toNanos();
   }
 
-  /** Reads views, at a node that has what the application has seen. */
-  static CompletableFuture<JsonObject> readView(Nodes nodes, String path) {
-    return read(nodes, Feature.VIEWS, path);
-  }
-
-  /** The same for another feature that older nodes lack. */
-  static CompletableFuture<JsonObject> read(Nodes nodes, Feature feature, String path) {
+  /** Reads at a node that has what the application has seen. */
+  static CompletableFuture<JsonObject> read(Nodes nodes, String path) {
     return new RepeatableCall(
             nodes,
-            feature,
-            false,
+            Kind.READ,
             VIEW_WAIT,
             (lane, time) -> nodes.calls().read(lane.node(), path, "", time, time))
         .start()
         .thenApply(Calls::object);
   }
 
-  /** As {@link #readView(Nodes, String)}, by a request with a body that changes nothing. */
-  static CompletableFuture<JsonObject> readView(Nodes nodes, SingleCall.Request request) {
+  /** As {@link #read(Nodes, String)}, by a request with a body that changes nothing. */
+  static CompletableFuture<JsonObject> read(Nodes nodes, SingleCall.Request request) {
     return ofView(nodes, (lane, time) -> nodes.calls().read(lane.node(), request, time))
         .thenApply(Calls::object);
   }
 
-  /** As {@link #readView(Nodes, String)}, with the caller's own way to ask one node. */
+  /** As {@link #read(Nodes, String)}, with the caller's own way to ask one node. */
   static CompletableFuture<HttpResponse<byte[]>> ofView(
       Nodes nodes, BiFunction<Lane, Duration, CompletableFuture<HttpResponse<byte[]>>> sender) {
-    return new RepeatableCall(nodes, Feature.VIEWS, false, VIEW_WAIT, sender).start();
+    return new RepeatableCall(nodes, Kind.READ, VIEW_WAIT, sender).start();
   }
 
   /** Issues a link at a node that has the application's views. A repeat stores nothing more. */
   static CompletableFuture<JsonObject> issueLink(Nodes nodes, SingleCall.Request request) {
     return new RepeatableCall(
             nodes,
-            Feature.TOKENS,
-            false,
+            Kind.READ,
             Duration.ZERO,
             (lane, time) -> nodes.calls().read(lane.node(), request, time))
         .start()
@@ -114,8 +104,7 @@ final class RepeatableCall {
   static CompletableFuture<JsonObject> closePeriod(Nodes nodes, SingleCall.Request request) {
     return new RepeatableCall(
             nodes,
-            Feature.VIEWS,
-            true,
+            Kind.CLOSING,
             CLOSING_WAIT,
             (lane, time) -> nodes.calls().read(lane.node(), request, time))
         .start()
@@ -127,8 +116,7 @@ final class RepeatableCall {
     ReplicationLevel level = nodes.level();
     return new RepeatableCall(
             nodes,
-            Feature.CLOUD_EVENTS,
-            true,
+            Kind.APPEND,
             level.needsPeers() ? level.timeout() : Duration.ZERO,
             (lane, time) -> nodes.calls().identified(lane.node(), request, level, time))
         .start()
@@ -136,7 +124,7 @@ final class RepeatableCall {
   }
 
   private CompletableFuture<HttpResponse<byte[]>> start() {
-    return writes && nodes.isClosed()
+    return kind != Kind.READ && nodes.isClosed()
         ? CompletableFuture.failedFuture(
             new UnavailableException(
                 "this client is closed. Create a new client with Parley.at(...)", null))
@@ -157,11 +145,9 @@ final class RepeatableCall {
         .thenCompose(
             result -> {
               HttpResponse<byte[]> response = result.answer();
-              // From a view, 202 means that a closing is still going on. From an append, it means
+              // From a closing, 202 means that it is still going on. From an append, it means
               // that too few nodes have the write, which SingleCall.outcome() reports.
-              if (feature == Feature.VIEWS
-                  && response != null
-                  && response.statusCode() == ACCEPTED) {
+              if (kind == Kind.CLOSING && response != null && response.statusCode() == ACCEPTED) {
                 return awaitClosing(lanes, round, response);
               }
               if (result.isSuccess()) {
@@ -262,19 +248,12 @@ final class RepeatableCall {
    * is to follow.
    */
   private Optional<ParleyException> note(Lane lane, Attempt result) {
-    if (writes && doubt == null && SingleCall.mayBeTaken(result)) {
+    if (kind != Kind.READ && doubt == null && SingleCall.mayBeTaken(result)) {
       doubt = new UnconfirmedException(lane.node(), result.reason());
     }
     RefusedException refusal = result.refusal();
     boolean isFinal = result.isFinal();
-    // That one node is too old ends the call only if all nodes are.
-    if (refusal != null && Feature.isMissing(refusal)) {
-      tooOld.add(lane);
-      refusal = feature.explain(refusal);
-      isFinal = tooOld.containsAll(nodes.choice());
-    }
-    // While the call goes on, "too old" does not replace another node's more useful reason.
-    if (refusal != null && (isFinal || lastRefusal == null || !Feature.isMissing(refusal))) {
+    if (refusal != null) {
       lastRefusal = refusal;
     }
     if (!isFinal && hasTime()) {
@@ -291,7 +270,9 @@ final class RepeatableCall {
 
   private UnavailableException late(Attempt last) {
     return UnavailableException.of(
-        writes ? "no node has taken the write in time" : "no node has had the view ready in time",
+        kind != Kind.READ
+            ? "no node has taken the write in time"
+            : "no node has had the view ready in time",
         nodes.lanes(),
         lastRefusal == null ? last.reason() : lastRefusal);
   }

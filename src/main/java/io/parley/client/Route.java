@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds one node, and remembers where it is and which features it has. Thread-safe.
+ * Finds one node, and remembers where it is. Thread-safe.
  *
  * <p>An address may lead to several nodes, as a load balancer's does, but only one node knows a
  * write's idempotency key. So a route stays with the first node that it finds, and changes its
@@ -31,19 +31,9 @@ final class Route {
   /**
    * Where a request goes.
    *
-   * @param name the origin that alone may take the request. For a node that is too old to check the
-   *     header, it is just the node's id
-   * @param hasKeys whether the node takes idempotency keys for counters and registers
-   * @param hasStreams whether it takes streams, entry keys and identities, which needs all its
-   *     peers upgraded
-   * @param takes the newest kind of other write that the node and all its peers support
+   * @param name the origin that alone may take the request; empty if any node may
    */
-  record Target(URI address, String name, boolean hasKeys, boolean hasStreams, Write.Needs takes) {
-    /** Without the features that need upgraded peers. */
-    Target(URI address, String name, boolean hasKeys) {
-      this(address, name, hasKeys, false, Write.Needs.NOTHING);
-    }
-  }
+  record Target(URI address, String name) {}
 
   private final Calls calls;
   private final Directory directory;
@@ -52,7 +42,6 @@ final class Route {
 
   private volatile String node;
   private volatile @Nullable Target target;
-  private volatile boolean takesSharedReads;
   private @Nullable CompletableFuture<Boolean> probing;
   private volatile long nextRefresh = System.nanoTime();
 
@@ -166,7 +155,7 @@ final class Route {
    * also makes the address the target, and returns true.
    */
   private synchronized boolean adopt(URI address, JsonObject status) {
-    String found = status.has("node") ? status.text("node") : "";
+    String found = status.text("node");
     if (node.isEmpty()) {
       node = found;
     }
@@ -175,28 +164,9 @@ final class Route {
     if (!found.equals(node)) {
       return false;
     }
-    List<String> features =
-        status.has("features")
-            ? Json.items(status.json("features")).stream().map(Json::text).toList()
-            : List.of();
-    String name = features.contains("target") ? status.text("origin") : found;
-    target =
-        new Target(
-            address,
-            name,
-            features.contains("keys"),
-            features.contains("streams"),
-            takes(features));
-    takesSharedReads = features.contains("reads");
+    target = new Target(address, status.text("origin"));
     misses = 0;
     return true;
-  }
-
-  private static Write.Needs takes(List<String> features) {
-    if (features.contains("collections")) {
-      return Write.Needs.COLLECTIONS;
-    }
-    return features.contains("retention") ? Write.Needs.RETENTION : Write.Needs.NOTHING;
   }
 
   /** Records that a request has reached the node. */
@@ -214,8 +184,7 @@ final class Route {
     directory.found(nodeOf(origin), tried.address());
     // If the right node has refused, it has a new incarnation, which later requests must name.
     if (nodeOf(origin).equals(node)) {
-      target =
-          new Target(tried.address(), origin, tried.hasKeys(), tried.hasStreams(), tried.takes());
+      target = new Target(tried.address(), origin);
     } else if (!hasMissed) {
       // The address leads to several nodes. The next refresh() probes at once, because the node may
       // have an address of its own.
@@ -225,28 +194,7 @@ final class Route {
     return misses++ < directory.attempts(node, tried.address());
   }
 
-  /** Sends keys only with appends until the next probe, because an older node has responded. */
-  synchronized void withoutKeys(Target tried) {
-    target = new Target(tried.address(), tried.name(), false);
-  }
-
-  /** Adds no ids to appends until the next probe, because an older node has responded. */
-  synchronized void withoutStreams(Target tried) {
-    target = new Target(tried.address(), tried.name(), tried.hasKeys());
-  }
-
-  /** Whether the node is known to read many names in one request. */
-  boolean takesSharedReads() {
-    return takesSharedReads;
-  }
-
-  /** Whether the node is known to refuse streams, entry keys and identities. */
-  boolean refusesStreams() {
-    Target now = target;
-    return now != null && !now.hasStreams();
-  }
-
-  /** The origin that has responded; older nodes do not name it. */
+  /** The origin that has responded; empty for a response from elsewhere, such as a proxy. */
   static Optional<String> servedBy(HttpResponse<byte[]> response) {
     return response.headers().firstValue(SERVED_BY);
   }

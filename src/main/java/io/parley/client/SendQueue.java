@@ -19,11 +19,10 @@ final class SendQueue {
 
   private static final int MAX_BYTES = 1 << 20;
 
-  private final Deque<Line> appends = new ArrayDeque<>();
   private final Deque<Line> updates = new ArrayDeque<>();
   private final Deque<Line> ownKeys = new ArrayDeque<>();
   private final Deque<Line> identified = new ArrayDeque<>();
-  private final List<Deque<Line>> kinds = List.of(appends, updates, ownKeys, identified);
+  private final List<Deque<Line>> kinds = List.of(updates, ownKeys, identified);
 
   /** Batches that the node may have taken. They are retried unchanged. */
   private final Deque<Batch> toRepeat = new ArrayDeque<>();
@@ -49,7 +48,6 @@ final class SendQueue {
 
   private Deque<Line> of(Line line) {
     return switch (line.repetition()) {
-      case SHARED_KEY -> appends;
       case UPDATE, ATOMIC -> updates;
       case OWN_KEY -> ownKeys;
       case IDENTITY -> identified;
@@ -68,7 +66,7 @@ final class SendQueue {
 
   /** How many writes wait, not counting batches to retry. */
   int size() {
-    return appends.size() + updates.size() + ownKeys.size() + identified.size();
+    return updates.size() + ownKeys.size() + identified.size();
   }
 
   /** Whether a batch waits for a retry. */
@@ -83,7 +81,7 @@ final class SendQueue {
   }
 
   /** Removes the next batch. The queue must not be empty. */
-  Batch next(Route.Target target) {
+  Batch next() {
     if (!toRepeat.isEmpty()) {
       return toRepeat.remove();
     }
@@ -91,13 +89,9 @@ final class SendQueue {
       turn = (turn + 1) % kinds.size();
     } while (kinds.get(turn).isEmpty());
     List<Line> lines = take(kinds.get(turn));
-    Line.Repetition kind = lines.get(0).repetition();
-    // The request needs no key if its lines have identities or keys of their own. Every node takes
-    // a key with plain appends, but only newer ones take it with counters and registers.
-    boolean keyed =
-        !lines.get(0).isIdentifiedAt(target)
-            && kind != Line.Repetition.OWN_KEY
-            && (kind == Line.Repetition.SHARED_KEY || target.hasKeys());
+    Line first = lines.get(0);
+    // The request needs no key if its lines have identities or keys of their own.
+    boolean keyed = !first.hasIdentity() && first.repetition() != Line.Repetition.OWN_KEY;
     return new Batch(lines, keyed ? Optional.of(newKey()) : Optional.empty());
   }
 

@@ -195,8 +195,8 @@ final class SharedReads {
       return;
     }
     List<Lane> choice = nodes.choice();
-    if (reads.size() == 1 || !choice.get(0).route().takesSharedReads()) {
-      reads.forEach(one -> sendAlone(one, choice, 0, () -> ended(1)));
+    if (reads.size() == 1) {
+      sendAlone(reads.get(0), choice, 0, () -> ended(1));
       return;
     }
     // The first read is the oldest, so its deadline is taken before the sort. The sort puts the
@@ -221,10 +221,8 @@ final class SharedReads {
    * @param ended runs before the caller gets the result
    */
   private void sendAlone(Wanted one, List<Lane> choice, int attempts, Runnable ended) {
-    CompletableFuture<HttpResponse<byte[]>> read =
-        nodes.read(one.item().path(), choice, attempts, one.end());
     var unused =
-        Nodes.ifKnown(one.item().key().isEmpty() ? read : Feature.COLLECTIONS.explained(read))
+        Nodes.ifKnown(nodes.read(one.item().path(), choice, attempts, one.end()))
             .whenComplete(
                 (response, failure) -> {
                   ended.run();

@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 /**
  * A write that has a request of its own instead of a line in a batch, such as the definition of a
  * view. It goes to the next node only if the previous one has certainly not taken it. Otherwise it
- * is retried at that node with the same idempotency key, if the node is known to support keys.
+ * is retried at that node with the same idempotency key, if a probe has found its origin.
  *
  * @param end the deadline, by {@link System#nanoTime}
  */
@@ -32,10 +32,10 @@ record SingleCall(Calls calls, Request request, String key, Lanes nodes, long en
    */
   private CompletableFuture<HttpResponse<byte[]>> to(List<Lane> lanes, boolean behind) {
     Lane lane = lanes.get(0);
-    // If no probe has found the node yet, the call names no origin, and support for keys is not
-    // assumed, so it will not be retried there.
+    // If no probe has found the node yet, the call names no origin and has no key, so it will not
+    // be retried there.
     Route.Target target =
-        Objects.requireNonNullElse(lane.route().target(), new Route.Target(lane.node(), "", false));
+        Objects.requireNonNullElse(lane.route().target(), new Route.Target(lane.node(), ""));
     return send(lane, target)
         .thenCompose(
             result -> {
@@ -76,19 +76,19 @@ record SingleCall(Calls calls, Request request, String key, Lanes nodes, long en
   /**
    * Repeats a call that this target may have taken. Only a success settles the outcome, because a
    * later refusal does not show that the first attempt had no effect. The call ends unconfirmed if
-   * the node takes no keys, has a new incarnation or refuses it for good, or if the time is up.
+   * it had no key, if the node has a new incarnation or refuses it for good, or if the time is up.
    */
   private CompletableFuture<HttpResponse<byte[]>> retry(
       Lane lane, Route.Target target, Attempt last) {
     Route.Target now = lane.route().target();
-    boolean knowsKey = target.hasKeys() && now != null && now.name().equals(target.name());
+    boolean knowsKey = now != null && now.name().equals(target.name());
     if (!knowsKey || !hasTime() || (last.isFinal() && !isWrongNode(last))) {
       return CompletableFuture.failedFuture(
           new UnconfirmedException(target.address(), last.reason()));
     }
     return calls
         .after(Nodes.PAUSE)
-        .thenCompose(later -> send(lane, new Route.Target(lane.node(), target.name(), true)))
+        .thenCompose(later -> send(lane, new Route.Target(lane.node(), target.name())))
         .thenCompose(result -> result.isSuccess() ? outcome(result) : retry(lane, target, result));
   }
 

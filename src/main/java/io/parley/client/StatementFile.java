@@ -53,7 +53,7 @@ public final class StatementFile {
   }
 
   /**
-   * As {@link #withEntries}, and shows who signed each credit. Release 1.0.0 refuses it.
+   * As {@link #withEntries}, and shows who signed each credit.
    *
    * @since 1.1.0
    */
@@ -64,7 +64,7 @@ public final class StatementFile {
 
   /**
    * Leaves out the entries and the view's definition with its formulas, so the file proves the
-   * signed totals alone. Nodes and verifiers of release 1.0.0 refuse it.
+   * signed totals alone.
    *
    * @since 1.1.0
    */

@@ -58,7 +58,7 @@ public record StreamPolicy(
         RetentionLimits.of(stream.object("retention")),
         RetentionLimits.of(stream.object("hardLimit")),
         RetentionLimits.of(stream.object("archive")),
-        !stream.has("erasable") || stream.isTrue("erasable"),
+        stream.isTrue("erasable"),
         stream.objects(
             "heldBy",
             hold ->

@@ -67,13 +67,12 @@ public final class Thresholds {
 
   private void change(String method, String name, String json) {
     String path = viewPath + "/thresholds/" + Arguments.name("threshold", name);
-    Outcome.of(Feature.THRESHOLDS.explained(nodes.call(MemberCalls.request(method, path, json))));
+    Outcome.of(nodes.call(MemberCalls.request(method, path, json)));
   }
 
   /** All of them, by name. */
   public Stream<Threshold> list() {
-    return new ViewPages(nodes, viewPath + "/thresholds", page -> {}, Feature.THRESHOLDS)
-        .items(Threshold::new);
+    return new ViewPages(nodes, viewPath + "/thresholds").items(Threshold::new);
   }
 
   /** A key's totals for the present period, one for each threshold that applies to it. */
@@ -92,8 +91,7 @@ public final class Thresholds {
 
   private List<Usage> read(String path, String key) {
     String query = Nodes.withParameter(path, "key", Arguments.attribute("key", key));
-    return Outcome.of(RepeatableCall.read(nodes, Feature.THRESHOLDS, query))
-        .objects("items", Usage::new);
+    return Outcome.of(RepeatableCall.read(nodes, query)).objects("items", Usage::new);
   }
 
   /**

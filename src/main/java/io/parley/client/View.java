@@ -132,7 +132,7 @@ public final class View extends ViewQuery {
   }
 
   private CompletableFuture<JsonObject> trial(String definition) {
-    return RepeatableCall.readView(
+    return RepeatableCall.read(
         nodes, MemberCalls.request("PUT", path + "?dryRun=true", definition));
   }
 
@@ -143,7 +143,7 @@ public final class View extends ViewQuery {
 
   /** As {@link #status}, without waiting. */
   public CompletableFuture<Optional<ViewStatus>> statusAsync() {
-    return Nodes.ifKnown(RepeatableCall.readView(nodes, path).thenApply(ViewStatus::of));
+    return Nodes.ifKnown(RepeatableCall.read(nodes, path).thenApply(ViewStatus::of));
   }
 
   /**
@@ -176,7 +176,7 @@ public final class View extends ViewQuery {
 
   /** As {@link #period}, without waiting. */
   public CompletableFuture<ViewPeriod> periodAsync(String period) {
-    return RepeatableCall.readView(nodes, pathOf(period))
+    return RepeatableCall.read(nodes, pathOf(period))
         .thenApply(found -> new ViewPeriod(nodes, found));
   }
 
@@ -301,11 +301,11 @@ public final class View extends ViewQuery {
    * What {@link #delete} would lose, such as thresholds, or entries that no statement has billed.
    * They are sentences for people. It deletes nothing.
    *
-   * @throws RefusedException if there is no such view, or the node's release cannot tell
+   * @throws RefusedException if there is no such view
    * @since 1.2.0
    */
   public List<String> deletionWarnings() {
-    return Outcome.of(RepeatableCall.readView(nodes, path + "/deletion")).texts("warnings");
+    return Outcome.of(RepeatableCall.read(nodes, path + "/deletion")).texts("warnings");
   }
 
   /**
@@ -323,8 +323,6 @@ public final class View extends ViewQuery {
   }
 
   private CompletableFuture<String> change(String method, String query, String json) {
-    return Feature.VIEWS
-        .explained(nodes.call(MemberCalls.request(method, query, json)))
-        .thenApply(Calls::json);
+    return nodes.call(MemberCalls.request(method, query, json)).thenApply(Calls::json);
   }
 }

@@ -11,8 +11,7 @@ import java.util.stream.Stream;
  * A statement's account covers the entries that the statement has read. Each entry is in exactly
  * one count besides {@link #received}. Immutable.
  *
- * <p>A count is empty if it is unknown. All counts are empty if the node is too old to keep
- * accounts.
+ * <p>A count is empty if it is unknown, or if the client's token is that of a link.
  *
  * @since 1.0.0
  */
@@ -59,8 +58,7 @@ public final class ViewAccount {
    * therefore be negative in a supplement's account.
    */
   public OptionalLong voided() {
-    // A node that has accounts but no corrections sends no such count.
-    return account.has("received") && !account.has("voided") ? OptionalLong.of(0) : count("voided");
+    return count("voided");
   }
 
   /** The entries that were erased before a statement had read them. */

@@ -1,8 +1,7 @@
 package io.parley.client;
 
 /**
- * How the totals of a query differ from the entries that were sent. A node of an earlier release
- * reports no differences. Immutable.
+ * How the totals of a query differ from the entries that were sent. Immutable.
  *
  * @since 1.0.0
  */

@@ -11,15 +11,11 @@ import java.util.stream.Stream;
  *
  * @param check sees each page before its items are used, even an empty one, and may throw
  */
-record ViewPages(Nodes nodes, String query, Consumer<JsonObject> check, Feature feature) {
+record ViewPages(Nodes nodes, String query, Consumer<JsonObject> check) {
   static final int PAGE = 1000;
 
   ViewPages(Nodes nodes, String query) {
     this(nodes, query, page -> {});
-  }
-
-  ViewPages(Nodes nodes, String query, Consumer<JsonObject> check) {
-    this(nodes, query, check, Feature.VIEWS);
   }
 
   <T> Stream<T> items(Function<JsonObject, T> item) {
@@ -46,7 +42,7 @@ record ViewPages(Nodes nodes, String query, Consumer<JsonObject> check, Feature 
 
   private JsonObject page(int limit, String position) {
     String path = Nodes.withParameter(query, "limit", Integer.toString(limit)) + position;
-    JsonObject page = Outcome.of(RepeatableCall.read(nodes, feature, path));
+    JsonObject page = Outcome.of(RepeatableCall.read(nodes, path));
     check.accept(page);
     return page;
   }

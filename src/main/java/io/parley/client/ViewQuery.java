@@ -298,13 +298,13 @@ public class ViewQuery {
   }
 
   private JsonObject firstEntry() {
-    return Outcome.of(RepeatableCall.readView(nodes, selection.addTo(path + "/entries?limit=1")));
+    return Outcome.of(RepeatableCall.read(nodes, selection.addTo(path + "/entries?limit=1")));
   }
 
   /** What the totals of these entries lack, even if there are no totals. */
   public ViewOmissions omissions() {
     return new ViewOmissions(
-        Outcome.of(RepeatableCall.readView(nodes, withFormulas(ViewSelection.ALL).totalsPath(""))));
+        Outcome.of(RepeatableCall.read(nodes, withFormulas(ViewSelection.ALL).totalsPath(""))));
   }
 
   private Stream<ViewTotal> totalsPer(String window, String[] by) {
@@ -370,7 +370,7 @@ public class ViewQuery {
 
   /** Reads the view's definition, and returns the time at which each of its days starts. */
   Function<LocalDate, Instant> dayStarts() {
-    JsonObject view = Outcome.of(RepeatableCall.readView(nodes, path)).object("definition");
+    JsonObject view = Outcome.of(RepeatableCall.read(nodes, path)).object("definition");
     ZoneId zone = ZoneId.of(view.findText("zone").orElse("UTC"));
     LocalTime time = LocalTime.parse(view.object("periodStart").findText("time").orElse("00:00"));
     return day -> ZonedDateTime.of(day, time, zone).toInstant();

@@ -217,7 +217,7 @@ public final class ViewStatement {
   }
 
   private JsonObject readAgain() {
-    JsonObject current = Outcome.of(RepeatableCall.readView(nodes, path() + "?limit=1"));
+    JsonObject current = Outcome.of(RepeatableCall.read(nodes, path() + "?limit=1"));
     requireSame(current);
     return current;
   }

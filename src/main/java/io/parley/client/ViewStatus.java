@@ -22,8 +22,7 @@ import java.util.Optional;
  * @param warnings sentences for people about doubtful formulas, the definitions that its last
  *     change has dropped, and a concurrent change that has lost. The result of a change also has
  *     that change's own. Since 1.1.0
- * @param warningCodes the stable code of each warning, in the same order. A node before 1.2.0 gives
- *     none. Since 1.2.0
+ * @param warningCodes the stable code of each warning, in the same order. Since 1.2.0
  * @since 1.0.0
  */
 public record ViewStatus(

@@ -27,9 +27,7 @@ public final class Watch implements AutoCloseable {
   /** What a stream tells its watches. */
   enum Signal {
     /** An item of a page, which is to be shown at the next {@link #SYNCED}. */
-    PAGED_ITEM,
-    /** An item from a node that marks no consistent points, which is to be shown at once. */
-    SINGLE_ITEM,
+    ITEM,
     /** All values have come, or all changes up to a consistent point. */
     SYNCED,
     /** All values will come again. */
@@ -104,7 +102,9 @@ public final class Watch implements AutoCloseable {
       // All current values have come, so the node has none of these.
       unconfirmed.forEach(this::unset);
       unconfirmed = new HashSet<>();
-    } else if (signal != Signal.RESET) {
+      listener.consistent();
+      syncedStream = number;
+    } else if (signal == Signal.ITEM) {
       String name = selector.kind().nameIn(event);
       unconfirmed.remove(name);
       if (event.has("deleted")) {
@@ -112,12 +112,6 @@ public final class Watch implements AutoCloseable {
       } else {
         set(name, event);
       }
-    }
-    if (signal == Signal.SYNCED || signal == Signal.SINGLE_ITEM) {
-      listener.consistent();
-    }
-    if (signal == Signal.SYNCED) {
-      syncedStream = number;
     }
   }
 

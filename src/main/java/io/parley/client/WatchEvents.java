@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Turns the server-sent events of one stream into {@link Signal}s for its watches. A node sends
- * pages of changed items, and marks those after which the values are consistent. A node before
- * 1.2.0 sends each item as an event. For one thread at a time.
+ * pages of changed items, and marks those after which the values are consistent. For one thread at
+ * a time.
  */
 final class WatchEvents {
   private static final JsonObject NO_ITEM = new JsonObject(Map.of());
@@ -36,20 +36,13 @@ final class WatchEvents {
     this.backlog = backlog;
   }
 
-  /**
-   * Takes one event from the node.
-   *
-   * @param length the length of the event's text, which counts against the backlog's limit
-   */
-  void read(String type, JsonObject event, int length) {
-    switch (type) {
-      case "page" -> page(event);
-      case "synced" -> deliver(new Object(), Signal.SYNCED, NO_ITEM, 0);
-      case "reset" -> {
-        resets++;
-        deliver(new Object(), Signal.RESET, NO_ITEM, 0);
-      }
-      default -> deliver(new Object(), Signal.SINGLE_ITEM, event, length);
+  /** Takes one event from the node. */
+  void read(String type, JsonObject event) {
+    if (type.equals("page")) {
+      page(event);
+    } else if (type.equals("reset")) {
+      resets++;
+      deliver(new Object(), Signal.RESET, NO_ITEM, 0);
     }
   }
 
@@ -58,7 +51,7 @@ final class WatchEvents {
       JsonObject item = Json.members(text);
       Optional<Selector> name = Selector.of(item);
       if (name.isPresent()) {
-        deliver(new Key(this, resets, name), Signal.PAGED_ITEM, item, text.length());
+        deliver(new Key(this, resets, name), Signal.ITEM, item, text.length());
       }
     }
     if (page.isTrue("consistent")) {

@@ -53,27 +53,11 @@ final class Watches {
   private static final Duration SILENT = Duration.ofSeconds(40);
   private static final Duration SILENCE_CHECK = Duration.ofSeconds(1);
   private static final long BACKLOG_CHARS = 4 << 20;
-  private static final int INVALID = 400;
 
   /** How often the pause after a failure, {@link #SHORTEST_PAUSE} ms at first, may double. */
   private static final int DOUBLINGS = 6;
 
   private static final long SHORTEST_PAUSE = 50;
-
-  /**
-   * Which features a request asks for. After an older node has refused one, the next request asks
-   * for less.
-   */
-  private enum Terms {
-    ALL,
-    WITHOUT_PAGES,
-    /** Also without pages. The watches of sets and maps get no signal, and so stay stale. */
-    WITHOUT_COLLECTIONS;
-
-    boolean includes(Selector selector) {
-      return this != WITHOUT_COLLECTIONS || !selector.isCollection();
-    }
-  }
 
   private final Calls calls;
   private final IntFunction<URI> node;
@@ -94,9 +78,6 @@ final class Watches {
    * stream for one name that the user may not read, but only filters a prefix.
    */
   private boolean onlyPrefixes;
-
-  /** The terms of the next request only. Later ones ask for everything again. */
-  private Terms nextTerms = Terms.ALL;
 
   private volatile boolean cutOff;
 
@@ -210,7 +191,6 @@ final class Watches {
     // Outside the lock, because this may call the application.
     URI asked = node.apply(failed);
     String query;
-    Terms terms;
     EventLines unbegun = null;
     EventLines lines;
     synchronized (this) {
@@ -218,18 +198,11 @@ final class Watches {
       if (watches.isEmpty()) {
         return;
       }
-      // Terms that would leave no watch cannot make a query.
-      terms = watches.keySet().stream().anyMatch(nextTerms::includes) ? nextTerms : Terms.ALL;
-      nextTerms = Terms.ALL;
       query =
           StreamQuery.of(
-              watches.keySet().stream()
-                  .filter(terms::includes)
-                  .map(one -> onlyPrefixes ? one.widened() : one)
-                  .toList());
+              watches.keySet().stream().map(one -> onlyPrefixes ? one.widened() : one).toList());
       long number = ++streamNumber;
-      WatchEvents events =
-          new WatchEvents((signal, item) -> tell(number, terms, signal, item), backlog);
+      WatchEvents events = new WatchEvents((signal, item) -> tell(number, signal, item), backlog);
       lines = new EventLines(() -> begun(number), (type, data) -> read(number, events, type, data));
       // If there is a previous stream still, the current one has not begun. It is ended, and the
       // previous one keeps serving the watches until the new one begins.
@@ -244,9 +217,9 @@ final class Watches {
       unbegun.end();
     }
     CompletableFuture<HttpResponse<byte[]>> answer =
-        calls.events(asked, "watch?" + query + (terms == Terms.ALL ? "&pages=true" : ""), lines);
+        calls.events(asked, "watch?" + query + "&pages=true", lines);
     lines.of(answer);
-    var unused = answer.whenComplete((end, failure) -> ended(lines, asked, terms, end));
+    var unused = answer.whenComplete((end, failure) -> ended(lines, asked, end));
     checkSilenceLater(lines);
   }
 
@@ -274,17 +247,15 @@ final class Watches {
         cutOff = type.equals("reset") ? cutOff : event.isTrue("cutOff");
       }
     }
-    events.read(type, event, data.length());
+    events.read(type, event);
   }
 
-  private void tell(long number, Terms terms, Signal signal, JsonObject event) {
+  private void tell(long number, Signal signal, JsonObject event) {
     List<Watch> told = new ArrayList<>();
     synchronized (this) {
       boolean forAll = signal == Signal.SYNCED || signal == Signal.RESET;
       for (Selector selector : forAll ? watches.keySet() : selecting(event)) {
-        if (terms.includes(selector)) {
-          told.addAll(watches.getOrDefault(selector, List.of()));
-        }
+        told.addAll(watches.getOrDefault(selector, List.of()));
       }
     }
     synchronized (telling) {
@@ -323,18 +294,13 @@ final class Watches {
   }
 
   /** Schedules another stream after the current one has ended or was refused. */
-  private void ended(
-      EventLines lines, URI asked, Terms terms, @Nullable HttpResponse<byte[]> answer) {
+  private void ended(EventLines lines, URI asked, @Nullable HttpResponse<byte[]> answer) {
     long pause;
     synchronized (this) {
       if (lines != stream) {
         return;
       }
       stream = null;
-      if (answer != null && answer.statusCode() == INVALID && askForLess(terms, asked)) {
-        openLater(0);
-        return;
-      }
       onlyPrefixes |=
           answer != null
               && answer.statusCode() == Calls.FORBIDDEN
@@ -351,23 +317,5 @@ final class Watches {
               .orElse("status " + answer.statusCode()));
     }
     openLater(ThreadLocalRandom.current().nextLong(pause / 2, pause + 1));
-  }
-
-  /** Returns whether an older node may take a smaller request. Such a node has not failed. */
-  private synchronized boolean askForLess(Terms refused, URI asked) {
-    if (refused == Terms.ALL) {
-      nextTerms = Terms.WITHOUT_PAGES;
-      return true;
-    }
-    long collections = watches.keySet().stream().filter(Selector::isCollection).count();
-    if (refused == Terms.WITHOUT_COLLECTIONS || collections == 0 || collections == watches.size()) {
-      return false;
-    }
-    LOG.log(
-        System.Logger.Level.WARNING,
-        "{0} has no sets or maps, so their watches get no changes; upgrade it",
-        asked);
-    nextTerms = Terms.WITHOUT_COLLECTIONS;
-    return true;
   }
 }

@@ -84,15 +84,13 @@ class ApplicationTransactionsTest {
         sender.interrupt();
         sender.join();
       }
-      List<String> there = new ArrayList<>(one.entries());
-      there.addAll(other.entries());
       assertEquals(
           IntStream.range(0, WRITES)
               .filter(i -> i % 4 != 0)
               .mapToObj(i -> "entry " + i)
               .sorted()
               .toList(),
-          there.stream().sorted().toList());
+          UnreliableNode.merged(one, other));
     }
   }
 

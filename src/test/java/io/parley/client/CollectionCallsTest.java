@@ -23,8 +23,6 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Sets, maps and floors over connections that fail, and at nodes that refuse them. */
 @NullMarked
@@ -138,41 +136,6 @@ class CollectionCallsTest {
     assertEquals(List.of("b"), CollectionsContract.values(map, "k"));
   }
 
-  /** Releases that take keys name themselves in each response. */
-  private static HttpHandler invalid(String detail) {
-    return exchange -> {
-      exchange.getResponseHeaders().set(Route.SERVED_BY, "n1~0000000000000001");
-      problem(400, "invalid-request", detail).handle(exchange);
-    };
-  }
-
-  private void assertTooOld(String path, HttpHandler refusal, String advice, Executable call) {
-    cluster.next(path, refusal);
-    assertEquals(
-        "This node " + advice + "; upgrade it",
-        assertThrows(RefusedException.class, call).detail());
-  }
-
-  @Test
-  void anOlderNodesRefusalNamesWhatItLacks() {
-    HttpHandler noOp = invalid("line 1: op: got \\'add\\', want one of [append]");
-    HttpHandler noField = invalid("line 1: field \\'atLeast\\': unknown, want only [by]");
-    HttpHandler noPath = problem(404, "no-such-path", "path: unknown");
-    String collections = "has no sets or maps";
-    assertTooOld("/batch", noOp, collections, () -> set.add("a"));
-    assertTooOld("/batch", noOp, collections, () -> map.claim("a", "b"));
-    assertTooOld("/batch", noOp, collections, () -> parley.batch().add(set, "a").commit());
-    assertTooOld("/sets/s/members/a", noPath, collections, () -> set.contains("a"));
-    assertTooOld("/maps/m/entries/a/values", noPath, collections, () -> map.get("a"));
-    assertTooOld("/maps/m", noPath, collections, map::entries);
-    assertTooOld("/sets", noPath, collections, () -> parley.listSets(""));
-    assertTooOld(
-        "/batch", noField, "cannot check a counter's floor", () -> stock.trySubtract(1, FLOOR));
-    String expiry = "cannot expire counters";
-    assertTooOld("/counter-expiries/r", noPath, expiry, parley.counters("r")::removeExpiry);
-    assertTooOld("/counter-expiries", noPath, expiry, parley.counters("r")::expiry);
-  }
-
   /** Refuses each stream that names the set, and shows a counter on all others. */
   private void refuseWatchesOfTheSet(HttpHandler refusal) {
     cluster.otherwise(
@@ -182,18 +145,16 @@ class CollectionCallsTest {
           } else if (exchange.getRequestURI().getQuery().contains("set=s")) {
             refusal.handle(exchange);
           } else {
-            String events =
-                "data: {\"counter\":\"stock\",\"value\":\"7\"}\n\nevent: synced\nid: c\n\n";
+            String events = UnreliableNode.page("{\"counter\":\"stock\",\"value\":\"7\"}");
             exchange.getResponseHeaders().set("Content-Type", "text/event-stream");
             LoopbackCluster.send(exchange, 200, events.getBytes(StandardCharsets.UTF_8));
           }
         });
   }
 
-  @ParameterizedTest
-  @CsvSource({"400, invalid-request", "403, forbidden"})
-  void aRefusedWatchOfASetDoesNotEndTheOthers(int status, String type) {
-    refuseWatchesOfTheSet(problem(status, type, "not this set"));
+  @Test
+  void aForbiddenWatchOfASetDoesNotEndTheOthers() {
+    refuseWatchesOfTheSet(problem(403, "forbidden", "not this set"));
     try (LiveMap<SetMember> members = set.live();
         LiveMap<BigInteger> counters = parley.counters("stock").map()) {
       eventually("shown", () -> assertEquals(Map.of("stock", BigInteger.valueOf(7)), counters));

@@ -8,17 +8,14 @@ import static io.parley.it.support.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.client.UnreliableNode.Fault;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -27,15 +24,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which calls move to another node, and what older nodes get. */
+/** Which calls move to another node. */
 class FailoverTest {
   private final UnreliableNode first;
   private final UnreliableNode second;
   private final Parley parley;
 
   FailoverTest() throws IOException {
-    first = new UnreliableNode(1, 0).named("n1").withStreams(true);
-    second = new UnreliableNode(2, 0).named("n2").withStreams(true);
+    first = new UnreliableNode(1, 0).named("n1");
+    second = new UnreliableNode(2, 0).named("n2");
     parley = connect(first.uri(), second.uri());
   }
 
@@ -68,8 +65,8 @@ class FailoverTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
   void eachAppendKeepsOneIdThroughAllFaults(long seed) throws IOException {
-    try (UnreliableNode one = new UnreliableNode(seed, 40).named("n1").withStreams(true);
-        UnreliableNode other = new UnreliableNode(-seed, 40).named("n2").withStreams(true);
+    try (UnreliableNode one = new UnreliableNode(seed, 40).named("n1");
+        UnreliableNode other = new UnreliableNode(-seed, 40).named("n2");
         Parley client = connect(one.uri(), other.uri())) {
       for (int from = 0; from < 200; from += 20) {
         IntStream.range(from, from + 20)
@@ -110,55 +107,6 @@ class FailoverTest {
     parley.stream("orders").append("a", TEXT, DEFAULT.withIdempotencyKey("k"));
     assertEquals(List.of(""), first.stored("id"));
     assertEquals(List.of(), second.entries());
-  }
-
-  @Test
-  void anAppendInDoubtGainsNoIdFromAnUpgrade() {
-    first.withStreams(false);
-    parley.log().append("a", TEXT);
-    first.withStreams(true).failNext(Fault.LOST_AFTER);
-    parley.log().append("b", TEXT);
-    parley.log().append("c", TEXT);
-    assertEquals(
-        List.of(true, true, false), first.stored("id").stream().map(String::isEmpty).toList());
-    assertEquals(List.of(), second.entries());
-  }
-
-  @Test
-  void anAppendInDoubtKeepsItsIdAtAnOlderNode() {
-    second.downgrade();
-    first.failNext(Fault.LOST_AFTER);
-    parley.log().append("a", TEXT);
-    assertEquals(List.of("a"), first.entries());
-    assertEquals(List.of(), second.entries());
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void plainAppendsGoOnWhileOthersWaitForAnUpgrade(boolean onlyThePeerIsOld) {
-    second.close();
-    parley.log().append("before", TEXT);
-    if (onlyThePeerIsOld) {
-      first.withStreams(false);
-    } else {
-      first.downgrade();
-    }
-    parley.log().append("plain", TEXT);
-    int asked = first.asked();
-    List<CompletableFuture<Appended>> waiting =
-        List.of(
-            parley.stream("orders").appendAsync("a", TEXT),
-            parley.log().appendAsync("b", TEXT, DEFAULT.withKey("k")),
-            parley.log().appendAsync("c", TEXT, DEFAULT.withId("i")));
-    eventually("they are retried", first::asked, now -> now > asked + 3);
-    parley.log().append("meanwhile", TEXT);
-    assertEquals(List.of("before", "plain", "meanwhile"), first.entries());
-
-    first.withStreams(true).named("n1");
-    waiting.forEach(CompletableFuture::join);
-    assertTrue(first.stored("stream").contains("orders"));
-    assertTrue(first.stored("entryKey").contains("k"));
-    assertTrue(first.stored("id").contains("i"));
   }
 
   @Test
@@ -219,18 +167,6 @@ class FailoverTest {
         atomic ? parley.batch().reset(maximum)::commit : maximum::reset);
     assertEquals(List.of("m"), first.entries());
     assertEquals(List.of(), second.entries());
-  }
-
-  @Test
-  void aResetThatWaitsForAnUpgradeDivertsNoOtherWrite() {
-    first.withStreams(false);
-    second.withStreams(false);
-    CompletableFuture<BigInteger> reset = parley.counter("waits").resetAsync();
-    parley.counter("a").add(1);
-    parley.counter("b").add(1);
-    assertEquals(List.of("a", "b"), first.entries());
-    first.withStreams(true);
-    assertEquals(BigInteger.valueOf(7), reset.join());
   }
 
   @Test

@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -27,7 +26,9 @@ class LevelsTest {
       EventLog log = parley.log().withLevel(ReplicationLevel.ALL);
       node.failNext(Fault.LOST_AFTER);
       NotReplicatedException stored =
-          assertThrows(NotReplicatedException.class, () -> log.append("a", Codec.text()));
+          assertThrows(
+              NotReplicatedException.class,
+              () -> log.append("a", Codec.text(), AppendOptions.DEFAULT.withIdempotencyKey("key")));
       assertEquals(List.of("n1", "n9"), stored.nodes());
       assertThrows(NotReplicatedException.class, () -> log.atLeastOnce().append("b", Codec.text()));
       assertThrows(
@@ -41,9 +42,7 @@ class LevelsTest {
                   .withLevel(ReplicationLevel.ALL)
                   .submit("c", "n1", 1, new byte[1]));
       parley.log().append("d", Codec.text());
-      assertEquals(
-          List.of("a", "b", "c", "d"),
-          Stream.of(node, other).flatMap(one -> one.entries().stream()).sorted().toList());
+      assertEquals(List.of("a", "b", "c", "d"), UnreliableNode.merged(node, other));
     }
   }
 
@@ -79,7 +78,7 @@ class LevelsTest {
       writes.get(9).join();
       node.thaw();
       writes.forEach(CompletableFuture::join);
-      assertEquals(11, node.entries().size() + other.entries().size());
+      assertEquals(11, UnreliableNode.merged(node, other).size());
     }
   }
 

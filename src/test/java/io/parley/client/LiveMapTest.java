@@ -1,20 +1,14 @@
 package io.parley.client;
 
-import static io.parley.client.ParleyTest.connect;
 import static io.parley.it.support.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.client.testing.InMemoryCluster;
-import io.parley.client.testing.LoopbackCluster;
 import io.parley.it.support.Eventually;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.math.BigInteger;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -77,39 +71,6 @@ class LiveMapTest {
       assertTrue(map.isStale());
       serve(second, page(false, "b=7") + page(true, "d=7"));
       assertEquals(Map.of("b", 7L, "d", 7L), map);
-    }
-  }
-
-  @Test
-  void anOlderNodeIsAskedAgainWithoutPagesAndItsValuesShowOneByOne() throws IOException {
-    try (LoopbackCluster cluster = new LoopbackCluster();
-        Parley parley = connect(URI.create(cluster.url("n1")))) {
-      List<String> queries = new CopyOnWriteArrayList<>();
-      cluster.otherwise(
-          exchange -> {
-            String query = exchange.getRequestURI().getQuery();
-            if (query == null) {
-              cluster.serve(exchange);
-              return;
-            }
-            queries.add(query);
-            if (query.contains("pages")) {
-              LoopbackCluster.problem(400, "invalid", "query parameter pages: unknown")
-                  .handle(exchange);
-            } else {
-              exchange.sendResponseHeaders(200, 0);
-              try (OutputStream body = exchange.getResponseBody()) {
-                body.write(("data: " + item("a=1") + "\n\n").getBytes(StandardCharsets.UTF_8));
-              }
-            }
-          });
-      LiveMap<Long> map = parley.maxima("a").map();
-      eventually("the value", () -> assertEquals(Map.of("a", 1L), map));
-      assertFalse(map.isCutOff());
-      eventually("another try", queries::size, size -> size > 2);
-      assertEquals(
-          List.of("maxima=a&pages=true", "maxima=a", "maxima=a&pages=true"),
-          queries.stream().limit(3).toList());
     }
   }
 

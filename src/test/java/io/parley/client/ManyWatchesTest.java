@@ -65,9 +65,10 @@ class ManyWatchesTest {
     try (UnreliableNode node = new UnreliableNode(1, 0);
         Parley parley = ParleyTest.connect(node.uri())) {
       node.stream(
-          IntStream.range(500, 1500)
-              .mapToObj(i -> "data: {\"counter\":\"c" + i + "\",\"value\":\"" + i + "\"}\n\n")
-              .collect(Collectors.joining("", "", "event: synced\n\n")));
+          UnreliableNode.page(
+              IntStream.range(500, 1500)
+                  .mapToObj(i -> "{\"counter\":\"c" + i + "\",\"value\":\"" + i + "\"}")
+                  .toArray(String[]::new)));
       Map<String, String> expected = new HashMap<>();
       Map<String, String> reported = new ConcurrentHashMap<>();
       for (int i = 0; i < 1000; i++) {

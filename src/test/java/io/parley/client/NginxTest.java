@@ -103,7 +103,7 @@ class NginxTest {
   void aWriteThatWasPassedOnIsUnconfirmed() throws IOException {
     try (UnreliableNode node = new UnreliableNode(1, 0);
         Parley parley = connect(proxy(node.uri()))) {
-      node.failNext(Fault.LOST_AFTER);
+      node.failNext(Fault.WIPED_AFTER);
       assertThrows(UnconfirmedException.class, () -> parley.counter("count").add(1));
       assertEquals(List.of("count"), node.entries());
     }

@@ -121,21 +121,6 @@ class OrderedOutboxTest {
   }
 
   @Test
-  void aNodeThatKnowsNoOpGetsAVoidWithoutIt() throws Exception {
-    var old = LoopbackCluster.problem(400, "invalid-request", "field op: unknown, want only [id]");
-    outbox.add(order(1));
-    outbox.add(order(2));
-    outbox.markVoid(orders.log().eventWithId("o1"), "returned");
-    cluster.next("/streams/orders/corrections", old, cluster::serve, old);
-    drain();
-    // Only a request without op gets this warning from the newer node behind the script.
-    assertEquals(
-        "void-without-op",
-        orders.log().eventWithId("o2").markVoid("returned").warningCode().orElseThrow());
-    assertEquals(List.of("1", "2", "void", "void"), history());
-  }
-
-  @Test
   void onlyCommittedWritesTakeEffectAndACorrectionFollowsItsEvent() throws Exception {
     try (Outbox running = orders.log().outbox(database.source()).strict()) {
       database.transaction().begin();

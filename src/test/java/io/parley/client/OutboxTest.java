@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.parley.access.Logged;
 import io.parley.client.UnreliableNode.Fault;
-import io.parley.released.ReleasedClient;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -65,7 +64,7 @@ class OutboxTest {
 
   @ParameterizedTest
   @CsvSource({"false, false", "true, false", "false, true"})
-  void twoOutboxesBehindABalancerAppendEachRowOnce(boolean advertised, boolean olderClaims)
+  void twoOutboxesBehindABalancerAppendEachRowOnce(boolean advertised, boolean addressClaims)
       throws Exception {
     try (Balancer balancer = new Balancer(false, advertised);
         Parley one = connect(balancer.uri());
@@ -73,14 +72,15 @@ class OutboxTest {
       List<String> entries = IntStream.range(100, 300).mapToObj(i -> "entry " + i).toList();
       Outbox outbox = one.log().outbox(database.source());
       entries.forEach(entry -> outbox.append(entry, Codec.text()));
-      if (olderClaims) {
+      if (addressClaims) {
         update("node = '" + balancer.uri() + "'");
       }
       IntStream.range(0, 3).forEach(i -> balancer.node(i).failNext(Fault.LOST_AFTER));
       send(one.log());
       send(other.log());
       awaitSent();
-      assertEquals(entries, balancer.entries());
+      assertEquals(
+          entries, UnreliableNode.merged(balancer.node(0), balancer.node(1), balancer.node(2)));
     }
   }
 
@@ -158,8 +158,8 @@ class OutboxTest {
 
   @Test
   void rowsLeaveAFrozenNodeWithTheirIds() throws Exception {
-    try (UnreliableNode first = new UnreliableNode(1, 0).named("n1").withStreams(true);
-        UnreliableNode second = new UnreliableNode(2, 0).named("n2").withStreams(true);
+    try (UnreliableNode first = new UnreliableNode(1, 0).named("n1");
+        UnreliableNode second = new UnreliableNode(2, 0).named("n2");
         Parley parley = connect(first.uri(), second.uri())) {
       first.reachLevels(false);
       parley.log().outbox(database.source()).append("a", Codec.text());
@@ -177,8 +177,8 @@ class OutboxTest {
   @Test
   void sendersWithDifferentNearestNodesStoreOneCopy() throws Exception {
     try (Balancer cluster = new Balancer(false, true);
-        Parley one = connect(cluster.node(0).withStreams(true).uri());
-        Parley other = connect(cluster.node(1).withStreams(true).uri())) {
+        Parley one = connect(cluster.node(0).uri());
+        Parley other = connect(cluster.node(1).uri())) {
       List<String> entries = IntStream.range(100, 600).mapToObj(i -> "entry " + i).toList();
       Outbox outbox = one.stream("orders").outbox(database.source());
       entries.forEach(entry -> outbox.append(entry, Codec.text()));
@@ -190,55 +190,35 @@ class OutboxTest {
   }
 
   @Test
-  void aRowInFlightAtTheUpgradeKeepsItsKeyAndOneOfAStreamWaitsForIt() throws Exception {
+  void aRowThatWasClaimedWithoutAnIdentityKeepsItsKey() throws Exception {
     try (UnreliableNode node = new UnreliableNode(1, 0);
         Parley parley = connect(node.uri())) {
       parley.log().outbox(database.source()).append("a", Codec.text());
       update("id = 'row', node = '" + node.uri() + "'");
       parley.log().appendAsync("a", Codec.text(), "row").join();
-      node.named("n1").withStreams(true);
-      try (Parley upgraded = connect(node.uri())) {
-        send(upgraded.log());
-        awaitSent();
-        assertEquals(List.of("a"), node.entries());
-
-        node.withStreams(false);
-        upgraded.stream("orders").outbox(database.source()).append("c", Codec.text());
-        upgraded.log().outbox(database.source()).append("b", Codec.text());
-        eventually("the plain row passes", this::rows, rows -> rows == 1);
-        node.withStreams(true);
-        awaitSent();
-        assertEquals(List.of("", "", "orders"), node.stored("stream"));
-      }
+      send(parley.log());
+      awaitSent();
+      assertEquals(List.of("a"), node.entries());
     }
   }
 
   @Test
-  void theReleasedClientOnTheSameTableLeavesRowsOfStreamsAlone() throws Exception {
-    try (UnreliableNode node = new UnreliableNode(1, 0).named("n1").withStreams(true);
-        Parley parley = connect(node.uri());
-        ReleasedClient released = new ReleasedClient(node.uri(), "test", "test")) {
+  void aRowWithAnIdentityLeavesANodeThatCannotBeFound() throws Exception {
+    try (UnreliableNode node = new UnreliableNode(1, 0).named("n1");
+        Parley parley = connect(node.uri())) {
       Outbox orders = parley.stream("orders").outbox(database.source());
       orders.append("claimed", Codec.text());
       update("written = 0, node = 'identified:" + node.uri() + "#n0'");
       orders.append("unclaimed", Codec.text());
-      Thread old = new Thread(released.outbox(database.source()));
-      old.start();
-      for (int i = 0; i < 4; i++) {
-        parley.log().outbox(database.source()).append("plain", Codec.text());
-        eventually("the plain row is sent", this::rows, rows -> rows == 2);
-      }
-      old.interrupt();
-      old.join();
       send(parley.log());
       awaitSent();
-      assertEquals(List.of("", "", "", "", "orders", "orders"), node.stored("stream"));
+      assertEquals(List.of("orders", "orders"), node.stored("stream"));
     }
   }
 
   @Test
   void aForbiddenStreamHoldsUpNoOtherAndLosesNothing() throws Exception {
-    try (UnreliableNode node = new UnreliableNode(1, 0).named("n1").withStreams(true)) {
+    try (UnreliableNode node = new UnreliableNode(1, 0).named("n1")) {
       node.forbid("secret");
       try (Parley parley = connect(node.uri())) {
         Outbox secret = parley.stream("secret").outbox(database.source());

@@ -94,7 +94,6 @@ class ParleyTest {
     try (UnreliableNode one = new UnreliableNode(seed, 40);
         UnreliableNode other = new UnreliableNode(-seed, 40);
         Parley parley = connect(timeout, one, other)) {
-      (seed % 2 == 0 ? one : other).named("n1");
       Map<String, CompletableFuture<?>> appends = new HashMap<>();
       Map<String, CompletableFuture<?>> counts = new HashMap<>();
       for (int i = 0; i < WRITES; i++) {
@@ -114,8 +113,7 @@ class ParleyTest {
       Map<String, CompletableFuture<?>> all = new HashMap<>(appends);
       all.putAll(counts);
       all.values().forEach(ParleyTest::end);
-      List<String> there = new ArrayList<>(one.entries());
-      there.addAll(other.entries());
+      List<String> there = UnreliableNode.merged(one, other);
       all.forEach(
           (text, write) -> {
             int times = Collections.frequency(there, text);
@@ -151,7 +149,7 @@ class ParleyTest {
         UnreliableNode other = new UnreliableNode(1, 0);
         Parley parley = connect(Eventually.DEADLINE, frozen, other)) {
       freezeInUse(frozen, parley);
-      CompletableFuture<Appended> old = parley.log().appendAsync("old", Codec.text());
+      CompletableFuture<Appended> old = parley.log().appendAsync("old", Codec.text(), "key");
       List<CompletableFuture<Appended>> later = new ArrayList<>();
       for (int i = 0; i < 50; i++) {
         later.add(parley.log().appendAsync("later", Codec.text()));
@@ -164,9 +162,7 @@ class ParleyTest {
       assertEquals("done", end(old));
       later.forEach(write -> assertEquals("done", end(write)));
       assertEquals(1, Collections.frequency(frozen.entries(), "old"));
-      List<String> all = new ArrayList<>(frozen.entries());
-      all.addAll(other.entries());
-      assertEquals(50, Collections.frequency(all, "later"));
+      assertEquals(50, Collections.frequency(UnreliableNode.merged(frozen, other), "later"));
     }
   }
 
@@ -336,7 +332,10 @@ class ParleyTest {
         UnreliableNode other = new UnreliableNode(1, 0);
         Parley parley = connect(Eventually.DEADLINE, frozen, other)) {
       freezeInUse(frozen, parley);
-      parley.log().atLeastOnce().append("urgent", Codec.text());
+      parley
+          .log()
+          .atLeastOnce()
+          .append("urgent", Codec.text(), AppendOptions.DEFAULT.withIdempotencyKey("key"));
       assertEquals(Set.of("urgent"), Set.copyOf(other.entries()));
       assertThrows(
           RefusedException.class, () -> parley.log().atLeastOnce().append("poison", Codec.text()));

@@ -107,7 +107,6 @@ class ReceiptsTest {
   void aFetchMovesOnToTheNodeThatCanProveTheEntry() throws IOException {
     Receipts mixed =
         at(
-            refusing(404, "no-such-path"),
             refusing(404, "unknown-name"),
             refusing(503, "not-signed"),
             node(200, receipts.fetch(first).toString()),
@@ -116,10 +115,7 @@ class ReceiptsTest {
   }
 
   @Test
-  void olderNodesAndBadRequestsAreRefusedWithoutRetries() throws IOException {
-    Receipts older = at(refusing(404, "no-such-path"), refusing(404, "no-such-path"));
-    fails(RefusedException.class, "upgrade", () -> older.fetch(first));
-    fails(RefusedException.class, "upgrade", older::suggestedPolicy);
+  void badRequestsAreRefusedWithoutRetries() {
     fails(RefusedException.class, "sequence", () -> receipts.fetch(first.origin(), -1));
     fails(IllegalArgumentException.class, "origin", () -> receipts.fetch("", 0));
     fails(IllegalArgumentException.class, "witnesses", () -> receipts.withWitnesses(-1));
@@ -218,8 +214,9 @@ class ReceiptsTest {
     Appended replaced =
         new Appended(first.origin(), first.sequence(), first.timestamp().plusSeconds(1));
     fails(InvalidReceiptException.class, "forked", () -> ofCopy.fetch(replaced));
-    Receipts ofOldNode = client(node(200, original)).receipts().ofOriginals();
-    fails(InvalidReceiptException.class, "has no sites", () -> ofOldNode.fetch(second));
+    Receipts stripped = client(node(200, original)).receipts().ofOriginals();
+    fails(
+        InvalidReceiptException.class, "no header Parley-Timestamp", () -> stripped.fetch(second));
   }
 
   @Test

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** The registers of a prefix, as a list and as a map. */
 class RegistersTest {
   @Test
-  void aListTakesOneRequestForEachMebibyteAndWorksWithOlderNodes() throws IOException {
+  void aListTakesOneRequestForEachMebibyte() throws IOException {
     try (LoopbackCluster cluster = new LoopbackCluster();
         Parley parley = Parley.at(URI.create(cluster.url("n1"))).login("a", "b").connect()) {
       for (int i = 0; i < 8; i++) {
@@ -38,10 +38,6 @@ class RegistersTest {
       assertEquals(1, reads.size());
       assertEquals(8, parley.registers("large.", Codec.bytes()).list().size());
       assertEquals(3, reads.size());
-
-      cluster.next(
-          "/registers", LoopbackCluster.problem(400, "invalid", "query parameter values: unknown"));
-      assertEquals(small, parley.registers("small.", Codec.text()).list());
     }
   }
 

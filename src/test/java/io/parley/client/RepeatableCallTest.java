@@ -13,19 +13,16 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.function.Executable;
 
-/** Reads of views and appends of CloudEvents, at nodes that are filling, failing or too old. */
+/** Reads of views and appends of CloudEvents, at nodes that are filling or failing. */
 class RepeatableCallTest {
   private static final String DEFINITION = "{\"streams\":[\"s\"]}";
   private static final String EVENTS = "/streams/s/events";
   private static final String TOTALS = "/views/v/totals";
   private static final OutgoingEvent EVENT = OutgoingEvent.of("/shop", "7", "order.placed");
-  private static final HttpHandler TOO_OLD = problem(404, "no-such-path", "path: unknown");
   private static final HttpHandler FILLING =
       problem(503, "behind", "view \\\"v\\\": it has read 40 % of the log");
 
@@ -57,18 +54,6 @@ class RepeatableCallTest {
 
   private void always(String path, HttpHandler response) {
     cluster.next(path, Collections.nCopies(1000, response).toArray(HttpHandler[]::new));
-  }
-
-  @Test
-  void aFilterMovesOnFromANodeThatIsTooOldForIt() {
-    HttpHandler old = problem(400, "invalid-request", "query parameter \\\"filter\\\": unknown");
-    ViewQuery query = both.view("v").filter("key = ?", "a");
-    cluster.next(TOTALS, old, json(200, "{'items':[{'fields':{},'values':{'count':'3'}}]}"));
-    assertEquals(Map.of("count", "3"), query.totals().findFirst().orElseThrow().values());
-
-    always(TOTALS, old);
-    String detail = assertThrows(RefusedException.class, query::totals).detail();
-    assertTrue(detail.contains("too old") && detail.contains("filter"), detail);
   }
 
   @Test
@@ -116,32 +101,6 @@ class RepeatableCallTest {
         json(200, "{'items':[{'fields':{},'values':{'count':'3'}}],'next':'b','more':true}"),
         problem(400, "invalid-request", "the third page was requested"));
     assertEquals("3", both.view("v").totals().findFirst().orElseThrow().values().get("count"));
-  }
-
-  @Test
-  void olderNodesAreSaidToLackTheFeature() {
-    List.of("/views", "/views/v", TOTALS, EVENTS).forEach(path -> always(path, TOO_OLD));
-    View view = both.view("v");
-    for (Executable call :
-        List.<Executable>of(
-            both::listViews,
-            view::status,
-            view::totals,
-            view::delete,
-            () -> view.define(DEFINITION),
-            () -> view.dryRun(DEFINITION))) {
-      String detail = assertThrows(RefusedException.class, call).detail();
-      assertTrue(detail.contains("has no views"), detail);
-    }
-    String detail =
-        assertThrows(RefusedException.class, () -> both.stream("s").appendEvent(EVENT)).detail();
-    assertTrue(detail.contains("takes no CloudEvents"), detail);
-  }
-
-  @Test
-  void anOlderNodeIsSkipped() {
-    cluster.next(EVENTS, TOO_OLD);
-    assertTrue(both.stream("s").appendEvent(EVENT).origin().startsWith("n2~"));
   }
 
   @Test

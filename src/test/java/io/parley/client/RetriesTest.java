@@ -24,7 +24,7 @@ class RetriesTest {
     try (Balancer balancer = new Balancer(perRequest, advertised);
         Parley parley = connect(balancer.uri())) {
       balancer.node(0).failNext(Fault.LOST_AFTER);
-      parley.log().append("a", Codec.text());
+      parley.log().append("a", Codec.text(), AppendOptions.DEFAULT.withIdempotencyKey("key"));
       assertEquals(List.of("a"), balancer.entries());
       balancer.node(0).failNext(Fault.LOST_AFTER);
       parley.counter("b").add(1);
@@ -89,37 +89,14 @@ class RetriesTest {
     }
   }
 
-  @ParameterizedTest
-  @EnumSource(
-      names = {"LOST_AFTER", "UNCONFIRMED_AFTER", "LOST_BEHIND_PROXY", "LOST_BEHIND_GATEWAY"})
-  void anOlderNodeGetsNoSecondIncrement(Fault fault) throws IOException {
-    try (UnreliableNode node = new UnreliableNode(1, 0);
-        Parley parley = connect(node.uri())) {
-      node.failNext(fault);
-      assertThrows(UnconfirmedException.class, () -> parley.counter("count").add(1));
-      assertEquals(List.of("count"), node.entries());
-    }
-  }
-
-  @Test
-  void anIncrementLosesItsKeyIfAnOlderNodeGetsIt() throws IOException {
-    try (UnreliableNode node = new UnreliableNode(1, 0).named("n1");
-        Parley parley = connect(node.uri())) {
-      parley.counter("a").add(1);
-      node.downgrade();
-      parley.counter("b").add(1);
-      assertEquals(List.of("a", "b"), node.entries());
-    }
-  }
-
   @Test
   void aNodeThatHasLostItsKeysGetsNewWritesButNoRetry() throws IOException {
     try (UnreliableNode node = new UnreliableNode(1, 0).named("n1");
         Parley parley = connect(node.uri())) {
       node.failNext(Fault.WIPED_AFTER);
-      assertThrows(UnconfirmedException.class, () -> parley.log().append("a", Codec.text()));
+      assertThrows(UnconfirmedException.class, () -> parley.counter("a").add(1));
       node.wipe();
-      parley.log().append("b", Codec.text());
+      parley.counter("b").add(1);
       assertEquals(List.of("a", "b"), node.entries());
     }
   }

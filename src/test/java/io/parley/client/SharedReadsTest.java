@@ -136,7 +136,7 @@ class SharedReadsTest {
     assertFalse(blocked.isDone());
   }
 
-  /** An older node behind the same address, a busy node, and a proxy's own page. */
+  /** A refusal, a busy node, and a proxy's own page. */
   @ParameterizedTest
   @ValueSource(ints = {403, 404, 503, 200})
   void theReadsOfAFailedRequestAreRepeatedAlone(int status) {

@@ -11,11 +11,13 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -30,8 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A fake node for client tests. It applies a keyed append once and fails in every way a client can
- * notice. A seed determines its behaviour. Until it is {@link #named}, it acts as a node of
- * protocol 7.
+ * notice. A seed determines its behaviour.
  */
 public final class UnreliableNode implements AutoCloseable {
   private static final String PROBLEM = "application/problem+json";
@@ -73,7 +74,6 @@ public final class UnreliableNode implements AutoCloseable {
   private final Queue<Request> received = new ConcurrentLinkedQueue<>();
   private final AtomicInteger incarnation = new AtomicInteger(1);
   private volatile String id;
-  private volatile boolean current;
   private volatile String members = "";
   private volatile boolean reachesLevels = true;
   private volatile boolean keepsConnections = true;
@@ -82,7 +82,6 @@ public final class UnreliableNode implements AutoCloseable {
   private volatile boolean throttling;
   private volatile @Nullable String events;
   private Fault next = Fault.NONE;
-  private volatile boolean streams;
   private volatile String forbidden = "";
   private final List<JsonObject> stored = new CopyOnWriteArrayList<>();
   private final Queue<String> pages = new ConcurrentLinkedQueue<>();
@@ -104,16 +103,8 @@ public final class UnreliableNode implements AutoCloseable {
     return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
   }
 
-  /** Makes it a node that checks targets and takes keys for all writes. */
   UnreliableNode named(String node) {
     id = node;
-    current = true;
-    return this;
-  }
-
-  /** Whether all peers of this named node speak protocol 10. */
-  UnreliableNode withStreams(boolean upgraded) {
-    streams = upgraded;
     return this;
   }
 
@@ -130,10 +121,6 @@ public final class UnreliableNode implements AutoCloseable {
   /** A field of each stored write; empty where it is missing. */
   List<String> stored(String field) {
     return stored.stream().map(write -> write.find(field).orElse("")).toList();
-  }
-
-  void downgrade() {
-    current = false;
   }
 
   void join(List<UnreliableNode> nodes, boolean advertised) {
@@ -182,6 +169,12 @@ public final class UnreliableNode implements AutoCloseable {
     events = body;
   }
 
+  /** The event of a consistent page with these items. */
+  static String page(String... items) {
+    return "event: page\ndata: {\"items\":[%s],\"consistent\":true,\"cutOff\":false}\n\n"
+        .formatted(String.join(",", items));
+  }
+
   void closeEachConnection() {
     keepsConnections = false;
   }
@@ -224,6 +217,21 @@ public final class UnreliableNode implements AutoCloseable {
   /** Returns the appended entries, including duplicates. */
   synchronized List<String> entries() {
     return List.copyOf(entries);
+  }
+
+  /** The entries of a cluster of these nodes, in which copies with one id count once. Sorted. */
+  static List<String> merged(UnreliableNode... nodes) {
+    Set<String> ids = new HashSet<>();
+    return Stream.of(nodes)
+        .flatMap(node -> node.stored.stream())
+        .filter(write -> !write.has("id") || ids.add(write.text("id")))
+        .map(UnreliableNode::entry)
+        .sorted()
+        .toList();
+  }
+
+  private static String entry(JsonObject write) {
+    return write.has("mediaType") ? new String(write.payload(), UTF_8) : write.text("name");
   }
 
   /** The lines of each request. */
@@ -275,16 +283,14 @@ public final class UnreliableNode implements AutoCloseable {
     if (!keepsConnections) {
       exchange.getResponseHeaders().set("Connection", "close");
     }
-    if (current) {
-      exchange.getResponseHeaders().set("Parley-Served-By", origin());
-      String target = exchange.getRequestHeaders().getFirst("Parley-Target");
-      if (target != null && !target.equals(id) && !target.equals(origin())) {
-        exchange.getResponseHeaders().set("Connection", "close");
-        send(exchange, 421, PROBLEM, problem("wrong-node"));
-        return;
-      }
+    exchange.getResponseHeaders().set("Parley-Served-By", origin());
+    String target = exchange.getRequestHeaders().getFirst("Parley-Target");
+    if (target != null && !target.equals(id) && !target.equals(origin())) {
+      exchange.getResponseHeaders().set("Connection", "close");
+      send(exchange, 421, PROBLEM, problem("wrong-node"));
+      return;
     }
-    if (current && exchange.getRequestURI().getPath().endsWith("/feed")) {
+    if (exchange.getRequestURI().getPath().endsWith("/feed")) {
       String page = pages.poll();
       if (page == null) {
         send(exchange, 503, PROBLEM, problem("behind", "after: not here yet"));
@@ -299,12 +305,12 @@ public final class UnreliableNode implements AutoCloseable {
         send(exchange, 403, PROBLEM, problem("forbidden"));
         return;
       }
-      String event = "data: {\"counter\":\"entries\",\"value\":\"%d\"}\n\n";
+      String item = "{\"counter\":\"entries\",\"value\":\"%d\"}";
       send(
           exchange,
           200,
           "text/event-stream",
-          events != null ? events : event.formatted(entries().size()));
+          events != null ? events : page(item.formatted(entries().size())));
       return;
     }
     if (exchange.getRequestMethod().equals("PUT") && fault() != Fault.NONE) {
@@ -324,14 +330,8 @@ public final class UnreliableNode implements AutoCloseable {
 
   /** Also serves as a counter and as a submitted state. */
   private String status() {
-    return "{\"ready\":true,\"root\":\"r\",\"value\":\"7\",\"node\":\"%s\",\"origin\":\"%s\"%s}"
-        .formatted(
-            id,
-            origin(),
-            current
-                ? ",\"features\":[\"keys\",\"target\"%s],\"nodes\":[%s]"
-                    .formatted(streams ? ",\"streams\"" : "", members)
-                : "");
+    return "{\"ready\":true,\"root\":\"r\",\"value\":\"7\",\"node\":\"%s\",\"origin\":\"%s\",\"nodes\":[%s]}"
+        .formatted(id, origin(), members);
   }
 
   private int success(HttpExchange exchange) {
@@ -350,19 +350,7 @@ public final class UnreliableNode implements AutoCloseable {
       send(exchange, 400, PROBLEM, problem("invalid-request"));
       return;
     }
-    if (!current && lines.stream().anyMatch(UnreliableNode::needsStreams)) {
-      send(
-          exchange,
-          400,
-          PROBLEM,
-          problem("invalid-request", "line 1: field \"id\": unknown, want only [op]"));
-      return;
-    }
     String key = exchange.getRequestHeaders().getFirst("Idempotency-Key");
-    if (key != null && !current && !lines.stream().allMatch(line -> line.contains("\"append\""))) {
-      send(exchange, 400, PROBLEM, problem("invalid-request"));
-      return;
-    }
     if (key != null && !lines.equals(requests.computeIfAbsent(key, first -> lines))) {
       send(exchange, 409, PROBLEM, problem("merge-conflict"));
       return;
@@ -376,11 +364,10 @@ public final class UnreliableNode implements AutoCloseable {
         exchange.close();
       }
       case BUSY -> send(exchange, 503, PROBLEM, problem("replication"));
-      case UNCONFIRMED_BEFORE ->
-          send(exchange, current ? 500 : 503, PROBLEM, problem("unconfirmed"));
+      case UNCONFIRMED_BEFORE -> send(exchange, 500, PROBLEM, problem("unconfirmed"));
       case UNCONFIRMED_AFTER -> {
         done(lines, key, false);
-        send(exchange, current ? 500 : 503, PROBLEM, problem("unconfirmed"));
+        send(exchange, 500, PROBLEM, problem("unconfirmed"));
       }
       case FAILED_AFTER -> {
         done(lines, key, false);
@@ -419,10 +406,6 @@ public final class UnreliableNode implements AutoCloseable {
         continue;
       }
       JsonObject write = Json.members(line);
-      if (!streams && (needsStreams(line) || write.text("op").startsWith("reset"))) {
-        items.add("{\"status\":503,\"body\":" + problem("replication", "n9 is older") + "}");
-        continue;
-      }
       if (write.find("stream").equals(Optional.of(forbidden))) {
         items.add("{\"status\":403,\"body\":" + problem("forbidden") + "}");
         continue;
@@ -437,10 +420,7 @@ public final class UnreliableNode implements AutoCloseable {
                       : write.has("key") ? write.text("key") : "none " + entries.size(),
               key -> {
                 stored.add(write);
-                entries.add(
-                    write.has("mediaType")
-                        ? new String(write.payload(), UTF_8)
-                        : write.text("name"));
+                entries.add(entry(write));
                 return entries.size() - 1L;
               });
       items.add(
@@ -451,10 +431,6 @@ public final class UnreliableNode implements AutoCloseable {
               .formatted(sequence, sequence < before));
     }
     return "{\"items\":[" + String.join(",", items) + "]}";
-  }
-
-  private static boolean needsStreams(String line) {
-    return Stream.of("stream", "entryKey", "id", "source").anyMatch(Json.members(line)::has);
   }
 
   private static String problem(String type) {

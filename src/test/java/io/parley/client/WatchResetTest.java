@@ -1,6 +1,7 @@
 package io.parley.client;
 
 import static io.parley.client.ParleyTest.connect;
+import static io.parley.client.UnreliableNode.page;
 import static io.parley.it.support.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -13,16 +14,16 @@ import org.junit.jupiter.api.Test;
 
 /** A watcher keeps no value that its node does not have. */
 class WatchResetTest {
-  private static final String SYNCED = "event: synced\nid: cursor\n\n";
+  private static final String SYNCED = page();
   private static final String RESET = "event: reset\ndata: {\"reset\":true}\n\n";
   private static final String REGISTER =
-      """
-      data: {"register":"r","text":"a","mediaType":"text/plain","stamp":"s","timestamp":"2026-01-01T00:00:00Z"}
-
-      """;
+      page(
+          """
+      {"register":"r","text":"a","mediaType":"text/plain","stamp":"s","timestamp":"2026-01-01T00:00:00Z"}\
+      """);
 
   private static String counter(int value) {
-    return "data: {\"counter\":\"c\",\"value\":\"" + value + "\"}\n\n";
+    return page("{\"counter\":\"c\",\"value\":\"" + value + "\"}");
   }
 
   @Test
@@ -50,8 +51,8 @@ class WatchResetTest {
   void aMaximumThatWasResetIsEmpty() throws IOException {
     try (UnreliableNode node = new UnreliableNode(1, 0);
         Parley parley = connect(node.uri())) {
-      String five = "data: {\"maximum\":\"m\",\"value\":\"5\"}\n\n";
-      node.stream(five + "data: {\"maximum\":\"m\",\"deleted\":true}\n\n" + five);
+      String five = page("{\"maximum\":\"m\",\"value\":\"5\"}");
+      node.stream(five + page("{\"maximum\":\"m\",\"deleted\":true}") + five);
       List<OptionalLong> told = new CopyOnWriteArrayList<>();
       parley.maximum("m").watch(told::add);
       eventually("three values", () -> told, values -> values.size() >= 3);

@@ -5,7 +5,6 @@ import static io.parley.client.testing.ProcessorsContract.TOTALS;
 import static io.parley.client.testing.ProcessorsContract.WAIT;
 import static io.parley.it.support.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -43,7 +42,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.function.Executable;
 
 /** A processor behind a proxy that records its requests and disturbs the responses. */
 @Timeout(120)
@@ -265,19 +263,6 @@ class ProcessorNetworkTest {
     handle(counting(), "a");
     assertEquals(List.of(Restore.Result.UNAVAILABLE, Restore.Result.NONE), listener.results());
     assertEquals(List.of(), listener.failures);
-  }
-
-  @Test
-  void aNodeWithoutGroupsIsNamed() {
-    fault =
-        (call, reply) ->
-            call.path().contains("/groups") ? problem(ProblemKind.NO_SUCH_PATH, call) : reply;
-    for (Executable call : List.<Executable>of(this::counting, client.group("g")::status)) {
-      String message = assertThrows(IllegalStateException.class, call).getMessage();
-      assertTrue(
-          message.contains("feature \"groups\"") && message.contains(address(first).toString()),
-          message);
-    }
   }
 
   private static boolean isAt(String node, Call call) {
