@@ -1,13 +1,13 @@
 /** The dialogs that erase an entry, or all entries with a key. */
 
-import {path, Refusal, send} from './client.js';
+import {path, send} from './client.js';
 import {el} from './dom.js';
 import {count, number} from './text.js';
 import {button, checkbox, facts, field, input, originName} from './ui.js';
 
 /** @import {Absence, Row} from './entry.js' */
 /** @import {View} from './view.js' */
-/** @typedef {{warnings?: string[], warningCodes?: string[]}} Impact */
+/** @typedef {{warnings: string[], warningCodes: string[]}} Impact */
 /** @typedef {Absence & {entries: number, more: boolean, skippedStreams: string[]} & Impact} Result */
 /** @typedef {(covers: (row: Row) => boolean, erased: Absence) => void} OnErased */
 
@@ -23,23 +23,17 @@ const TOO_HIGH = ['erasure-loses-credit', 'erasure-stays-in-totals'];
  * The node's warnings, as sentences.
  * @type {(impact: Impact) => string[]}
  */
-const warnings = impact => (impact.warnings ?? ['a node of an earlier release has responded, so its warnings cannot be shown. Upgrade that node to see them for later erasures']).map(text => `${text[0].toUpperCase()}${text.slice(1)}.`);
+const warnings = impact => impact.warnings.map(text => `${text[0].toUpperCase()}${text.slice(1)}.`);
 
 /** @type {(impact: Impact) => string[]} */
-const figureWarnings = impact => warnings(impact).filter((_, i) => !impact.warningCodes || TOO_HIGH.includes(impact.warningCodes[i]));
+const figureWarnings = impact => warnings(impact).filter((_, i) => TOO_HIGH.includes(impact.warningCodes[i]));
 
 /**
  * Asks for a second confirmation if a dry run shows that a total or a bill will stay too high after the erasure.
  * @type {(view: View, preview: Promise<Impact>) => Promise<void>}
  */
 async function confirmFigures(view, preview) {
-  const notes = await preview.then(figureWarnings, error => {
-    // An older node has no dry run. The erasure itself reports any other invalid request.
-    if (error instanceof Refusal && error.status === 400) {
-      return [];
-    }
-    throw error;
-  });
+  const notes = figureWarnings(await preview);
   if (notes.length > 0) {
     await view.confirm('Erase anyway', notes.map(note => el('p', {}, note)));
   }

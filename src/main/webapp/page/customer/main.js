@@ -13,7 +13,7 @@ import {overview} from './overview.js';
 import {statementPage} from './statement.js';
 
 /** @import {Definition} from '../views/views/draft.js' */
-/** @typedef {{views: string[], keys: string[], sites: string[], expires: string, shows?: 'totals' | 'fields' | 'everything', customerName?: string}} Scope */
+/** @typedef {{views: string[], keys: string[], sites: string[], expires: string, shows: 'totals' | 'fields' | 'everything', customerName?: string}} Scope */
 /** @typedef {{tab: View, issuer?: string, scope: Scope, view: string, definition: Definition}} Portal */
 
 const GUEST = {name: '', node: '', playground: [], may: () => false};

@@ -58,8 +58,8 @@ export function holderOf({keys, sites, customerName}) {
   return customerName && customerName !== accounts ? `${customerName} (${accounts})` : accounts;
 }
 
-/** @param {Scope} scope a node of release 1.0.0 does not say what a link shows */
-export const showsPayloads = ({shows = 'everything'}) => shows === 'everything';
+/** @param {Scope} scope */
+export const showsPayloads = ({shows}) => shows === 'everything';
 
 /**
  * The names by which entries can be grouped: the view's fields, and the key and the site unless the link has only one.

@@ -53,7 +53,7 @@ export function status(node) {
     return reachability(node);
   }
   if (node.ready === undefined) {
-    return badge('neutral', 'Unknown', 'No status yet: the node has just started, or runs an older release');
+    return badge('neutral', 'Unknown', 'No status yet: the node has just started, or runs another release');
   }
   if (!node.ready) {
     return badge('bad', 'Not ready', node.problem);

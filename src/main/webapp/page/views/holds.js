@@ -32,7 +32,7 @@ const KINDS = {
   },
   identity: {
     holder: name => `Entry IDs of ${name ?? 'another stream'}`,
-    advice: 'They stay for parley.retention.identities, and while a node runs an older release. Wait, or upgrade that node.',
+    advice: 'They stay for parley.retention.identities. Wait until that time has passed.',
     onlyHeaders: true,
   },
 };

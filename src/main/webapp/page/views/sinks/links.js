@@ -13,7 +13,7 @@ export const sinkAddress = name => `#sinks?${new URLSearchParams({sink: name})}`
 export const sinkLink = (name, text = name) => el('a', {href: sinkAddress(name)}, text);
 
 /**
- * The names of the sinks by their groups. A group's name alone does not tell, because older releases did not reserve it.
+ * The names of the sinks by their groups. A group's name alone does not tell, because a stored group that is no sink may have such a name.
  * @param {View} view
  * @param {string[]} groups
  * @returns {Promise<Map<string, string>>}

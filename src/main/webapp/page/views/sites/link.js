@@ -98,7 +98,7 @@ export function linkPage(view, link) {
         {title: 'Corrections at headquarters', description: 'Voids and replacements of the entries that this site has sent'},
         hqCorrections
           ? el('div', {class: 'form'}, facts({Corrections: number(hqCorrections.count), 'Counted since': timestamp(hqCorrections.since)}))
-          : empty('Unknown', 'Headquarters has not reported them. Releases up to 1.1.0 do not count them.'),
+          : empty('Unknown', 'Headquarters has not reported them.'),
       ),
       panel(
         {title: 'Rules', description: 'Set by headquarters'},

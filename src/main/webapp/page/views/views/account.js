@@ -34,9 +34,8 @@ const entries = amount => count(amount, 'entry', 'entries');
  */
 export function accountTable(account) {
   /** @type {(counts: Counts, name: Count) => string} */
-  const figure = (counts, name) => (typeof counts[name] === 'number' ? number(counts[name]) : name === 'voided' && counts[name] === undefined ? '0' : 'unknown');
+  const figure = (counts, name) => (typeof counts[name] === 'number' ? number(counts[name]) : 'unknown');
   const sites = account.sites ?? [];
-  // Earlier releases had no corrections, so a missing count of them is zero.
   const names = COUNTS.filter(name => name !== 'voided' || [account, ...sites].some(one => one.voided));
   if (sites.every(one => one.site === null)) {
     return table(names, {label: 'Account', columns: [['Fate', capitalised], ['Entries', name => figure(account, name), 'number']]});
@@ -54,7 +53,7 @@ export function accountTable(account) {
  */
 export function lossesOf(account = {}) {
   const known = LOSSES.filter(name => account[name]).map(name => `${number(account[name] ?? 0)} ${name === 'conflicts' ? 'conflicting' : name}`);
-  // A statement of an earlier release knows none of the counts, which points to no erasure.
+  // A statement that was signed without an account knows none of the counts, which points to no erasure.
   const mayHaveErased = account.erased === null && account.repeated !== null;
   return [...known, ...(mayHaveErased ? ['an unknown number erased'] : [])].join(', ');
 }
@@ -75,7 +74,7 @@ export function needsSupplement({unbilled, rejected, partial, account, statement
  * @type {(view: string, listed: Period, signal: AbortSignal) => Promise<{period: Period, content: unknown[]}>}
  */
 export async function readAccount(view, listed, signal) {
-  // A node of an earlier release has only three of the counts.
+  // A link's periods have no account, but only three of its counts.
   /** @type {Period} */
   const period = listed.account ? await get(path('views', view, 'periods', listed.period), {signal}) : listed;
   const {billed, unbilled, rejected, account = {billed, unbilled, rejected}, warnings = []} = period;

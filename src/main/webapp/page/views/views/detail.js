@@ -176,7 +176,7 @@ function adminTools(tab, {name}) {
 
 /** @type {(name: string, signal: AbortSignal) => Promise<HTMLElement[]>} */
 async function deletionWarnings(name, signal) {
-  /** @type {{warnings: string[]}} An older node lacks this path, and the view must still be deletable. */
+  /** @type {{warnings: string[]}} The view must be deletable even if the preview fails. */
   const preview = await get(path('views', name, 'deletion'), {signal}).catch(() => ({warnings: ['the node could not say whether the view has unbilled entries']}));
   return preview.warnings.map(reworded).map(text => notice('warning', `${text[0].toUpperCase()}${text.slice(1)}.`));
 }

@@ -1,7 +1,7 @@
 /**
  * What the page calls a view's fields and values.
  *
- * A name holds only A-Z, a-z, digits, _ and -, and released nodes and verifiers refuse a definition with any other name or member. So the
+ * A name holds only A-Z, a-z, digits, _ and -, and nodes and verifiers refuse a definition with any other name or member. So the
  * column Категория gets a name such as value2. A name that the page has made from a column is shown as that column, which the path or the
  * formula still tells. Any other name was chosen by a person, and is shown as it is.
  */

@@ -25,7 +25,7 @@ class CustomerPageTest {
         "v1",
         """
         {'issuer':'Northwind','caller':{'scope':
-          {'views':['plans','seats'],'keys':['acme'],'sites':[],'expires':'2099-01-01T00:00:00Z'}}}
+          {'views':['plans','seats'],'keys':['acme'],'sites':[],'shows':'everything','expires':'2099-01-01T00:00:00Z'}}}
         """);
     respond("plans", "{'definition':{'zone':'UTC','values':{'plan':{'latest':'plan'}}}}");
     respond(
