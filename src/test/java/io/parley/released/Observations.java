@@ -26,11 +26,6 @@ public final class Observations {
 
   private final Set<String> lines = new TreeSet<>();
 
-  /** The releases that have a file which began with this one. */
-  public static List<Released> since(Released first) {
-    return List.of(Released.newest());
-  }
-
   public void add(String line) {
     lines.add(line.strip());
   }

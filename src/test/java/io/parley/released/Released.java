@@ -19,26 +19,24 @@ import java.util.stream.Collectors;
  * #newest}. The files are in {@code src/test/resources/released}.
  */
 public enum Released {
-  FORMAT_1("c6806ba", 1, 7),
-  FORMAT_2("71668e5", 7, 8),
-  FORMAT_3("1f7b2f73", 14, 21),
-  FORMAT_4("9c5ddad3", 16, 35),
+  FORMAT_1("c6806ba", 7),
+  FORMAT_2("71668e5", 8),
+  FORMAT_3("1f7b2f73", 21),
+  FORMAT_4("9c5ddad3", 35),
   /** Version 1.0.0. */
-  FORMAT_5("66f594f1", 17, 35),
+  FORMAT_5("66f594f1", 35),
   /** Version 1.1.0. */
-  FORMAT_6("0d6a84a8", 18, 35),
+  FORMAT_6("0d6a84a8", 35),
   /** Version 1.2.0. */
-  FORMAT_7("f4334e2f", 19, 37);
+  FORMAT_7("f4334e2f", 37);
 
   private final String commit;
-  private final int protocol;
 
   /** The highest tag among its kinds of cell. Each new kind has a higher tag than all before it. */
   private final int lastTag;
 
-  Released(String commit, int protocol, int lastTag) {
+  Released(String commit, int lastTag) {
     this.commit = commit;
-    this.protocol = protocol;
     this.lastTag = lastTag;
   }
 
@@ -98,11 +96,6 @@ public enum Released {
 
   public String commit() {
     return commit;
-  }
-
-  /** Whether its nodes have what came with this protocol version. */
-  public boolean speaks(int version) {
-    return protocol >= version;
   }
 
   public boolean isAtLeast(Released other) {
