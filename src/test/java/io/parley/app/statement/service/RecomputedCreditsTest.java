@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.app.statement.Heading;
 import io.parley.app.view.Correction;
 import io.parley.app.view.http.ViewType;
 import io.parley.cli.signer.SiteProofs;
@@ -18,6 +19,7 @@ import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
+import io.parley.replica.NewEntry;
 import io.parley.replica.Stamp;
 import io.parley.replica.StreamPattern;
 import io.parley.replica.internal.IdWindow;
@@ -174,6 +176,31 @@ class RecomputedCreditsTest extends SalesFixture {
             "0 of its 0 entries and 1 of its 1 credit");
     assertFalse(output.contains("note:") || output.contains(REUSED), output);
     expectWithout(List.of(other, wrong), "PARTLY CHECKED statement 2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {Heading.FIRST_RULES, Heading.REUSE_RULES})
+  void aSupplementCreditsAStatementOfEarlierRules(int rules) {
+    define(DATED);
+    sale("1", "2027-01-05", "10.00");
+    Entry wrong = sale("2", "2027-01-06", "91.00");
+    close(JANUARY);
+    replace(wrong, "19.00");
+    assertEquals("-72.00", billed(JANUARY));
+    String output = recompute(JANUARY, all -> all.stream().map(one -> naming(rules, one)).toList());
+    assertTrue(output.contains("ok statement 1") && output.contains("ok statement 2"), output);
+  }
+
+  /** The entry with these rules in place of the {@link Heading#LENIENT_RULES}. */
+  private static Entry naming(int rules, Entry entry) {
+    String member = "\"" + Heading.RULES + "\":%s,";
+    String json =
+        new String(entry.payload(), UTF_8)
+            .replace(
+                member.formatted(Heading.LENIENT_RULES),
+                rules == Heading.FIRST_RULES ? "" : member.formatted(rules));
+    return new NewEntry(entry.stream(), entry.mediaType(), json.getBytes(UTF_8), entry.attributes())
+        .at(entry.stamp(), entry.sequence(), entry.salt());
   }
 
   @Test
