@@ -56,10 +56,6 @@ public final class Observations {
     }
   }
 
-  public void assertCover(List<Released> releases, String file) throws IOException {
-    assertCover(file);
-  }
-
   /** Saves the lines under this name, and fails unless they include those of the newest release. */
   public void assertCover(String file) throws IOException {
     Files.write(Files.createDirectories(SAVED).resolve(file), lines);

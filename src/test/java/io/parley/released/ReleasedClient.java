@@ -15,7 +15,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import javax.sql.DataSource;
 
 /** The released client jar, loaded apart from today's classes and called by reflection. */
 public final class ReleasedClient implements AutoCloseable {
@@ -42,10 +41,6 @@ public final class ReleasedClient implements AutoCloseable {
 
   public void append(String text) {
     call(call(parley, "log"), "append", text, textCodec);
-  }
-
-  public Runnable outbox(DataSource database) {
-    return (Runnable) call(call(parley, "log"), "outbox", database);
   }
 
   public void increment(String counter) {

@@ -10,7 +10,6 @@ import io.parley.it.server.Server;
 import io.parley.it.support.Eventually;
 import io.parley.it.support.NodeClient;
 import io.parley.released.Observations;
-import io.parley.released.Released;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
@@ -262,9 +261,5 @@ final class ResponseShapes {
   /** Fails unless every line of the release's file was seen. */
   void assertCover(String file) throws IOException {
     seen.assertCover(file);
-  }
-
-  void assertCover(List<Released> releases, String file) throws IOException {
-    seen.assertCover(releases, file);
   }
 }
