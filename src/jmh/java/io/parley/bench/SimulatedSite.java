@@ -219,6 +219,7 @@ final class SimulatedSite {
     DownRequest request =
         DownRequest.newBuilder()
             .setVersion(Wire.VERSION)
+            .setKnowsCorrections(true)
             .setRules(known)
             .setProgress(received)
             .setRegisters(RegisterState.getDefaultInstance())

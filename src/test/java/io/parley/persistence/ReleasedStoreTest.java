@@ -40,7 +40,7 @@ class ReleasedStoreTest {
 
   /** Format 1 had no redo log, and another digest. */
   @ParameterizedTest
-  @MethodSource("io.parley.released.Released#withApi")
+  @MethodSource("io.parley.released.Released#withRedoLog")
   void theRedoLogCompletesTheDatabase(Released release) throws IOException, SQLException {
     Address copy =
         address(SavedFiles.unpack(release.file("h2.zip"), folder.resolve("copy")).data());

@@ -41,7 +41,7 @@ public enum Released {
   }
 
   /** The formats that have a redo log, users and today's digest. */
-  public static List<Released> withApi() {
+  public static List<Released> withRedoLog() {
     return since(FORMAT_2);
   }
 

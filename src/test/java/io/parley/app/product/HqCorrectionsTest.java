@@ -1,12 +1,9 @@
 package io.parley.app.product;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.parley.app.correction.service.Change;
 import io.parley.app.correction.service.EventName;
-import io.parley.app.site.Wire;
-import io.parley.app.site.proto.UpResponse;
 import io.parley.app.site.service.link.Link;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
@@ -67,23 +64,6 @@ class HqCorrectionsTest {
     company.rest();
     assertEquals(List.of(), warnings(berlin));
     assertEquals(3, link(berlin).status().hqCorrections().count());
-  }
-
-  @Test
-  void theCountIsUnknownIfHeadquartersReportsNone() {
-    berlin.line =
-        (route, secret, body) -> {
-          byte[] response = company.hq.first().serve(route, secret, body);
-          return route.equals("up")
-              ? Wire.decode(UpResponse.parser(), response, Wire.MAX_BYTES).toBuilder()
-                  .clearFeedback()
-                  .build()
-                  .toByteArray()
-              : response;
-        };
-    berlin.restart(berlin.first());
-    company.rest();
-    assertNull(link(berlin).status().hqCorrections());
   }
 
   private static Link link(Cluster shop) {

@@ -98,6 +98,7 @@ class SiteApiIT extends ApiTest {
     DownRequest.Builder request =
         DownRequest.newBuilder()
             .setVersion(Wire.VERSION)
+            .setKnowsCorrections(true)
             .setRegisters(RegisterState.getDefaultInstance());
     eventually(
         "nothing comes down",
@@ -227,7 +228,12 @@ class SiteApiIT extends ApiTest {
             .setBase(Position.NONE.hash())
             .addPatterns("sales." + id)
             .addForked("n1~0000000000000001");
-    UpRequest request = UpRequest.newBuilder().setVersion(Wire.VERSION).setPage(page).build();
+    UpRequest request =
+        UpRequest.newBuilder()
+            .setVersion(Wire.VERSION)
+            .setReport(Report.newBuilder().setHasManifests(true))
+            .setPage(page)
+            .build();
     link("up", shop.credential(), Wire.encode(request)).is(200);
     JsonObject forked = status();
     assertEquals("forked", forked.getString("state"));

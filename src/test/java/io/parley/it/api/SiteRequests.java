@@ -63,6 +63,10 @@ public final class SiteRequests {
 
   /** A request without entries. */
   public static byte[] up(Report report) {
-    return Wire.encode(UpRequest.newBuilder().setVersion(Wire.VERSION).setReport(report).build());
+    return Wire.encode(
+        UpRequest.newBuilder()
+            .setVersion(Wire.VERSION)
+            .setReport(report.toBuilder().setHasManifests(true))
+            .build());
   }
 }

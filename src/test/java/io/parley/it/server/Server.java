@@ -192,10 +192,8 @@ public final class Server {
 
   private NodeContainer.Launch launch(List<Path> deployed) {
     Map<String, String> settings = new HashMap<>(node.given());
-    for (Released release : Released.withApi()) {
-      if (war.startsWith(release.cache())) {
-        settings.keySet().removeAll(release.unknownSettings());
-      }
+    if (war.startsWith(Released.newest().cache())) {
+      settings.keySet().removeAll(Released.newest().unknownSettings());
     }
     return new NodeContainer.Launch(
         setup.server(),

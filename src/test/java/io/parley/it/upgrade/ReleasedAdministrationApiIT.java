@@ -101,7 +101,9 @@ class ReleasedAdministrationApiIT extends ApiTest {
               SiteRequests.up(Report.getDefaultInstance()),
               login)
           .is(200);
-      byte[] poll = Wire.encode(DownRequest.newBuilder().setVersion(Wire.VERSION).build());
+      byte[] poll =
+          Wire.encode(
+              DownRequest.newBuilder().setVersion(Wire.VERSION).setKnowsCorrections(true).build());
       shapes.send("POST", "/link/down", Wire.MEDIA_TYPE, poll, login).is(200);
       for (String path :
           List.of(
