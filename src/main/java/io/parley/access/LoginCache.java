@@ -1,11 +1,11 @@
 package io.parley.access;
 
-import io.parley.concurrent.LruMap;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /**
@@ -62,11 +62,12 @@ final class LoginCache {
     }
   }
 
-  private final Map<Key, Slot> slots = new LruMap<>(KEPT);
+  private final Cache<Key, Slot> slots =
+      Caffeine.newBuilder().maximumSize(KEPT).executor(Runnable::run).build();
 
   /** Compares credentials with those that this user has used from this network. */
   synchronized Match match(User user, ByteBuffer fingerprint, String network, long nanos) {
-    Slot slot = slots.get(new Key(user.name(), network));
+    Slot slot = slots.getIfPresent(new Key(user.name(), network));
     if (slot == null) {
       return Match.UNKNOWN;
     }
@@ -92,7 +93,7 @@ final class LoginCache {
    * check has no limit on guesses, so the caller must report a wrong password to the throttle.
    */
   synchronized boolean isInUse(User user, ByteBuffer fingerprint, long nanos) {
-    Slot slot = slots.get(new Key(user.name(), ANYWHERE));
+    Slot slot = slots.getIfPresent(new Key(user.name(), ANYWHERE));
     return slot != null && slot.verified.match(user, fingerprint, nanos) == Match.FRESH;
   }
 
@@ -100,8 +101,7 @@ final class LoginCache {
   synchronized void put(User user, ByteBuffer fingerprint, String network, long nanos) {
     Verified verified = new Verified(user, fingerprint, nanos);
     for (String where : List.of(network, ANYWHERE)) {
-      slots.computeIfAbsent(new Key(user.name(), where), key -> new Slot(verified)).verified =
-          verified;
+      slots.get(new Key(user.name(), where), key -> new Slot(verified)).verified = verified;
     }
   }
 }

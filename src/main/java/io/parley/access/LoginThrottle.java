@@ -1,12 +1,12 @@
 package io.parley.access;
 
-import io.parley.concurrent.LruMap;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Slows down password guessing: per account and address, per address, and per account. After a few
@@ -54,7 +54,8 @@ final class LoginThrottle {
   /** A count of failures, with the time of the last one and the end of the wait in nanoseconds. */
   private record Failures(int count, long last, long until) {}
 
-  private final Map<Key, Failures> failures = new LruMap<>(MAX_RECORDS);
+  private final Cache<Key, Failures> failures =
+      Caffeine.newBuilder().maximumSize(MAX_RECORDS).executor(Runnable::run).build();
 
   /** The three counters of a login, in this order: account and address, address, account. */
   private static List<Key> keys(String name, String from) {
@@ -75,7 +76,7 @@ final class LoginThrottle {
     }
     long max = 0;
     for (Key key : keys) {
-      Failures some = failures.get(key);
+      Failures some = failures.getIfPresent(key);
       if (some != null) {
         max = Math.max(max, some.until() - nanos);
       }
@@ -89,13 +90,13 @@ final class LoginThrottle {
   }
 
   private boolean isBlameless(Key address, long nanos) {
-    Failures own = failures.get(address);
+    Failures own = failures.getIfPresent(address);
     return own == null || nanos - own.last() > FORGOTTEN_AFTER.toNanos();
   }
 
   synchronized void failed(String account, String address, long nanos) {
     for (Key key : keys(account, address)) {
-      Failures before = failures.get(key);
+      Failures before = failures.getIfPresent(key);
       boolean recent = before != null && nanos - before.last() <= FORGOTTEN_AFTER.toNanos();
       int count = before != null && recent ? before.count() + 1 : 1;
       failures.put(key, new Failures(count, nanos, nanos + waitAfter(count - key.free())));
@@ -114,10 +115,10 @@ final class LoginThrottle {
 
   /** Clears the failures of this account from this address. */
   synchronized void succeeded(String account, String address) {
-    failures.remove(keys(account, address).get(0));
+    failures.invalidate(keys(account, address).get(0));
   }
 
   synchronized int size() {
-    return failures.size();
+    return failures.asMap().size();
   }
 }

@@ -1,5 +1,7 @@
 package io.parley.access;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
@@ -19,7 +21,6 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import com.nimbusds.jwt.proc.BadJWTException;
 import com.nimbusds.jwt.proc.DefaultJWTClaimsVerifier;
-import io.parley.concurrent.LruMap;
 import io.parley.crdt.InvalidInputException;
 import io.parley.merkle.Hash;
 import java.nio.charset.StandardCharsets;
@@ -69,7 +70,8 @@ final class TokenLogin {
   private final DefaultJWTClaimsVerifier<SecurityContext> claims;
 
   /** Valid tokens, keyed by hash to save memory. */
-  private final Map<Hash, CachedLogin> cache = new LruMap<>(MAX_CACHED);
+  private final Cache<Hash, CachedLogin> cache =
+      Caffeine.newBuilder().maximumSize(MAX_CACHED).executor(Runnable::run).build();
 
   TokenLogin(TokenSettings settings, InstantSource clock) {
     this.settings = settings;
@@ -94,11 +96,9 @@ final class TokenLogin {
     }
     Instant now = clock.instant();
     Hash hash = Hash.sha256(token.getBytes(StandardCharsets.UTF_8));
-    synchronized (cache) {
-      CachedLogin before = cache.get(hash);
-      if (before != null && now.isBefore(before.until())) {
-        return new Login.Accepted(before.caller());
-      }
+    CachedLogin before = cache.getIfPresent(hash);
+    if (before != null && now.isBefore(before.until())) {
+      return new Login.Accepted(before.caller());
     }
     if (!FORM.matcher(token).matches()) {
       // The library skips other characters, so one token would have many valid spellings.
@@ -171,9 +171,7 @@ final class TokenLogin {
             null,
             new Caller.External(expiry));
     Instant until = now.plus(CACHE_TIME).isBefore(expiry) ? now.plus(CACHE_TIME) : expiry;
-    synchronized (cache) {
-      cache.put(hash, new CachedLogin(caller, until));
-    }
+    cache.put(hash, new CachedLogin(caller, until));
     return new Login.Accepted(caller);
   }
 

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.parley.api.http.MediaTypes;
 import io.parley.api.text.Rfc3339;
 import io.parley.merkle.Hash;
-import io.parley.text.internal.UsualTime;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -20,8 +19,7 @@ final class EventFingerprint {
   static Hash of(Map<String, String> attributes, EventData data) {
     SortedMap<String, String> members = new TreeMap<>(attributes);
     members.computeIfPresent(
-        ContextAttributes.TIME,
-        (name, time) -> UsualTime.format(Rfc3339.parse(time).orElseThrow()));
+        ContextAttributes.TIME, (name, time) -> Rfc3339.parse(time).orElseThrow().toString());
     members.compute(
         ContextAttributes.CONTENT_TYPE,
         (name, type) -> type == null ? MediaTypes.JSON : mediaType(type));

@@ -1,12 +1,16 @@
 package io.parley.api.text;
 
-import io.parley.text.internal.UsualTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
 import java.time.temporal.ChronoUnit;
+import java.util.Locale;
 
 /** Timestamps as text: RFC 3339, UTC, always with six fractional digits. */
 public final class Times {
+  private static final DateTimeFormatter MICROSECONDS =
+      new DateTimeFormatterBuilder().appendInstant(6).toFormatter(Locale.ROOT);
 
   private Times() {}
 
@@ -27,6 +31,6 @@ public final class Times {
 
   /** The text of a number of microseconds since the epoch. */
   public static String rfc3339(long micros) {
-    return UsualTime.format(Instant.EPOCH.plus(micros, ChronoUnit.MICROS), 6);
+    return MICROSECONDS.format(Instant.EPOCH.plus(micros, ChronoUnit.MICROS));
   }
 }

@@ -1,6 +1,7 @@
 package io.parley.node.token;
 
-import io.parley.concurrent.LruMap;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.parley.gossip.Peer;
 import io.parley.head.PublicKeys;
 import io.parley.json.JsonLibrary;
@@ -13,7 +14,6 @@ import java.util.ArrayDeque;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -42,7 +42,8 @@ final class ClusterKeys {
   final VerifierKey own;
   private final Tokens.Parts parts;
   private final Records records;
-  private final Map<Definition, List<VerifierKey>> verified = new LruMap<>(MAX_CACHED);
+  private final Cache<Definition, List<VerifierKey>> verified =
+      Caffeine.newBuilder().maximumSize(MAX_CACHED).executor(Runnable::run).build();
 
   /** The keys that were trusted at the previous call of {@link #publish}. Guarded by this. */
   private Set<VerifierKey> trustedBefore = Set.of();
@@ -94,9 +95,7 @@ final class ClusterKeys {
     String name = nameOf(signer);
     for (Definition list : parts.definitions().all(KIND)) {
       if (list.name().equals(name)) {
-        synchronized (verified) {
-          return verified.computeIfAbsent(list, unused -> verify(list, signer));
-        }
+        return verified.get(list, unused -> verify(list, signer));
       }
     }
     return List.of();

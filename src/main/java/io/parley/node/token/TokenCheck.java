@@ -1,13 +1,12 @@
 package io.parley.node.token;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.parley.access.Caller;
 import io.parley.access.Login;
 import io.parley.access.Role;
-import io.parley.concurrent.LruMap;
 import io.parley.replica.StoreException;
 import io.parley.tlog.VerifierKey;
-import java.util.Collections;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +24,8 @@ final class TokenCheck {
   private final Records records;
   private final Validity validity;
   private final ClusterKeys keys;
-  private final Map<String, Checked> cache = Collections.synchronizedMap(new LruMap<>(MAX_CACHED));
+  private final Cache<String, Checked> cache =
+      Caffeine.newBuilder().maximumSize(MAX_CACHED).executor(Runnable::run).build();
 
   TokenCheck(Tokens.Parts parts, Records records, Validity validity, ClusterKeys keys) {
     this.parts = parts;
@@ -36,7 +36,7 @@ final class TokenCheck {
 
   Login check(String token) {
     try {
-      Checked cached = cache.get(token);
+      Checked cached = cache.getIfPresent(token);
       return cached == null ? checkFirst(token) : cached.login();
     } catch (StoreException e) {
       return new Login.Busy("token: this node cannot read the revocations now");

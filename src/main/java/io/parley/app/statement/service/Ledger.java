@@ -3,7 +3,6 @@ package io.parley.app.statement.service;
 import io.parley.app.statement.Chain;
 import io.parley.app.statement.History;
 import io.parley.app.statement.RowsChangedException;
-import io.parley.app.statement.SiteSummaries;
 import io.parley.app.statement.Statement;
 import io.parley.app.statement.Summary;
 import io.parley.app.statement.Unbilled;

@@ -1,11 +1,12 @@
-package io.parley.app.statement;
+package io.parley.app.statement.service;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import io.parley.app.statement.Statement;
+import io.parley.app.statement.Summary;
 import io.parley.app.view.index.RemovalSet;
 import io.parley.app.view.query.Slice;
-import io.parley.concurrent.LruMap;
 import io.parley.replica.internal.StatementStreams;
-import java.util.Collections;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -19,8 +20,8 @@ public final class SiteSummaries {
 
   private record Name(Summary.Place statement, Slice slice, int erasures) {}
 
-  private final Map<Name, Optional<Summary>> known =
-      Collections.synchronizedMap(new LruMap<>(CAPACITY));
+  private final Cache<Name, Optional<Summary>> known =
+      Caffeine.newBuilder().maximumSize(CAPACITY).executor(Runnable::run).build();
 
   /**
    * Returns the cached summary, or computes it. An erasure may take a line, so the number of
@@ -35,8 +36,8 @@ public final class SiteSummaries {
       return compute.get();
     }
     Name name = new Name(place, slice, removals.erasures().all().size());
-    // computeIfAbsent would hold the lock while the lines are read.
-    Optional<Summary> summary = Objects.requireNonNullElseGet(known.get(name), compute);
+    // Cache.get would hold a lock while the lines are read.
+    Optional<Summary> summary = Objects.requireNonNullElseGet(known.getIfPresent(name), compute);
     known.put(name, summary);
     return summary;
   }
