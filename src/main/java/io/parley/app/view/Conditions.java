@@ -34,17 +34,12 @@ final class Conditions {
       if (JsonTree.isScalar(one) && condition.anyOf().contains(String.valueOf(one))) {
         return true;
       }
-    }
-    // Numbers are compared in a second pass, so that an entry is marked as needing the lenient
-    // rules only if no element matches as a text. useLeniency sets that mark, and returns true
-    // here.
-    for (Object one : elements) {
       BigDecimal number = values.payload.isLenient() ? quantity(one) : null;
       if (number != null
           && condition.anyOf().stream()
               .map(Conditions::quantity)
               .anyMatch(other -> other != null && other.compareTo(number) == 0)) {
-        return values.payload.useLeniency();
+        return true;
       }
     }
     return false;

@@ -138,10 +138,8 @@ public final class EntryReader {
       return Optional.empty();
     }
     long time = FirstWrite.time(entry);
-    EntryValues values = null;
     try {
-      values = valuesOf(entry);
-      remarks.numerals = values.payload.numerals();
+      EntryValues values = valuesOf(entry);
       for (Condition condition : view.where()) {
         if (!Conditions.isMet(condition, values)) {
           return skip(entry, values, remarks);
@@ -166,15 +164,7 @@ public final class EntryReader {
       }
       return Optional.of(read(entry, values, time));
     } catch (UnreadableException e) {
-      return Optional.of(
-          new Reading(
-              time,
-              null,
-              List.of(),
-              List.of(),
-              e.getMessage(),
-              List.of(),
-              values != null && values.payload.differs()));
+      return Optional.of(new Reading(time, null, List.of(), List.of(), e.getMessage()));
     }
   }
 
@@ -265,8 +255,7 @@ public final class EntryReader {
                   value -> measured(measure, path, found, value)));
     }
     requireSmall(payload, fields, values);
-    return new Reading(
-        time, key, fields, values, null, searchable(entry, found), payload.differs());
+    return new Reading(time, key, fields, values, null, searchable(entry, found));
   }
 
   /** Parses the value at a path. An error names the place in the definition and the path. */
@@ -284,13 +273,12 @@ public final class EntryReader {
       throws UnreadableException {
     Payload payload = found.payload;
     Measure.Kind kind = measure.kind();
-    // By lenient rules, an array of numbers counts as its sum, minimum or maximum. useLeniency
-    // comes last, because it marks the entry as one that the strict rules read differently.
+    // By lenient rules, an array of numbers counts as its sum, minimum or maximum.
     Object value =
         written instanceof List<?> items
                 && kind.readsNumbers()
                 && kind != Measure.Kind.AVG
-                && payload.useLeniency()
+                && payload.isLenient()
             ? combined(kind, payload, items)
             : written;
     if (payload.isAbsent(value)) {
@@ -368,7 +356,7 @@ public final class EntryReader {
     }
     int chars = chars(fields, 1) + chars(values, 1);
     // The lenient rules limit only arrays, which are the lists with at least two texts.
-    if (chars > ViewLimits.ROW_CHARS && payload.useLeniency()) {
+    if (chars > ViewLimits.ROW_CHARS && payload.isLenient()) {
       chars = chars(fields, 2) + chars(values, 2);
     }
     if (chars > ViewLimits.ROW_CHARS) {

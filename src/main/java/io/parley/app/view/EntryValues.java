@@ -77,7 +77,7 @@ final class EntryValues implements Scope {
 
   @Override
   public boolean useFractionsOfSeconds() {
-    return payload.numerals().useCanonicalRules();
+    return view.rules() >= ViewDefinition.CANONICAL_RULES;
   }
 
   @Override

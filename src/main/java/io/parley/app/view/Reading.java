@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @param rejection why the entry cannot be counted. The lists are then empty, and the time is that
  *     of the append unless the event's was readable
  * @param texts the texts that can be searched by words. A row that is read from an index has none
- * @param lenient whether the {@link ViewDefinition#STRICT_RULES} might read the entry differently
  */
 public record Reading(
     long time,
@@ -22,27 +21,20 @@ public record Reading(
     List<List<String>> fields,
     List<List<String>> values,
     @Nullable String rejection,
-    List<String> texts,
-    boolean lenient) {
+    List<String> texts) {
   public Reading(
       long time,
       @Nullable String key,
       List<List<String>> fields,
       List<List<String>> values,
       @Nullable String rejection) {
-    this(time, key, fields, values, rejection, List.of(), false);
+    this(time, key, fields, values, rejection, List.of());
   }
 
   /** This reading with empty lists for the fields and values that a later definition has added. */
   public Reading padded(int fieldCount, int valueCount) {
     return new Reading(
-        time,
-        key,
-        padded(fields, fieldCount),
-        padded(values, valueCount),
-        rejection,
-        texts,
-        lenient);
+        time, key, padded(fields, fieldCount), padded(values, valueCount), rejection, texts);
   }
 
   /** Adds empty lists up to this size. */
@@ -54,6 +46,6 @@ public record Reading(
 
   /** This reading as an index stores it, without the searchable texts. */
   public Reading withoutTexts() {
-    return new Reading(time, key, fields, values, rejection, List.of(), lenient);
+    return new Reading(time, key, fields, values, rejection, List.of());
   }
 }

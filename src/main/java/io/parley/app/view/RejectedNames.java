@@ -55,8 +55,7 @@ public final class RejectedNames {
             reading.fields(),
             reading.values(),
             reading.rejection(),
-            reading.texts(),
-            reading.lenient());
+            reading.texts());
   }
 
   /**

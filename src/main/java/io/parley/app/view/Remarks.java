@@ -1,6 +1,5 @@
 package io.parley.app.view;
 
-import io.parley.app.view.payload.Numerals;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +17,6 @@ public final class Remarks {
   public record Lack(String member, OptionalLong time) {}
 
   @Nullable Lack lack;
-  @Nullable Numerals numerals;
   OptionalLong skipped = OptionalLong.empty();
 
   /**
@@ -31,10 +29,5 @@ public final class Remarks {
 
   public @Nullable Lack lack() {
     return lack;
-  }
-
-  /** Whether rules before the {@link ViewDefinition#CANONICAL_RULES} might read it differently. */
-  public boolean needsCanonicalRules() {
-    return numerals != null && numerals.wereUsed();
   }
 }

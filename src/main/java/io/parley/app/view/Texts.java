@@ -30,7 +30,7 @@ public final class Texts {
     }
     String text = Numeral.textOf(value);
     boolean tooLong = isTooLong(text);
-    if (tooLong && !payload.useLeniency()) {
+    if (tooLong && !payload.isLenient()) {
       throw UnreadableException.of(value, "at most " + ViewLimits.TEXT_CHARS + " characters");
     }
     if (hasLoneSurrogate(text)) {

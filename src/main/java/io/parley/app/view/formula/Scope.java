@@ -24,9 +24,7 @@ public interface Scope {
     return plain;
   }
 
-  /**
-   * Whether a time keeps its fraction of a second. It is asked only where that changes a result.
-   */
+  /** Whether a time keeps its fraction of a second. */
   default boolean useFractionsOfSeconds() {
     return true;
   }

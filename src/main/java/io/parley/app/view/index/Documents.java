@@ -102,9 +102,6 @@ final class Documents {
     if (row.correction() != null || !row.voidedBy().isEmpty()) {
       document.term(Keys.REVISED);
     }
-    if (row.reading().lenient()) {
-      document.term(Keys.LENIENT);
-    }
   }
 
   private void addKey(Document document, @Nullable String key) {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The Lucene terms of a view's documents. A <b>name</b> is the term that identifies one row. Each
- * kind of term begins with a letter of its own.
+ * kind of term begins with a letter of its own. Stored indexes may have unused terms with N.
  */
 final class Keys {
   /**
@@ -27,9 +27,6 @@ final class Keys {
 
   /** The term of rejected entries and conflicts. */
   static final Key LISTED = start('X').toKey();
-
-  /** The term of rows whose reading was {@link io.parley.app.view.Reading#lenient}. */
-  static final Key LENIENT = start('N').toKey();
 
   /** The term of the rows of corrections, and of those that they have voided. */
   static final Key REVISED = start('V').toKey();

@@ -71,9 +71,6 @@ public final class Observations {
   /** How many skipped events have dropped out of {@link #latest}. */
   private final Map<Cause, Long> earlier = new HashMap<>();
 
-  /** See {@link #needCanonicalRules}. */
-  private volatile boolean canonical;
-
   /**
    * By the start of an open period, a cursor before the first entry of it that was skipped for any
    * reason.
@@ -92,9 +89,6 @@ public final class Observations {
       EntryReader reader, Entry entry, Build build, VersionVector before, long from) {
     Remarks remarks = new Remarks();
     Optional<Reading> reading = reader.read(entry, remarks);
-    if (remarks.needsCanonicalRules()) {
-      canonical = true;
-    }
     Remarks.Lack lack = remarks.lack();
     remarks.skipped().ifPresent(time -> skippedAfter(build.periodAt(time).start(), before));
     if (lack != null && lack.time().orElse(entry.timestamp()) >= from) {
@@ -138,11 +132,6 @@ public final class Observations {
     }
   }
 
-  /** Whether any entry {@link Remarks#needsCanonicalRules}. */
-  public static boolean needCanonicalRules(ViewReader rows) {
-    return rows.build.observations.canonical;
-  }
-
   /** The entries that may belong to a period, by member. */
   public static List<Skipped> skipped(ViewReader rows, Period period) {
     Map<Cause, Long> counts = new HashMap<>();
@@ -181,7 +170,8 @@ public final class Observations {
   }
 
   synchronized Bytes.Writer encode() {
-    Bytes.Writer out = new Bytes.Writer().natural(canonical ? 1 : 0).natural(earlier.size());
+    // The first number is reserved.
+    Bytes.Writer out = new Bytes.Writer().natural(1).natural(earlier.size());
     earlier.forEach((cause, count) -> cause.write(out).natural(count));
     latest.forEach(
         (event, skip) -> skip.cause().write(out.bytes(event.bytes())).fixed(skip.timestamp()));
@@ -189,7 +179,7 @@ public final class Observations {
   }
 
   synchronized void restore(Bytes.Reader in) {
-    canonical = in.count() == 1;
+    in.natural();
     for (int left = in.count(); left > 0; left--) {
       earlier.put(Cause.read(in), in.natural());
     }

@@ -11,10 +11,10 @@ import io.parley.replica.Stamp;
 import io.parley.replica.internal.IdWindow;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The binary format in which an index stores a {@link ViewRow}. Any change needs a new {@link
@@ -56,7 +56,7 @@ final class RowCodec {
     out.lists(reading.fields())
         .lists(reading.values())
         .text(reading.rejection())
-        .natural(reading.lenient() ? 1 : 0)
+        .natural(0) // Reserved.
         .natural(revision == null ? 0 : 1);
     if (revision != null) {
       revision.write(out);
@@ -84,15 +84,16 @@ final class RowCodec {
         identity == null ? null : readIdentified(in),
         STATUSES[in.count()],
         in.count() == 1,
-        new Reading(
-            in.fixed(),
-            in.count() == 1 ? entryKey : in.text(),
-            in.lists(),
-            in.lists(),
-            in.text(),
-            List.of(),
-            in.count() == 1),
+        readReading(in, entryKey),
         in.count() == 0 ? null : Revision.read(in));
+  }
+
+  private static Reading readReading(Bytes.Reader in, @Nullable String entryKey) {
+    Reading reading =
+        new Reading(
+            in.fixed(), in.count() == 1 ? entryKey : in.text(), in.lists(), in.lists(), in.text());
+    in.natural();
+    return reading;
   }
 
   private static void writeIdentified(Identified identified, Bytes.Writer out) {

@@ -206,11 +206,6 @@ public final class ViewReader {
     return new Totals(this, query, ClosedPeriods.NONE).countByWindow();
   }
 
-  /** Whether the strict rules might read an entry of this period differently. */
-  public boolean hasLenientRows(Period period) {
-    return has(Keys.LENIENT, during(period), false);
-  }
-
   /** Whether a correction concerns this period. */
   public boolean hasRevisedRows(Period period) {
     return build.corrected.containsKey(period.start()) || has(Keys.REVISED, during(period), false);

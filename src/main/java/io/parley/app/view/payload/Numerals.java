@@ -4,12 +4,11 @@ import io.parley.json.Numeral;
 
 /**
  * Makes the JSON numbers of one entry. Under the canonical rules, equal numbers such as 42.0 and 42
- * give equal texts. This class wraps each number that is written otherwise in a {@link Numeral},
- * and notes whether that has changed a result. For one thread.
+ * give equal texts. This class wraps each number that is written otherwise in a {@link Numeral}.
+ * For one thread.
  */
 public final class Numerals {
   private final boolean canonical;
-  private boolean used;
 
   /**
    * @param canonical otherwise each number stays the string that was written
@@ -23,31 +22,12 @@ public final class Numerals {
     if (!canonical || isCanonical(written)) {
       return written;
     }
-    return new Numeral(
-        written,
-        () -> {
-          used = true;
-          return Decimals.canonical(written);
-        });
+    return new Numeral(written, () -> Decimals.canonical(written));
   }
 
   private static boolean isCanonical(String number) {
     return number.indexOf('e') < 0
         && number.indexOf('E') < 0
         && !(number.endsWith("0") && (number.contains(".") || number.equals("-0")));
-  }
-
-  /**
-   * Returns whether the canonical rules apply, and if so notes that they {@link #wereUsed}. Call it
-   * only where the answer changes a result.
-   */
-  public boolean useCanonicalRules() {
-    used |= canonical;
-    return canonical;
-  }
-
-  /** Whether earlier rules might give another result. */
-  public boolean wereUsed() {
-    return used;
   }
 }

@@ -24,7 +24,6 @@ public final class Payload {
   private final @Nullable Object tree;
   private final boolean lenient;
   private final Numerals numerals;
-  private boolean differs;
 
   /** The string that was last decoded as JSON. Several paths often lead into the same one. */
   private @Nullable String lastText;
@@ -52,20 +51,6 @@ public final class Payload {
     return lenient;
   }
 
-  /** Whether a payload that is not lenient might have given another result so far. */
-  public boolean differs() {
-    return differs;
-  }
-
-  /**
-   * Returns whether the payload is lenient, and if so notes that it {@link #differs}. Call it only
-   * where the answer changes a result.
-   */
-  public boolean useLeniency() {
-    differs |= lenient;
-    return lenient;
-  }
-
   /** The value at the tokens of a JSON Pointer; null if nothing is there. */
   public @Nullable Object at(List<String> tokens) {
     return in(tree, tokens);
@@ -74,25 +59,22 @@ public final class Payload {
   /** As {@link #at}, but it begins at this value. */
   public @Nullable Object in(@Nullable Object start, List<String> tokens) {
     Object value = start;
-    boolean decoded = false;
     for (int i = 0; i < tokens.size() && value != null; i++) {
       String token = tokens.get(i);
       if (lenient && value instanceof String) {
         value = decoded(value);
-        decoded = true;
       }
       if (value instanceof Map<?, ?> members) {
         value = members.get(token);
       } else if (!(value instanceof List<?> items)) {
         return null;
       } else if (token.equals(Pointer.EACH)) {
-        return useLeniency() ? inEach(items, tokens.subList(i + 1, tokens.size())) : null;
+        return lenient ? inEach(items, tokens.subList(i + 1, tokens.size())) : null;
       } else {
         boolean exists = INDEX.matcher(token).matches() && Integer.parseInt(token) < items.size();
         value = exists ? items.get(Integer.parseInt(token)) : null;
       }
     }
-    differs |= decoded && value != null;
     return value;
   }
 
@@ -131,7 +113,7 @@ public final class Payload {
 
   /** An empty cell of a CSV file arrives as the empty string, and databases export NULL. */
   public boolean isAbsent(@Nullable Object value) {
-    return value == null || "".equals(value) || ("NULL".equals(value) && useLeniency());
+    return value == null || "".equals(value) || ("NULL".equals(value) && lenient);
   }
 
   /** The value with null in place of what is absent, also among an array's elements. */

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.parley.app.view.index.Observations;
 import io.parley.app.view.query.ResultPage;
 import io.parley.app.view.query.Total;
 import io.parley.app.view.query.TotalsQuery;
@@ -219,17 +218,6 @@ class QuestionsTest {
     assertEquals(List.of("b"), found("q=login -failed&key=ann"));
     assertEquals(List.of("b"), found("q=inv-1* -\"login failed\""));
     assertEquals(List.of("a"), found("q=login-failed --failed \"-failed\""));
-  }
-
-  @Test
-  void aStatementNeedsTheCanonicalRulesOnceAFractionOfASecondCounts() {
-    node.define(
-        "t",
-        "{'streams':'s.*','rules':3,'computed':{'e':'extract(epoch from t)'},'values':{'e':{'sum':'e'}}}");
-    add("{'t':'2027-01-05 10:00:00.000'}");
-    assertFalse(node.views.get("t").read(false, Observations::needCanonicalRules).value());
-    add("{'t':'2027-01-05 10:00:00.5'}");
-    assertTrue(node.views.get("t").read(false, Observations::needCanonicalRules).value());
   }
 
   @Test
