@@ -60,26 +60,17 @@ public record ViewDefinition(
   /** These rules read a lenient {@link io.parley.app.view.payload.Payload}, and cut long texts. */
   public static final int LENIENT_RULES = 2;
 
-  /** The first protocol version whose nodes know the {@link #LENIENT_RULES}. */
-  public static final int LENIENT_SINCE = 17;
-
   /**
    * As the {@link #LENIENT_RULES}, but formulas know time zones and fractions of seconds, and equal
    * numbers are equal texts; see {@link io.parley.json.Numeral}.
    */
   public static final int CANONICAL_RULES = 3;
 
-  /** The first protocol version whose nodes know the {@link #CANONICAL_RULES}. */
-  public static final int CANONICAL_SINCE = 18;
-
   /**
    * As the {@link #CANONICAL_RULES}, but formulas compare times as times, read them in every
    * spelling, and keep the places of {@code round} in a text.
    */
   public static final int TIME_RULES = 4;
-
-  /** The first protocol version whose nodes know the {@link #TIME_RULES}. */
-  public static final int TIME_SINCE = 19;
 
   /** Met if the value, or an element of it, is one of these. */
   public record Condition(Pointer path, List<String> anyOf) {}
