@@ -10,7 +10,7 @@ import {size} from '../text.js';
 /** @typedef {{name: string, kind: string, empty: number, example: string}} ColumnKind */
 /** @typedef {{line: number, id?: string, key?: string, json?: string, text?: string}} Sample */
 /** @typedef {Record<'rows' | 'new' | 'known' | 'changed' | 'repeated' | 'erased' | 'voided', number>} Counts */
-/** @typedef {{missing?: number, missingRows?: {file: string, json: string}[], totals?: Total[]}} Plan nodes of earlier releases send none of it */
+/** @typedef {{missing?: number, missingRows?: {file: string, json: string}[], totals?: Total[]}} Plan */
 /** @typedef {Counts & Plan & {format: string, compared: boolean, entries: Sample[], columns: ColumnKind[], problems: Problem[], warnings: Problem[], load?: string, superseded?: number, proposedIds?: Options}} Report */
 /** @typedef {{name: string, size: number, body: Blob}} Upload */
 

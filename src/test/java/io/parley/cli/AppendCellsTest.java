@@ -47,20 +47,6 @@ class AppendCellsTest extends FilesFixture {
 
   @ParameterizedTest
   @ValueSource(strings = {"append s", "append s --row-ids"})
-  void rowsThatWereMisreadAreNotDoubled(String append) throws IOException {
-    // Release 1.0.0 made this text of the workbook's first row.
-    parley(
-            append,
-            write("old.csv", "id,day,qty,price,amount\na,2027-01-05,3,2.8,1900-01-08T09:36:00\n"))
-        .expect(0);
-    parley(append, SMALL.resolve("conditional-format.xlsx")).expect(6, "line 2", "1.0.0");
-    parley(append, SMALL.resolve("conditional-format.xlsx"), "--supersede=old.csv")
-        .expect(0, "Appended 3");
-    parley(append, SMALL.resolve("conditional-format.xlsx")).expect(0, "Appended 0");
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"append s", "append s --row-ids"})
   void skippingATotalThatWasLoadedDoublesNothing(String append) throws IOException {
     Path file = write("a.csv", "d,n\nAll,3\n2025-10-01,1\n2025-11-01,2\n");
     parley(append, file).expect(0, "Appended 3");
@@ -79,17 +65,6 @@ class AppendCellsTest extends FilesFixture {
     piped(json, "append s --leave-out mial").expect(2, "mial");
     piped(json, "append s --leave-out mail --decimal-comma n").expect(0);
     assertEquals("n:1 n:2 n:3 n:4.5 ", payloads().replaceAll("[{\"\n]", "").replace('}', ' '));
-  }
-
-  @Test
-  void aMisreadValueUnderTheSameIdCanBeReplaced() throws IOException {
-    String append = "append s --row-ids --decimal-comma price";
-    parley(append, write("old.csv", "id,day,qty,price,amount\na,2027-01-05,3,1.789,8.4\n"))
-        .expect(0);
-    Path book = SMALL.resolve("mixed-comma.xlsx");
-    parley(append, book).expect(6, "1.0.0");
-    parley(append, book, "--replace").expect(0, "Appended 2");
-    parley(append, book).expect(0, "Appended 0");
   }
 
   @Test

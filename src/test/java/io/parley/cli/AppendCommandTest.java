@@ -73,12 +73,6 @@ class AppendCommandTest extends CommandFixture {
   }
 
   @Test
-  void anOlderNodeIsAskedForTheSourceWithoutTheStream() throws IOException {
-    cluster.next("/sources/s:input", json(400, "{'type':'urn:parley:problem:invalid-request'}"));
-    parley("append s", file(numbers(1, 3))).expect(0, "Appended 3");
-  }
-
-  @Test
   void aRunThatLostItsNodeIsContinued() throws IOException {
     Path file = file(numbers(1, 7));
     cluster.next("/batch", cluster::serve, cluster::swallow);

@@ -264,7 +264,7 @@ class AppendNextExportTest extends ExportsFixture {
   void aWorkbookThatWasLoadedBeforeItWasCalculatedIsNotDoubled(String ids, String result)
       throws IOException {
     defineView("Date", "Cost");
-    // Release 1.0.0 made this text of the workbook that a library had saved.
+    // This is the text of the workbook as a library had saved it.
     parley("append s", ids, write("old.csv", "Id,Date,Cost\na,2020-03-02," + result + "\n"))
         .expect(0);
     String cells =

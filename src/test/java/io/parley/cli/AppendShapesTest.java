@@ -63,18 +63,6 @@ class AppendShapesTest extends ExportsFixture {
     parley("append t --records projects.blog", file).expect(6, "count twice");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"append s", "append s --row-ids", "append s --id-field a"})
-  void durationsThatWereMisreadAreNotDoubled(String append) throws IOException {
-    // Released commands made this text of the workbook.
-    parley(append, write("old.csv", "a,t\nx,01:30:00\ny,1696:00:00\n")).expect(0);
-    String rows = "a;t~x;0.0625~y;71.666666666666671";
-    Path book = SheetFile.write(folder.resolve("t.xlsx"), rows, "[h]:mm", false);
-    parley(append, book).expect(6, "line 3", "misread its duration");
-    parley(append, book, "--supersede=old.csv").expect(0);
-    parley(append, book).expect(0, "Appended 0");
-  }
-
   @Test
   void leavingOutHiddenRowsAfterwardsDoublesNothing() throws IOException {
     defineView("d", "n");

@@ -284,11 +284,11 @@ class AppendSupersedeTest extends ExportsFixture {
       cluster.batch(Fields.of("op", "put", "name", name.group(), "json", value.json()).toString());
     }
     parley("append s --id-field Id --supersede b.csv", costs("c.csv", "b13"))
-        .expect(0, "1.0.0 skipped");
+        .expect(0, "skipped as known");
     assertFalse(
         parley("append s --id-field Id --supersede a.csv", costs("d.csv", "a13"))
             .expect(0)
             .err()
-            .contains("1.0.0"));
+            .contains("skipped as known"));
   }
 }

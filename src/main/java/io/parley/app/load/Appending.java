@@ -113,7 +113,7 @@ final class Appending {
         return line;
       }
       // The run that appended a line has normally shown its warnings already.
-      if (start.isOfOlderCommand() || dryRun) {
+      if (start.isBare() || dryRun) {
         warn(line);
       }
       read = next;

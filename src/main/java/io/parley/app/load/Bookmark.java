@@ -23,7 +23,7 @@ import java.util.stream.LongStream;
  *     entries hold a part of a line that was appended before it was whole, or were undone
  * @param hash a SHA-256 chain over the lines' entries
  * @param open the length of the last line if it is {@link Line#open}, otherwise 0; {@link #UNKNOWN}
- *     if an older command wrote the bookmark
+ *     if the register does not say
  * @param marks the beginning of {@code hash} after each of the first {@link #HEAD} lines, and after
  *     each power of two. Each such beginning is a <b>mark</b>, and they are joined without
  *     separators. They tell a shorter copy from a file that only shares a header
@@ -96,8 +96,8 @@ record Bookmark(
   }
 
   /**
-   * The value of the source's register, of which older commands read the first three fields. Only a
-   * {@code recognisable} source gets what is needed to find it by a file's content.
+   * The value of the source's register. Only a {@code recognisable} source gets what is needed to
+   * find it by a file's content.
    */
   JsonObjectBuilder json(String source, boolean recognisable) {
     JsonObjectBuilder value =
@@ -147,8 +147,8 @@ record Bookmark(
     return lines + fragments;
   }
 
-  /** Whether a command wrote it that did not yet record whether the last line was whole. */
-  boolean isOfOlderCommand() {
+  /** Whether its register has only the source, the number of entries and the hash. */
+  boolean isBare() {
     return open == UNKNOWN;
   }
 

@@ -18,8 +18,7 @@ import java.util.stream.Stream;
  *
  * <p>A file's <b>alias</b> is made from its name, as in {@code sales:march.csv}. The source of a
  * file without ids is named after its content instead (see {@link SourceNames}). The alias then has
- * registers of its own, with the same bookmark but without the loads. They lead from the name to
- * the source, and let the command of release 1.0.0 still notice a changed file.
+ * registers of its own, which lead from the name to the source.
  */
 final class Bookmarks {
   private static final int ID_CHARS = 32;
@@ -109,12 +108,11 @@ final class Bookmarks {
     if (history.ids() != null) {
       value.add("ids", history.ids());
     }
-    JsonObject common = value.add("path", history.path()).add("alias", stored.alias).build();
-    JsonObjectBuilder whole = JsonText.builder();
-    common.forEach(whole::add);
-    history.details().forEach(whole::add);
-    return put(id(stored.source), whole.build())
-        + (stored.alias.equals(stored.source) ? "" : put(id(stored.alias), common));
+    value.add("path", history.path()).add("alias", stored.alias);
+    history.details().forEach(value::add);
+    JsonObject link = JsonText.object("source", stored.source, "alias", stored.alias);
+    return put(id(stored.source), value.build())
+        + (stored.alias.equals(stored.source) ? "" : put(id(stored.alias), link));
   }
 
   /** The line of a batch that saves a file's fingerprint. */

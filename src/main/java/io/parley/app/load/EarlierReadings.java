@@ -8,7 +8,10 @@ import io.parley.app.load.option.Problem;
 import io.parley.app.load.read.Input;
 import io.parley.app.load.read.Line;
 import io.parley.app.load.read.OtherReading;
+import io.parley.app.load.read.Sniffer;
+import jakarta.json.JsonObject;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -19,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Refuses a file whose rows the stream already has in another <b>reading</b>, which is a way to
  * turn the same file into entries. The readings differ in the columns that are left out, in whether
- * formulas were calculated, or in a mistake that release 1.0.0 made.
+ * formulas were calculated, or in an option that decides what a row is.
  *
  * <p>For example, jan.csv has the columns {@code n} and {@code mail}, and was loaded whole. Now it
  * comes again with {@code --leave-out mail}. Bookmarks and row ids are hashes of the values, so
@@ -39,14 +42,10 @@ record EarlierReadings(Target target, Bookmarks bookmarks, Input input) {
     List<String> now = input.options().list(Option.LEAVE_OUT);
     for (List<String> then : leftOut.isEmpty() ? Set.of(List.<String>of()) : leftOut) {
       if (!Set.copyOf(then).equals(Set.copyOf(now))) {
-        refuseIfStoredWithout(then, false, "this row was loaded with other columns left out");
+        try (Input other = input.reopen(then)) {
+          refuseIfStored(other, "this row was loaded with other columns left out");
+        }
       }
-    }
-    if (input.mayDifferFromLegacy()) {
-      refuseIfStoredWithout(
-          List.of(),
-          true,
-          "this row was loaded in another form, probably because release 1.0.0 misread it");
     }
     for (OtherReading reading :
         bookmarks.list().isEmpty() ? List.<OtherReading>of() : OtherReading.of(input)) {
@@ -54,7 +53,7 @@ record EarlierReadings(Target target, Bookmarks bookmarks, Input input) {
         refuseIfStored(other, reading.cause());
       }
     }
-    // Libraries save a formula with 0 or without a result, and release 1.0.0 stored that.
+    // Libraries save a formula with 0 or without a result, and a load may have stored that.
     for (String result : input.hasCalculatedFormulas() ? List.of("0", "") : List.<String>of()) {
       try (Input other = input.reopenUncalculated(result)) {
         refuseIfStored(other, "this row was loaded before its formulas were calculated");
@@ -74,7 +73,7 @@ record EarlierReadings(Target target, Bookmarks bookmarks, Input input) {
     List<Stored> all = bookmarks.all().toList();
     Set<String> sources = new HashSet<>();
     for (List<String> leftOut : readings) {
-      try (Input other = input.reopen(leftOut, false)) {
+      try (Input other = input.reopen(leftOut)) {
         Comparison comparison = new Comparison(other, all);
         all.stream()
             .filter(
@@ -109,10 +108,41 @@ record EarlierReadings(Target target, Bookmarks bookmarks, Input input) {
         .orElse(null);
   }
 
-  private void refuseIfStoredWithout(List<String> leftOut, boolean legacy, String cause)
-      throws IOException {
-    try (Input other = input.reopen(leftOut, legacy)) {
-      refuseIfStored(other, cause);
+  /**
+   * Refuses a workbook that begins a source, if the stream has a workbook whose record names no
+   * columns. The cells of such a load may be spelled in ways that no reading gives, so no hash can
+   * recognise its rows. Only their times can show that it is another file.
+   */
+  void requireNoUncomparableWorkbook(RecentFiles recent) throws IOException {
+    // A row with an id from its columns then replaces its entry.
+    if (!input.isWorkbook()
+        || (input.options().has(Option.ID_FIELD) && input.options().has(Option.REPLACE))) {
+      return;
+    }
+    List<Stored> doubtful =
+        bookmarks
+            .all()
+            .filter(one -> one.history().isCurrent() && !Sniffer.isText(one.history().path()))
+            .filter(one -> one.history().latest().filter(load -> load.columns == null).isPresent())
+            .toList();
+    if (doubtful.isEmpty()) {
+      return;
+    }
+    TimeCoverage time = TimeCoverage.read(input);
+    long rows = Bookmark.readWhile(input, read -> true).lines();
+    for (Stored old : doubtful) {
+      JsonObject covered = recent.coverageOf(old.source());
+      long loaded = Instant.parse(old.history().latest().orElseThrow().time).getEpochSecond();
+      // Rows may be dated ahead of their load, so the number of rows must differ too.
+      boolean isLater = !time.isEmpty() && time.from() > loaded && rows != old.bookmark().lines();
+      if (!time.isApartFrom(covered).orElse(isLater)) {
+        throw LoadException.refusal(
+            Problem.of(
+                    "the workbook %s was loaded in a form that cannot be compared with this file, so rows that both have may count twice. Nothing was appended. If it is the same file or an earlier version, add --supersede %s. If it is another file, add --new-file"
+                        .formatted(old.history().path(), JsonText.quote(old.alias())))
+                .or("It replaces the earlier file", Option.SUPERSEDE, old.alias())
+                .or("It is another file, and both count", Option.NEW_FILE, true));
+      }
     }
   }
 

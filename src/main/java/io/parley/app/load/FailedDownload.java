@@ -138,7 +138,7 @@ final class FailedDownload {
       return !before.isEmpty()
           && 2 * before.stream().filter(own::contains).count() <= before.size();
     }
-    // Older releases recorded only the columns of all the stream's tables together, so stronger
+    // Without a load's own columns, only those of all the stream's tables are known, so stronger
     // signs are needed. A single record that looks like an API's error is suspect if at most half
     // of its names are known. Any other file must be a table without any known column.
     List<String> known = JsonText.texts(bookmarks.recent(), "columns");

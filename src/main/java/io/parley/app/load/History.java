@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * How a source, which is the stream's record of one file, was loaded. The history shares a register
  * with the source's {@link Bookmark}.
  *
- * @param ids the {@link #idRule} of its loads; null if an older command wrote the register
+ * @param ids the {@link #idRule} of its loads; null if the register does not say
  * @param path the file that was loaded last
  * @param loads the latest ones, oldest first
  * @param rows the entries of its rows with ids, whichever load has added them
@@ -46,7 +46,7 @@ record History(
         value.getString("successor", null));
   }
 
-  /** The members that only the source's own register has, and not that of its alias. */
+  /** The register's members for the loads, the rows and supersession. */
   JsonObject details() {
     List<JsonObject> all = loads.stream().map(Load::json).toList();
     return rows.writeTo(
@@ -82,9 +82,9 @@ record History(
   }
 
   /**
-   * Whether {@link #rows} is incomplete, because release 1.0.0 did not record the rows with ids
-   * that it had skipped as known. Such a source lists no rows, and its loads have added fewer
-   * entries than the file has lines, with no unconfirmed ones to explain the difference.
+   * Whether {@link #rows} is incomplete, because the register lacks the rows with ids that were
+   * skipped as known. Such a source lists no rows, and its loads have added fewer entries than the
+   * file has lines, with no unconfirmed ones to explain the difference.
    */
   boolean lacksSkippedRows(Bookmark end) {
     return !"".equals(ids)

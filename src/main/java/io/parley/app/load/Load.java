@@ -59,7 +59,7 @@ final class Load {
   /** The entries that stayed when it was undone or superseded, because other files had them. */
   final EntrySet spared;
 
-  /** The {@link #columnHash} of each column that all its rows have. Older releases left it null. */
+  /** The {@link #columnHash} of each column that all its rows have. Null if the record has none. */
   @Nullable List<String> columns;
 
   /**

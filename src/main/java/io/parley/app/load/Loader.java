@@ -186,16 +186,28 @@ public final class Loader {
   private Recognition.@Nullable Result identify(Input input, Report report, boolean supersedes)
       throws IOException {
     LoadOptions options = input.options();
-    String source = options.text(Option.SOURCE);
-    boolean unchecked = options.has(Option.UNCHECKED);
     if (!input.isFile() && options.has(Option.OVERLAP, Option.MISSING)) {
       throw new LoadException("--overlap and --missing need a file, and cannot read a pipe");
     }
-    if (input.isFile()
-        && !supersedes
-        && !options.has(Option.UNCHECKED, Option.NEW_FILE, Option.TEXT, Option.CLOUDEVENTS)) {
-      new EarlierReadings(target, bookmarks, input).requireNone(recent().leftOut);
+    if (!input.isFile()
+        || supersedes
+        || options.has(Option.UNCHECKED, Option.NEW_FILE, Option.TEXT, Option.CLOUDEVENTS)) {
+      return findSource(input, report, supersedes);
     }
+    EarlierReadings earlier = new EarlierReadings(target, bookmarks, input);
+    earlier.requireNone(recent().leftOut);
+    Recognition.Result found = Objects.requireNonNull(findSource(input, report, false));
+    if (found.resumption().start().lines() == 0) {
+      earlier.requireNoUncomparableWorkbook(recent());
+    }
+    return found;
+  }
+
+  private Recognition.@Nullable Result findSource(Input input, Report report, boolean supersedes)
+      throws IOException {
+    LoadOptions options = input.options();
+    String source = options.text(Option.SOURCE);
+    boolean unchecked = options.has(Option.UNCHECKED);
     if (source == null && input.isFile() && !unchecked) {
       return new Recognition(target, bookmarks, stream, input, supersedes).recognise(report);
     }

@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
  * Decides what a load does with a file whose rows the stream may already have, before anything is
  * stored: skip equal rows, void missing ones, warn, or stop with a question.
  *
- * <p>The plan compares the file with the stream's own entries, so it needs no state that a restore,
- * a rename or an older command could outdate. {@link Overlap} finds the equal, restated and missing
- * rows, and {@link OverlapRules} tells them from chance. The options {@code --overlap} and {@code
- * --missing} are the user's answers.
+ * <p>The plan compares the file with the stream's own entries, so it needs no state that a restore
+ * or a rename could outdate. {@link Overlap} finds the equal, restated and missing rows, and {@link
+ * OverlapRules} tells them from chance. The options {@code --overlap} and {@code --missing} are the
+ * user's answers.
  *
  * <ol>
  *   <li>{@link #compare} reads the stream, newest first. An event is seldom appended before it
@@ -145,7 +145,7 @@ final class Plan {
   }
 
   private void pretend(Rehearsal earlier) throws IOException {
-    try (Input again = earlier.input.reopen(options.list(Option.LEAVE_OUT), false)) {
+    try (Input again = earlier.input.reopen(options.list(Option.LEAVE_OUT))) {
       again.rewind(Input.Listener.NONE, false);
       Line line;
       for (int row = 1; row < earlier.added.length() && (line = again.next()) != null; row++) {

@@ -11,8 +11,6 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;
 import java.io.IOException;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -30,10 +28,7 @@ final class RecentFiles {
   private static final int MAX_FILES = 20;
   private static final int MAX_COLUMNS = 500;
 
-  /**
-   * The record of one recent file. A member that an older command did not write reads as empty or
-   * 0.
-   */
+  /** The record of one recent file. A member that it lacks reads as empty or 0. */
   private record File(JsonObject json) {
     String source() {
       return json.getString("source", "");
@@ -43,12 +38,9 @@ final class RecentFiles {
       return json.getString("ids", "");
     }
 
-    /**
-     * When rows of the file last found entries of another load, in microseconds since 1970; or 0.
-     * This class only tests it for 0, but it stays a time because released commands read it.
-     */
-    long met() {
-      return JsonText.number(json, "met");
+    /** Whether rows of the file have found entries of another load. Any positive number says so. */
+    boolean hasMet() {
+      return JsonText.number(json, "met") > 0;
     }
 
     JsonObject coverage() {
@@ -84,10 +76,6 @@ final class RecentFiles {
 
   Set<String> columns() {
     return columns;
-  }
-
-  private static long micros(Instant time) {
-    return ChronoUnit.MICROS.between(Instant.EPOCH, time);
   }
 
   /** The {@link TimeCoverage#summary} of a source; empty unless it is a recent one. */
@@ -139,7 +127,7 @@ final class RecentFiles {
 
   /** Whether rows of this source have found entries that another load had stored. */
   boolean hasMetOthers(String source) {
-    return files.stream().anyMatch(file -> file.source().equals(source) && file.met() > 0);
+    return files.stream().anyMatch(file -> file.source().equals(source) && file.hasMet());
   }
 
   boolean hasOtherThan(String source) {
@@ -237,17 +225,10 @@ final class RecentFiles {
       }
       added.stream().limit(Math.max(0, MAX_COLUMNS - columns.size())).forEach(columns::add);
       if (hasRows) {
-        long met =
-            report.hasMetOthers()
-                ? micros(Instant.now())
-                : files.stream()
-                    .filter(file -> file.source().equals(source))
-                    .mapToLong(File::met)
-                    .max()
-                    .orElse(0);
+        boolean met = report.hasMetOthers() || hasMetOthers(source);
         forget(source);
         JsonObjectBuilder file = JsonText.builder().add("source", source).add("path", input.path());
-        file.add("ids", ids).add("met", met);
+        file.add("ids", ids).add("met", met ? 1 : 0);
         file.add("producer", producer).add("coverage", coverage.summary());
         files.add(new File(file.build()));
         files.subList(0, Math.max(0, files.size() - MAX_FILES)).clear();

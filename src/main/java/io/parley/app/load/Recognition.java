@@ -251,16 +251,16 @@ final class Recognition {
         candidates,
         other -> other.filter(text -> text.startsWith(own) || own.startsWith(text)).isPresent());
     Comparison listed = new Comparison(input, candidates);
-    // The search can end if the file equals a source, or continues one of HEAD lines or more. If an
-    // older command has written that source, a longer one from the same command may fit too.
+    // The search can end if the file equals a source, or continues one of HEAD lines or more. If
+    // that source's bookmark is bare, a longer bare one may fit too.
     boolean identified =
         listed.isUnchanged()
             || listed
                 .continued()
-                .filter(stored -> !stored.bookmark().isOfOlderCommand())
+                .filter(stored -> !stored.bookmark().isBare())
                 .filter(stored -> stored.bookmark().lines() >= Bookmark.HEAD)
                 .isPresent();
-    // Otherwise the sources without a fingerprint, such as those of older commands, are tried too.
+    // Otherwise the sources without a fingerprint, such as the bare ones, are tried too.
     // They come last because each must be read, at the cost of a request.
     return !identified && addFiles(candidates, Optional::isEmpty)
         ? new Comparison(input, candidates)

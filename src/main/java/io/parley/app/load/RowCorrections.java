@@ -214,7 +214,7 @@ final class RowCorrections {
 
   /**
    * Whether the row equals what a load has last stored for the event. It is false if the node does
-   * not tell, because it is older or that entry is gone.
+   * not tell, because that entry is gone.
    */
   private static boolean equalsLastLoaded(JsonObject answer) {
     // The list has the event's contents, oldest first. One without a reason is

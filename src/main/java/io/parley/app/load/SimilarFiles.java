@@ -131,8 +131,8 @@ final class SimilarFiles {
   }
 
   /**
-   * Whether the other file's rows got their ids by the same rule. An older command did not record
-   * the rule, but a source without sequence numbers shows that its rows had ids.
+   * Whether the other file's rows got their ids by the same rule. If its register lacks the rule, a
+   * source without sequence numbers shows that its rows had ids.
    */
   boolean sharesIds(Stored other) {
     return other.history().sharesIds(options)

@@ -161,7 +161,7 @@ final class Supersession {
     }
     if (history.lacksSkippedRows(file.bookmark())) {
       report.note(
-          "cannot void the rows of %s that version 1.0.0 skipped as known. If it lacks any of those, void them with parley correct"
+          "cannot void the rows of %s that were skipped as known, because its record does not list them. If it lacks any of those, void them with parley correct"
               .formatted(history.path()));
     }
     entries.forEachEvent(voids::add);

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.IntFunction;
 import java.util.regex.Matcher;
@@ -165,14 +166,25 @@ final class TimeCoverage {
     return !isEmpty() && (name.equals(main().name) || name.equals(main().clock));
   }
 
-  /**
-   * Returns what {@link RecentFiles} stores of this coverage. The member {@code days} is always
-   * empty, and is there because released commands fail without it.
-   */
+  /** Returns what {@link RecentFiles} stores of this coverage. */
   JsonObject summary() {
     return isEmpty()
         ? JsonValue.EMPTY_JSON_OBJECT
-        : JsonText.object("column", main().name, "from", from(), "to", to(), "days", List.of());
+        : JsonText.object("column", main().name, "from", from(), "to", to());
+  }
+
+  /** Whether it shares no time with the other file; empty unless both have the same column. */
+  Optional<Boolean> isApartFrom(JsonObject summary) {
+    return columns.stream()
+        .filter(
+            column ->
+                summary.containsKey("from")
+                    && column.name.equals(summary.getString("column", null)))
+        .findFirst()
+        .map(
+            column ->
+                column.span.getMin() > JsonText.number(summary, "to")
+                    || column.span.getMax() < JsonText.number(summary, "from"));
   }
 
   /**

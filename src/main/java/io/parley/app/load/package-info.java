@@ -8,8 +8,7 @@
  * number. To <b>void</b> an entry is to append a correction after which it no longer counts. A file
  * that <b>supersedes</b> another voids the rows that only the other has.
  *
- * <p>A <b>run</b> is one attempt to load an input. An <b>older command</b> is {@code parley append}
- * of an earlier release, whose registers may lack members. An <b>event</b> is an entry with its
+ * <p>A <b>run</b> is one attempt to load an input. An <b>event</b> is an entry with its
  * corrections. The <b>place</b> of an entry is its origin and sequence number, whereas that of a
  * line is a text such as "line 3".
  */

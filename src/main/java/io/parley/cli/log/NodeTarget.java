@@ -70,20 +70,7 @@ final class NodeTarget implements Target {
 
   @Override
   public JsonObject source(String name) {
-    String path = "/sources/" + Api.encode(name);
-    return json(
-        call(
-            () -> {
-              try {
-                return api.get(path + "?stream=" + stream);
-              } catch (ApiException e) {
-                if (!e.is("invalid-request")) {
-                  throw e;
-                }
-                // An older node refuses the parameter.
-                return api.get(path);
-              }
-            }));
+    return json(call(() -> api.get("/sources/" + Api.encode(name) + "?stream=" + stream)));
   }
 
   @Override

@@ -37,19 +37,18 @@ final class FormatDetector {
     this.options = options;
   }
 
-  /** Returns the format. With {@code legacy}, tables are read as release 1.0.0 read them. */
-  LineFormat detect(Limits limits, boolean legacy) throws IOException {
+  LineFormat detect(Limits limits) throws IOException {
     LineFormat format = new LineFormat(options, null);
     if (file != null && content.isZip()) {
       if (options.namesOtherFormat()) {
         throw new LoadException(
             "the file is a ZIP archive or a workbook, but the options say that it is text; unpack it, or leave out --text, --elements, --records and --cloudevents");
       }
-      format = new LineFormat(options, new TableOptions(Workbook.forRows(options), legacy));
-      workbook = new Workbook(file, options.text(Option.SHEET), limits, legacy);
+      format = new LineFormat(options, new TableOptions(Workbook.forRows(options)));
+      workbook = new Workbook(file, options.text(Option.SHEET), limits);
       warning = workbook.warning();
     } else if (options.namesTable() || (options.namesValues() ? !isJson() : isCsvByName())) {
-      format = new LineFormat(options, new TableOptions(options, legacy));
+      format = new LineFormat(options, new TableOptions(options));
     }
     if (format.isTable() && options.has(Option.LINES)) {
       throw new LoadException(
@@ -79,7 +78,7 @@ final class FormatDetector {
     if (file == null || options.namesOtherFormat() || !Sniffer.isCsv(name)) {
       return false;
     }
-    // Released commands read such a file as JSON Lines, and it must continue as that.
+    // Such a file may be stored as JSON Lines already, and must continue as that.
     if (Sniffer.isJsonLines(content.text())) {
       warning =
           Problem.of("the lines are JSON values, and are appended as such; for CSV, add --csv")

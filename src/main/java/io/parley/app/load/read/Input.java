@@ -84,18 +84,6 @@ public final class Input implements Closeable {
       Limits limits,
       BooleanSupplier mayGrow)
       throws IOException {
-    this(in, file, name, options, limits, mayGrow, false);
-  }
-
-  private Input(
-      InputStream in,
-      @Nullable Path file,
-      String name,
-      LoadOptions options,
-      Limits limits,
-      BooleanSupplier mayGrow,
-      boolean legacy)
-      throws IOException {
     this.in = in;
     this.file = file;
     this.name = name;
@@ -111,7 +99,7 @@ public final class Input implements Closeable {
             count -> listener.bytesRead(count),
             () -> listener.idle());
     FormatDetector detector = new FormatDetector(content, file, name, options);
-    this.format = detector.detect(limits, legacy);
+    this.format = detector.detect(limits);
     this.workbook = detector.workbook();
     this.formatWarning = detector.warning();
   }
@@ -119,25 +107,19 @@ public final class Input implements Closeable {
   /** Opens a file that is complete. */
   public static Input open(Path file, String name, LoadOptions options, Limits limits)
       throws IOException {
-    return open(file, name, options, limits, false);
-  }
-
-  private static Input open(
-      Path file, String name, LoadOptions options, Limits limits, boolean legacy)
-      throws IOException {
     InputStream in = new FileInputStream(file.toFile());
     try {
-      return new Input(in, file, name, options, limits, () -> false, legacy);
+      return new Input(in, file, name, options, limits, () -> false);
     } catch (IOException | RuntimeException e) {
       in.close();
       throw e;
     }
   }
 
-  /** Opens the file again with other columns left out, and perhaps as release 1.0.0 read it. */
-  public Input reopen(List<String> leftOut, boolean legacy) throws IOException {
+  /** Opens the file again with other columns left out. */
+  public Input reopen(List<String> leftOut) throws IOException {
     LoadOptions other = options.with(Option.LEAVE_OUT, null).with(Option.LEAVE_OUT, leftOut);
-    return open(Objects.requireNonNull(file), name, other, limits, legacy);
+    return open(Objects.requireNonNull(file), name, other, limits);
   }
 
   /** Whether it is a workbook in which a formula has a result other than 0. */
@@ -145,30 +127,24 @@ public final class Input implements Closeable {
     return workbook != null && workbook.hasCalculatedFormulas();
   }
 
-  /** Opens a workbook again as release 1.0.0 read it while all its formulas had this result. */
+  /** Opens a workbook again as it was while all its formulas had this result. */
   public Input reopenUncalculated(String result) throws IOException {
-    Input other = reopen(List.of(), true);
+    Input other = reopen(options.list(Option.LEAVE_OUT));
     Objects.requireNonNull(other.workbook).assumeResult(result);
     return other;
   }
 
   /** Opens the file again, to read it in another way. */
   public Input reopen(OtherReading reading) throws IOException {
-    Input other = open(Objects.requireNonNull(file), name, reading.options(), limits);
-    if (other.workbook != null && reading.oldDurations()) {
-      other.workbook.misreadDurations();
-    }
-    return other;
+    return open(Objects.requireNonNull(file), name, reading.options(), limits);
   }
 
   @Nullable Workbook workbook() {
     return workbook;
   }
 
-  /** Whether release 1.0.0 may have read this input differently, and so stored other entries. */
-  public boolean mayDifferFromLegacy() {
-    return options.has(Option.SUMMARY_ROWS)
-        || (workbook != null && (options.namesValues() || workbook.mayDifferFromLegacy()));
+  public boolean isWorkbook() {
+    return workbook != null;
   }
 
   /** The first characters of a text. A file must be rewound afterwards. */

@@ -41,7 +41,7 @@ final class JsonColumns {
 
   JsonColumns(LoadOptions options) {
     this.options = options;
-    this.formats = new TableOptions(options, false);
+    this.formats = new TableOptions(options);
     for (String names : options.list(Option.LEAVE_OUT)) {
       leftOut.add(ColumnNames.folded(names));
       leftOut.addAll(ColumnNames.split(ColumnNames.folded(names), List.of()));

@@ -214,7 +214,7 @@ public final class LineFormat {
           plain(written),
           Problem.at(
               place,
-              "the number %s gives the key %s. Entries that an older command appended have the key %s, so erase both"
+              "the number %s gives the key %s. Entries of earlier loads may have the key %s, so erase both"
                   .formatted(written, plain(written), written)));
     }
     Matcher whole = ZERO_FRACTION.matcher(written);

@@ -12,22 +12,20 @@ import java.util.stream.Stream;
 /**
  * Another way in which a file may have been loaded, and which gives its rows other identities.
  *
- * @param oldDurations whether durations are read as they were up to release 1.1.0
  * @param cause what to say of a row that the stream has in this reading
  */
-public record OtherReading(LoadOptions options, boolean oldDurations, String cause) {
+public record OtherReading(LoadOptions options, String cause) {
   /** The readings that fit this file. Most files have none. */
   public static List<OtherReading> of(Input input) throws IOException {
     List<OtherReading> all = new ArrayList<>();
     LoadOptions options = input.options();
-    Workbook book = input.workbook();
-    if (book != null && book.hasMisreadDurations()) {
+    // Without the option, a total above the records is loaded as a record.
+    if ("skip".equals(options.text(Option.SUMMARY_ROWS))) {
       all.add(
           new OtherReading(
-              options.with(Option.HIDDEN_ROWS, null),
-              true,
-              "this row was loaded in another form, because releases up to 1.1.0 misread its duration"));
+              options.with(Option.SUMMARY_ROWS, null), "this total was loaded as a record"));
     }
+    Workbook book = input.workbook();
     // A row without an id is known by its number, which shifts if hidden rows are loaded or left
     // out. An id stays the same either way, so a file with ids needs no such reading.
     if (book != null && book.hasHiddenRows() && !options.hasIds()) {
@@ -35,7 +33,6 @@ public record OtherReading(LoadOptions options, boolean oldDurations, String cau
       all.add(
           new OtherReading(
               options.with(Option.HIDDEN_ROWS, skips ? "keep" : "skip"),
-              false,
               "the file was loaded %s its hidden rows".formatted(skips ? "with" : "without")));
     }
     if (options.has(Option.LINES)) {
@@ -45,14 +42,12 @@ public record OtherReading(LoadOptions options, boolean oldDurations, String cau
       LoadOptions keyless = without(whole, Option.KEY_FIELD, Option.MISSING_KEY, Option.PLAIN_KEYS);
       Stream.of(whole, keyless, without(keyless, Option.ID_FIELD, Option.ROW_IDS, Option.REPLACE))
           .distinct()
-          .forEach(
-              one -> all.add(new OtherReading(one, false, "this record was loaded as one entry")));
+          .forEach(one -> all.add(new OtherReading(one, "this record was loaded as one entry")));
     } else if (!input.format().isTable() && !options.has(Option.ID_FIELD)) {
       for (String path : arraysOfFirstRecord(input)) {
         all.add(
             new OtherReading(
                 options.with(Option.LINES, path),
-                false,
                 "this record was loaded with an entry for each of its lines"));
       }
     }
@@ -62,7 +57,6 @@ public record OtherReading(LoadOptions options, boolean oldDurations, String cau
         all.add(
             new OtherReading(
                 options.with(Option.RECORDS, path),
-                false,
                 "this record was loaded with the records in " + path));
       }
     }

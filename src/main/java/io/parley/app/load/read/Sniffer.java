@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Tells the format of an input from its name or its first characters. */
-final class Sniffer {
+public final class Sniffer {
   private static final Pattern CSV_NAME = Pattern.compile("(?is).*\\.[ct]sv(\\.[0-9]+)?(\\.gz)?");
   private static final Pattern JSON_NAME = Pattern.compile("(?is).*\\.(nd)?jsonl?(\\.gz)?");
 
@@ -27,13 +27,18 @@ final class Sniffer {
     return CSV_NAME.matcher(name).matches();
   }
 
+  /** Whether the name is that of a CSV or JSON file. */
+  public static boolean isText(String name) {
+    return isCsv(name) || JSON_NAME.matcher(name).matches();
+  }
+
   static boolean isJson(String name, String start) {
     return JSON_NAME.matcher(name).matches() || JSON_START.matcher(start).lookingAt();
   }
 
   /**
    * Whether the first line opens an array and does not close it. An array on one line stays one
-   * entry, as released commands have stored it.
+   * entry, because stored hashes depend on that.
    */
   static boolean isIndentedArray(String start) {
     Matcher line = ARRAY_LINE.matcher(start);

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>{@code 12,5}, {@code $3.25} or {@code 01/02/2027} is a <b>fault</b>, which stops the load.
  *   <li>A padded {@code $ 1.50 } or the French {@code 2 févr. 2024} gets one warning for its
- *       column. Release 1.0.0 loaded those as text, and such files must still load.
+ *       column. Those are loaded as text.
  * </ul>
  *
  * <p>A plain number that may be a date, such as 20260302 or 46083, gets only a warning too. Call
@@ -91,7 +91,7 @@ public final class LocalValues {
   private final List<Column> columns = new ArrayList<>();
   private final List<Row> sample;
 
-  /** Columns of dates with words, such as a zone's name. Released commands took them for text. */
+  /** Columns of dates with words, such as a zone's name. They are taken for text. */
   private final List<Column> wordyDates = new ArrayList<>();
 
   /** Caches {@link #patternsOf} for each column, so that a file full of dates tries them once. */
@@ -326,7 +326,7 @@ public final class LocalValues {
     return DATE.matcher(cell).matches() || Row.isDateWithMonthName(cell);
   }
 
-  /** Includes other languages. Release 1.0.0 loaded those as text, so they stop no load. */
+  /** Includes other languages. Those are loaded as text, so they stop no load. */
   static boolean isAnyDate(String cell) {
     var wordy = WORDY_DATE.matcher(cell.replace('\u00a0', ' ').replace('\u202f', ' '));
     return isDate(cell) || (wordy.matches() && !MonthNames.meanings(wordy.group(1)).isEmpty());

@@ -42,9 +42,6 @@ final class SheetCells {
    */
   private static final int FIRST_DATE = 1000;
 
-  /** Whether to spell durations as releases up to 1.1.0 did, to recognise what they have loaded. */
-  boolean misreadsDurations;
-
   private final List<String> strings = new ArrayList<>();
 
   /** The simplified number format of each style, by the style's index: see {@link #readStyles}. */
@@ -67,22 +64,16 @@ final class SheetCells {
     }
   }
 
-  /**
-   * Keeps the first section of each style's format, without literals.
-   *
-   * @param legacy whether to take numbers for dates where release 1.0.0 did
-   * @return whether that makes a difference
-   */
-  boolean readStyles(XmlPart xml, boolean legacy) throws XMLStreamException {
+  /** Keeps the first section of each style's format, without literals. */
+  void readStyles(XmlPart xml) throws XMLStreamException {
     Map<String, String> written = new HashMap<>();
-    Map<String, String> conditional = new HashMap<>();
     List<String> ids = new ArrayList<>();
     while (xml.nextIn("styleSheet")) {
-      if (xml.is("numFmt")) {
+      // Conditional formats follow the styles, and may use the same ids for other formats.
+      if (xml.is("numFmt") && ids.isEmpty()) {
         String code = xml.attribute("formatCode").toLowerCase(Locale.ROOT);
-        // Conditional formats follow the styles, and may use the same ids for other formats.
-        (ids.isEmpty() ? written : conditional)
-            .put(xml.attribute("numFmtId"), LITERAL.matcher(code).replaceAll("").split(";", -1)[0]);
+        written.put(
+            xml.attribute("numFmtId"), LITERAL.matcher(code).replaceAll("").split(";", -1)[0]);
       } else if (xml.is("cellXfs")) {
         while (xml.nextIn("cellXfs")) {
           if (xml.is("xf")) {
@@ -91,21 +82,16 @@ final class SheetCells {
         }
       }
     }
-    boolean differs = false;
     for (String id : ids) {
       String own = format(id, written);
-      // Release 1.0.0 let a conditional format override the style's own.
-      String former = conditional.getOrDefault(id, own);
       // In a format with a digit placeholder (# or 0), letters are a unit, as in 0.00 USD.
       // They are masked, so that the s and d are not taken for seconds and days. The
       // lookahead spares real dates and times, which have a colon, yy, mmm, or fractions of
       // seconds as in ss.0.
       String format =
           own.matches("(?!.*(:|yy|mmm|s]?[.,]0)).*[#0].*") ? own.replaceAll("[ymdhs]", "_") : own;
-      differs |= !format.equals(former);
-      formats.add(legacy ? former : format);
+      formats.add(format);
     }
-    return differs;
   }
 
   /** Files do not spell out the formats that are built in. The last ones here are East Asian. */
@@ -130,10 +116,7 @@ final class SheetCells {
     return switch (value.isEmpty() ? "str" : type) {
       case "", "n" -> {
         BigDecimal number = new BigDecimal(value.strip());
-        String text =
-            !misreadsDurations && isDuration(number, format)
-                ? duration(number)
-                : spelled(number, format);
+        String text = isDuration(number, format) ? duration(number) : spelled(number, format);
         yield new Cell(
             text, DATE.matcher(text).lookingAt() ? Cell.Type.DATE : Cell.Type.NUMBER, role);
       }
@@ -148,16 +131,6 @@ final class SheetCells {
   private String formatOf(String style) {
     int index = style.isEmpty() ? formats.size() : Integer.parseInt(style);
     return index < formats.size() ? formats.get(index) : "";
-  }
-
-  /** Whether {@link #misreadsDurations} makes a difference for a number with this style. */
-  boolean wasMisread(String style, String value) {
-    String format = formatOf(style);
-    if (!showsOnlyTime(format)) {
-      return false;
-    }
-    BigDecimal number = new BigDecimal(value.strip());
-    return isDuration(number, format) && !duration(number).equals(spelled(number, format));
   }
 
   /** Brackets mark elapsed time, as in [h]:mm or [mm]. */
@@ -213,14 +186,6 @@ final class SheetCells {
         format.contains("y") || format.contains("d") || (format.contains("m") && !hasTime);
     if ((hasDate || hasTime) && number.signum() >= 0 && number.doubleValue() < END_OF_DAYS) {
       LocalDateTime time = days.time(number);
-      if (!hasDate && (format.contains("[") || number.longValue() < 2)) {
-        // This is how releases up to 1.1.0 spelled a duration, and is kept to recognise what
-        // they have loaded. It goes through the calendar, and so loses a day from 60 days on,
-        // where the count from 1900 has its false 29 February.
-        long hours = Duration.between(days.time(BigDecimal.ZERO), time).toHours();
-        return String.format(Locale.ROOT, "%02d", hours)
-            + DateTimeFormatter.ISO_LOCAL_TIME.format(time).substring(2);
-      }
       return hasTime || !time.toLocalTime().equals(LocalTime.MIDNIGHT)
           ? DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(time)
           : time.toLocalDate().toString();

@@ -56,21 +56,15 @@ final class SheetRows implements Sample.Rows {
    *
    * @param computed the columns in which a formula has a result other than 0
    * @param hidden the lines that have a value and are not shown
-   * @param misread the columns with a duration that releases up to 1.1.0 misread
    */
-  record Survey(
-      List<Merge> merges, BitSet computed, boolean recalculates, BitSet hidden, BitSet misread) {
-    static final Survey NONE =
-        new Survey(List.of(), new BitSet(), false, new BitSet(), new BitSet());
+  record Survey(List<Merge> merges, BitSet computed, boolean recalculates, BitSet hidden) {
+    static final Survey NONE = new Survey(List.of(), new BitSet(), false, new BitSet());
 
-    static Survey of(XmlPart xml, boolean recalculates, SheetCells spelling)
-        throws XMLStreamException {
-      Survey survey =
-          new Survey(new ArrayList<>(), new BitSet(), recalculates, new BitSet(), new BitSet());
+    static Survey of(XmlPart xml, boolean recalculates) throws XMLStreamException {
+      Survey survey = new Survey(new ArrayList<>(), new BitSet(), recalculates, new BitSet());
       int line = 0;
       int column = -1;
       boolean hidden = false;
-      String numberStyle = "";
       // "formula" says that the previous element was a formula, so that a value is its saved
       // result.
       for (boolean formula = false; xml.nextIn("worksheet"); formula = xml.is("f")) {
@@ -80,8 +74,6 @@ final class SheetRows implements Sample.Rows {
           hidden = HIDDEN.contains(xml.attribute("hidden")) || FLAT.contains(xml.attribute("ht"));
         } else if (xml.is("c")) {
           column = column(xml.attribute("r"), column + 1);
-          String type = xml.attribute("t");
-          numberStyle = type.isEmpty() || type.equals("n") ? xml.attribute("s") : "";
         } else if (xml.is("v") || xml.is("is")) {
           String value = xml.is("v") ? xml.text() : xml.richText();
           if (formula && xml.is("v") && !isPlaceholder(value)) {
@@ -89,9 +81,6 @@ final class SheetRows implements Sample.Rows {
           }
           if (hidden && !value.isBlank() && line <= MAX_LINE) {
             survey.hidden.set(line);
-          }
-          if (!value.isEmpty() && spelling.wasMisread(numberStyle, value)) {
-            survey.misread.set(column);
           }
         } else if (xml.is("mergeCell") && xml.attribute("ref").matches("\\w+\\d:\\w+\\d")) {
           String[] ends = xml.attribute("ref").split(":", -1);

@@ -49,9 +49,6 @@ final class SummaryRows {
   /** For each column, whether any record so far has left it empty. */
   private final boolean[] hadGap;
 
-  /** Whether to judge as release 1.0.0 did, which knew neither formulas nor subtotals. */
-  private final boolean legacy;
-
   /**
    * The {@link #sums} as they were at the latest total or note of each <b>shape</b>, which is the
    * list of columns that the row fills. The next subtotal of that shape adds up the rows since
@@ -65,8 +62,7 @@ final class SummaryRows {
 
   private long records;
 
-  SummaryRows(Row names, boolean legacy) {
-    this.legacy = legacy;
+  SummaryRows(Row names) {
     this.names = names;
     this.columns = names.filled().count();
     this.sums = new double[names.width()];
@@ -149,10 +145,9 @@ final class SummaryRows {
    * in a complete record it may be an estimate for a missing value.
    */
   boolean hasTotalFormula(Row row) {
-    return !legacy
-        && (row.hasFormula(Cell.Role.SUM)
-            || (row.hasFormula(Cell.Role.ADDITION) && !isRecordDespiteAddition(row))
-            || (row.hasFormula(Cell.Role.STATISTIC) && hasNewGap(row)));
+    return row.hasFormula(Cell.Role.SUM)
+        || (row.hasFormula(Cell.Role.ADDITION) && !isRecordDespiteAddition(row))
+        || (row.hasFormula(Cell.Role.STATISTIC) && hasNewGap(row));
   }
 
   /**
@@ -182,10 +177,7 @@ final class SummaryRows {
    */
   private boolean isSubtotal(Row row, int[] filled) {
     // Before the first total, a row below several records is left to isSum.
-    if (legacy
-        || previous == null
-        || (sumsAtLastTotal.isEmpty() && records > 1)
-        || !hasNewGap(row)) {
+    if (previous == null || (sumsAtLastTotal.isEmpty() && records > 1) || !hasNewGap(row)) {
       return false;
     }
     double[] start = sumsAtLastTotal.get(Arrays.toString(filled));

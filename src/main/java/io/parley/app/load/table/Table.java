@@ -39,7 +39,7 @@ final class Table {
     header.warn(warnings);
     this.hidden = new HiddenRows(hiddenLines, options.given, warnings);
     this.summaryRows = options.given.text(Option.SUMMARY_ROWS);
-    this.summaries = new SummaryRows(header.names(), options.legacy);
+    this.summaries = new SummaryRows(header.names());
     this.localValues =
         new LocalValues(
             header.kept(),
@@ -50,9 +50,10 @@ final class Table {
     this.cells = new TypedCells(header, options, warnings);
     this.fillDown = new FillDown(options.given, header.columns(), warnings);
     this.warnings = warnings;
-    // An unchecked load continues by the number of rows, so it must count as release 1.0.0 did.
-    boolean asBefore = options.legacy || options.given.has(Option.UNCHECKED);
-    this.leadingTotal = !asBefore && SummaryRows.beginsWithTotal(sample) ? sample.get(0).line() : 0;
+    // An unchecked load continues by the number of stored rows, which may include such a total.
+    boolean unchecked = options.given.has(Option.UNCHECKED);
+    this.leadingTotal =
+        !unchecked && SummaryRows.beginsWithTotal(sample) ? sample.get(0).line() : 0;
   }
 
   /** Null if the row is skipped. */
@@ -101,8 +102,7 @@ final class Table {
       if (summary) {
         throw new CsvException(row, question);
       }
-      // This is a total above the records. Release 1.0.0 loaded such a file without
-      // stopping, so it only gets a warning, and the row stays a record.
+      // This is a total above the records. It only gets a warning, and stays a record.
       warnings.accept(question);
     }
     Map<String, String> record = header.record(row);

@@ -25,9 +25,6 @@ public final class TableOptions {
   /** {@code columns} is one name, or several with commas between them. */
   private record Conversion(Option option, String columns, UnaryOperator<String> function) {}
 
-  /** Whether to read as release 1.0.0 did, in order to recognise what it has loaded. */
-  final boolean legacy;
-
   final LoadOptions given;
   final @Nullable Long headerLine;
   final List<String> columns;
@@ -49,8 +46,7 @@ public final class TableOptions {
   private List<String> order = List.of();
 
   /** Throws a {@link LoadException} if a separator, a pattern or a zone is wrong. */
-  public TableOptions(LoadOptions given, boolean legacy) {
-    this.legacy = legacy;
+  public TableOptions(LoadOptions given) {
     this.given = given;
     this.headerLine = given.has(Option.HEADER_LINE) ? given.number(Option.HEADER_LINE, 1) : null;
     this.columns = given.list(Option.COLUMNS);

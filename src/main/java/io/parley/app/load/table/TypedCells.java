@@ -30,14 +30,9 @@ final class TypedCells {
     this.warnings = warnings;
   }
 
-  /**
-   * The columns to look at: those that are stored. There are none for CSV, or when reading as
-   * release 1.0.0 did.
-   */
+  /** The columns to look at: those that are stored. There are none for CSV. */
   private int[] columns(Row row) {
-    return IntStream.range(0, options.legacy ? 0 : row.typed().size())
-        .filter(header.kept()::has)
-        .toArray();
+    return IntStream.range(0, row.typed().size()).filter(header.kept()::has).toArray();
   }
 
   /** Refuses a formula that was saved without its result. */

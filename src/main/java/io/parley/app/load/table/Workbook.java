@@ -36,16 +36,10 @@ public final class Workbook implements Closeable {
   private final Sheet sheet;
   private final SheetCells cells;
   private final SheetRows.Survey survey;
-  private final boolean misreadFormats;
   private @Nullable Problem warning;
 
-  /**
-   * The sheet may be left unnamed if only one is visible and has a table.
-   *
-   * @param legacy whether to read it as release 1.0.0 did
-   */
-  public Workbook(Path file, @Nullable String sheetName, Limits limits, boolean legacy)
-      throws IOException {
+  /** The sheet may be left unnamed if only one is visible and has a table. */
+  public Workbook(Path file, @Nullable String sheetName, Limits limits) throws IOException {
     measure(file, limits);
     this.zip = new ZipFile(file.toFile());
     try {
@@ -64,18 +58,16 @@ public final class Workbook implements Closeable {
         }
       }
       this.cells = new SheetCells(from1904);
-      cells.misreadsDurations = legacy;
       String strings = parts.getOrDefault("sharedStrings", "/xl/sharedStrings.xml");
       if (find(strings).isPresent()) {
         cells.readStrings(open(strings));
       }
       String styles = parts.getOrDefault("styles", "/xl/styles.xml");
-      this.misreadFormats = find(styles).isPresent() && cells.readStyles(open(styles), legacy);
+      if (find(styles).isPresent()) {
+        cells.readStyles(open(styles));
+      }
       this.sheet = choose(sheetName, sheets);
-      this.survey =
-          legacy
-              ? SheetRows.Survey.NONE
-              : SheetRows.Survey.of(open(sheet.part), recalculates, cells);
+      this.survey = SheetRows.Survey.of(open(sheet.part), recalculates);
     } catch (IOException | XMLStreamException | RuntimeException e) {
       zip.close();
       throw e instanceof LoadException known ? known : unreadable(e);
@@ -205,32 +197,13 @@ public final class Workbook implements Closeable {
     return false;
   }
 
-  /** Whether release 1.0.0 may have read other values from its cells. */
-  public boolean mayDifferFromLegacy() {
-    return misreadFormats
-        || survey.merges().stream().anyMatch(merge -> merge.bottom() > merge.top());
-  }
-
   public boolean hasCalculatedFormulas() {
     return !survey.computed().isEmpty();
   }
 
-  /**
-   * Reads every formula from now on as if it were saved with this result. That reproduces what
-   * release 1.0.0 read from the workbook before it was recalculated.
-   */
+  /** Reads every formula from now on as if it were saved with this result. */
   public void assumeResult(String result) {
     cells.assumedResult = result;
-  }
-
-  /** Whether releases up to 1.1.0 read another value from one of its durations. */
-  public boolean hasMisreadDurations() {
-    return !survey.misread().isEmpty();
-  }
-
-  /** From now on, reads durations as those releases did. */
-  public void misreadDurations() {
-    cells.misreadsDurations = true;
   }
 
   public boolean hasHiddenRows() {
