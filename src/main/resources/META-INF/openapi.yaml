@@ -11780,7 +11780,7 @@ components:
         status: {type: string, enum: [final, provisional]}
         key: {type: string}
         entries: {type: integer, format: int64}
-        rules of a later release: {type: integer, description: 'Only with `credited`. Verifiers that do not know credits refuse the file and print this name'}
+        rules of a later release: {type: integer, description: "Only with `credited`. The statement's rules"}
         credited: {type: integer, format: int64, description: 'The entries of earlier statements that it takes back. Counts and sums are less their values. Absent if there are none'}
         values: {$ref: '#/components/schemas/StatementValues'}
         receipts:
