@@ -120,8 +120,6 @@ class SiteRemainsTest {
   @CsvSource({"table", "totals"})
   void aCutCopyThatArrivedAfterItsIdWasReusedDoesNotStayUnseen(String where) throws Exception {
     open(true);
-    // Without these columns, the table cannot name the copy, and only the span can lead to it.
-    company.sql("ALTER TABLE SALES DROP COLUMN \"_content\", \"_original\", \"_written\"");
     String day = company.clock.today();
     company.offline.add("berlin");
     Entry first = sell(berlin, "berlin", 1, "ann", "1001");
@@ -133,6 +131,8 @@ class SiteRemainsTest {
     company.clock.pass(Duration.ofDays(1));
     var unused = company.close(hq, day, false);
     company.rest();
+    // Without these values, the table cannot name the copy, and only the span can lead to it.
+    company.sql("UPDATE SALES SET \"_content\" = NULL, \"_original\" = NULL, \"_written\" = NULL");
     expire(true);
     assertFalse(new Answers(hq).totals("by=key").containsKey("includesErased"));
 
@@ -152,13 +152,13 @@ class SiteRemainsTest {
   @CsvSource({"table", "totals"})
   void aCopyThatArrivedBeforeItsErasuresSpanDoesNotStayUnseen(String where) throws Exception {
     open(true);
-    company.sql("ALTER TABLE SALES DROP COLUMN \"_content\", \"_original\", \"_written\"");
     String day = company.clock.today();
     Entry sale = sell(berlin, "berlin", 1, "ann", "1001");
     company.rest();
     company.clock.pass(Duration.ofDays(1));
     var unused = company.close(hq, day, false);
     company.rest();
+    company.sql("UPDATE SALES SET \"_content\" = NULL, \"_original\" = NULL, \"_written\" = NULL");
     expire(false);
     assertFalse(new Answers(hq).totals("by=key").containsKey("includesErased"));
 
@@ -309,26 +309,6 @@ class SiteRemainsTest {
     shop.line = line;
     shop.restart(berlin);
     berlin = shop.first();
-  }
-
-  @Test
-  void aTableOfAnEarlierReleaseIsFilledAndSaysWhatItLacks() throws Exception {
-    open(true);
-    company.sql("ALTER TABLE SALES DROP COLUMN \"_content\", \"_original\", \"_written\"");
-    sell(berlin, "berlin", 1, "ann", "1001");
-    sell(berlin, "berlin", 2, "bob", "1002");
-    company.rest();
-    hq.commit(hq.data.retention().erasingKey("ann", null, "asked", null));
-    company.rest();
-    assertEquals(List.of(2), sales(company.table()));
-    assertEquals(List.of(), hq.sinks.warnings());
-
-    expire(false);
-    String columns = "\"_content\" VARCHAR(128), \"_original\" VARCHAR(128), \"_written\" BIGINT";
-    assertTrue(hq.sinks.warnings().get(0).endsWith("Add the columns " + columns));
-    company.sql("ALTER TABLE SALES ADD (" + columns + ")");
-    company.rest();
-    assertEquals(List.of(), hq.sinks.warnings());
   }
 
   @Test

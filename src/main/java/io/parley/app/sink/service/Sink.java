@@ -169,7 +169,7 @@ final class Sink {
   }
 
   /**
-   * Warns that the table lacks columns that erasures need. That matters only once entries have both
+   * Warns that rows lack values that erasures need. That matters only once entries have both
    * expired and been erased.
    */
   private Optional<String> blindSpot() {

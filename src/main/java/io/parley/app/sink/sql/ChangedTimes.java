@@ -64,8 +64,8 @@ final class ChangedTimes {
   }
 
   /**
-   * Whether the table has recorded its change times, which release 1.0.0 did not do. Both lists are
-   * of the same definition, so their sizes differ only then.
+   * Whether the table has recorded its change times. Both lists are of the same definition, so
+   * their sizes differ only then.
    */
   private boolean areRecorded() {
     return recorded.size() == recomputed.size();

@@ -41,17 +41,18 @@ record Positions(Session session, String table) {
   // These number the records of the annex MIRRORED. Its record 0 is the count of transactions.
   private static final long CHANGE_TIMES = 1;
 
-  // The number 2 is skipped, because tables of release 1.1.0 have another record under it.
+  // The number 2 is skipped, because stored tables have an unused record under it.
   private static final long KNOWN_TO_SENDERS = 3;
   private static final long COMPARISON = 4;
   private static final long UNMATCHED_ERASURE = 5;
+  private static final long UNFILLED_EPOCH = 6;
 
   /**
    * How far the table is filled in one epoch.
    *
    * @param refused covers the entries that were parked
-   * @param times for each origin, a timestamp that no write up to {@code reached} exceeds. Older
-   *     releases store none
+   * @param times for each origin, a timestamp that no write up to {@code reached} exceeds. A stored
+   *     cursor may lack it
    */
   record Cursor(VersionVector reached, VersionVector refused, VersionVector times) {
     /** Goes back to a version, up to which no write is later than {@code time}. */
@@ -99,7 +100,7 @@ record Positions(Session session, String table) {
 
   /**
    * A record as it is stored. An owner keeps its times in {@code refused}, and a cursor keeps its
-   * times in {@code sink}, because older releases ignore those columns there.
+   * times in {@code sink}.
    */
   private record Row(
       long epoch, String sink, VersionVector reached, VersionVector refused, int moves) {}
@@ -196,7 +197,7 @@ record Positions(Session session, String table) {
     annex(Annex.MIRRORED).putText(CHANGE_TIMES, times.toString());
   }
 
-  /** Empty until a sender of this release has compared the table with its view. */
+  /** Empty until a sender has compared the table with its view. */
   Optional<Comparison> comparison() throws SQLException {
     return text(COMPARISON).map(Comparison::read);
   }
@@ -216,6 +217,15 @@ record Positions(Session session, String table) {
 
   void clearUnmatchedErasure() throws SQLException {
     annex(Annex.MIRRORED).putText(UNMATCHED_ERASURE, "");
+  }
+
+  /** The last epoch whose rows may have no values in {@link Rows#IDENTIFYING}; -1 if none. */
+  long unfilledEpoch() throws SQLException {
+    return text(UNFILLED_EPOCH).map(Long::valueOf).orElse(-1L);
+  }
+
+  void putUnfilledEpoch(long epoch) throws SQLException {
+    annex(Annex.MIRRORED).putText(UNFILLED_EPOCH, Long.toString(epoch));
   }
 
   private Optional<String> text(long number) throws SQLException {

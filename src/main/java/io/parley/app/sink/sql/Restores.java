@@ -169,8 +169,8 @@ final class Restores {
 
   /**
    * The origin's latest timestamp that the table's cursors have recorded. A later entry is one that
-   * the table has never seen. Older releases recorded no time; the result is then the greatest
-   * value, so that no entry counts as later.
+   * the table has never seen. If they have no time, the result is the greatest value, so that no
+   * entry counts as later.
    */
   private static long lastSeenTime(Origin origin, State state) {
     return state.cursors().values().stream()

@@ -63,8 +63,8 @@ public final class RowSearch {
 
   private List<RowQuery.Found> find(Session session, List<RowQuery> queries) throws SQLException {
     Map<String, Schema.Found> found = Schema.read(session, name);
-    // The sink warns of a table that lacks these columns.
-    if (!found.keySet().containsAll(Rows.OPTIONAL)) {
+    // There may be no table, or one that its sink has yet to open.
+    if (!found.keySet().containsAll(Rows.IDENTIFYING)) {
       return List.of();
     }
     List<Column> columns =

@@ -60,10 +60,7 @@ final class Rows {
   static final String ORIGINAL = "_original";
   static final String WRITTEN = "_written";
 
-  /**
-   * The {@link Sighting#content} by which a correction names its event. A table of version 1.0.0
-   * lacks it.
-   */
+  /** The {@link Sighting#content} by which a correction names its event. */
   static final String CHECKSUM = "_checksum";
 
   static final String ORIGIN = "origin";
@@ -73,11 +70,8 @@ final class Rows {
   static final String KEY = "key";
   static final String SEQUENCE = "sequence";
 
-  /**
-   * The columns that identify an entry whose body is gone. A table of an earlier release lacks
-   * them.
-   */
-  static final Set<String> OPTIONAL = Set.of(CONTENT, ORIGINAL, WRITTEN);
+  /** The columns that identify an entry whose body is gone. */
+  static final Set<String> IDENTIFYING = Set.of(CONTENT, ORIGINAL, WRITTEN);
 
   static final Comparator<Stamp> LOG_ORDER =
       Comparator.comparingLong(Stamp::timestamp).thenComparing(Stamp::origin);

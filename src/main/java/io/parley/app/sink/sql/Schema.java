@@ -14,6 +14,9 @@ import java.util.stream.Collectors;
 
 /** Creates a sink's table, or checks that an existing one takes its rows unchanged. */
 final class Schema {
+  /** The columns that need an index if the primary key cannot find the rows of an identity. */
+  static final List<String> BY_CONTENT = List.of(Rows.CONTENT, Rows.ORIGINAL);
+
   private static final int MICROSECOND_DIGITS = 6;
   private static final int NAME_CHARS = 128;
   private static final int ANY_SCALE = Integer.MAX_VALUE;
@@ -107,16 +110,20 @@ final class Schema {
                     .collect(Collectors.joining(", ")),
                 Session.quoted(Rows.ID)));
     // For erasures. The database names the indexes, so a renamed table keeps its own.
-    session.update("CREATE INDEX ON %s (%s)".formatted(name, Session.quoted(Rows.KEY_HASH)));
+    session.update(indexOf(session, table, Rows.KEY_HASH));
     session.update(
         "CREATE INDEX ON %s (%s, %s)"
             .formatted(name, Session.quoted(Rows.ORIGIN), Session.quoted(Rows.VERSION)));
     if (session.postgres && !session.hasBinaryIds(table)) {
       session.update(indexOfIdBeginnings(session, table));
     }
-    for (String column : byContent ? List.of(Rows.CONTENT, Rows.ORIGINAL) : List.<String>of()) {
-      session.update("CREATE INDEX ON %s (%s)".formatted(name, Session.quoted(column)));
+    for (String column : byContent ? BY_CONTENT : List.<String>of()) {
+      session.update(indexOf(session, table, column));
     }
+  }
+
+  static String indexOf(Session session, String table, String column) {
+    return "CREATE INDEX ON %s (%s)".formatted(session.qualified(table), Session.quoted(column));
   }
 
   /** The statement for PostgreSQL that makes up for a collation; see {@link IdOrder}. */

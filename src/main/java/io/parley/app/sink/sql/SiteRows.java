@@ -56,8 +56,7 @@ record SiteRows(Table table, ErasureCell erasure, Provenance.Scope scope) {
    * original needs no span, because the link finds it by that and erases it separately.
    */
   private boolean mayLieOutsideSpan() throws SQLException {
-    String unnamed =
-        table.names().contains(Rows.ORIGINAL) ? quoted(Rows.ORIGINAL) + " IS NULL" : "TRUE";
+    String unnamed = quoted(Rows.ORIGINAL) + " IS NULL";
     return !withIdBetween(0, scope.latestEnd(erasure.absence().time()), unnamed).isEmpty();
   }
 

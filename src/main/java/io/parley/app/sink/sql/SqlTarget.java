@@ -65,7 +65,7 @@ public final class SqlTarget implements Target {
   private final RowBatches batches;
   private Runnable beforeFilling = () -> {};
 
-  private long epoch;
+  private volatile long epoch;
 
   /** The stored cursor as this sender has last read or written it. */
   private Cursor expected =
@@ -318,7 +318,10 @@ public final class SqlTarget implements Target {
 
   @Override
   public Optional<String> blindSpot() {
-    return access.blindSpot();
+    return Optional.of(
+            access.about(
+                "can keep rows of expired entries after an erasure, because its older rows have no _content, _original and _written. Check those rows, and then rewind the sink"))
+        .filter(text -> access.unfilledEpoch >= epoch);
   }
 
   @Override

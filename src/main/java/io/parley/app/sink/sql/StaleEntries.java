@@ -4,7 +4,6 @@ import io.parley.app.sink.Doubt.Cause;
 import io.parley.app.sink.NodeLog;
 import io.parley.app.sink.Target;
 import io.parley.app.sink.TargetException;
-import io.parley.app.view.Admission;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.index.PeriodRows;
 import io.parley.app.view.index.RemovalSet;
@@ -324,18 +323,13 @@ final class StaleEntries {
 
   /**
    * Stores the first comparison of a changed view's table, and returns it. A new table has missed
-   * nothing. For one that an earlier release has filled, any expiry so far may have come too early.
-   * That includes the changes which that release has followed, because it did not notice when a
-   * newly admitted entry expired before its row was written.
+   * nothing. For one with rows, any expiry so far may have come too early.
    */
   private Comparison beginComparing(Session session, ViewDefinition view, ChangedTimes pending)
       throws SQLException, TargetException {
     Comparison first = readView(reader -> Comparison.of(new Verdicts(reader), log.removals()));
-    List<ChangedTimes> changes = new ArrayList<>(List.of(pending));
-    if (view.earlier().stream().anyMatch(one -> Admission.mayWiden(one.definition(), view))) {
-      view.earlier()
-          .forEach(one -> changes.add(new ChangedTimes(one.definition(), List.of(), view)));
-    }
+    List<ChangedTimes> changes = new ArrayList<>(TableUpgrade.unwatchedChanges(view));
+    changes.add(pending);
     boolean mayHaveExpired = false;
     for (ChangedTimes change : changes) {
       mayHaveExpired |=

@@ -60,9 +60,8 @@ record Table(Session session, String name, List<Column> columns, Map<String, Sch
 
   /** The SQL for the time at which a row's entry was first written, here or at another site. */
   String firstWritten() {
-    return names().contains(Rows.WRITTEN)
-        ? "LEAST(%1$s, COALESCE(%2$s, %1$s))".formatted(quoted(Rows.APPENDED), quoted(Rows.WRITTEN))
-        : quoted(Rows.APPENDED);
+    return "LEAST(%1$s, COALESCE(%2$s, %1$s))"
+        .formatted(quoted(Rows.APPENDED), quoted(Rows.WRITTEN));
   }
 
   /** Only a table of whole entries has a column of bytes. */

@@ -9,7 +9,6 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import javax.naming.NamingException;
 
 /** Connects to a sink's table, and makes sure that it fits and is this sink's. For one thread. */
@@ -28,8 +27,8 @@ final class TableAccess {
   /** As of the last time that the table was found to fit. */
   private Map<String, Schema.Found> columns = Map.of();
 
-  /** The optional columns that the table lacked when it was last inspected. */
-  private volatile List<Column> lacking = List.of();
+  /** See {@link Positions#unfilledEpoch}. Any thread may read it. */
+  volatile long unfilledEpoch = -1;
 
   /** False until the table is known to fit, and again after an outage. */
   private boolean prepared;
@@ -87,6 +86,7 @@ final class TableAccess {
       positions.claim(sink);
     }
     State state = locked(session);
+    unfilledEpoch = positions.unfilledEpoch();
     session.connection.commit();
     columns = found;
     prepared = true;
@@ -109,10 +109,7 @@ final class TableAccess {
   /** Adds the columns that a change of the view has brought. Returns whether there were any. */
   private boolean addColumns(Session session, Map<String, Schema.Found> found)
       throws SQLException, TargetException {
-    if (positions(session)
-        .readIfCreated()
-        .filter(state -> state.owner().sink().equals(sink))
-        .isEmpty()) {
+    if (!isOwn(session)) {
       return false;
     }
     List<String> earlier =
@@ -122,6 +119,19 @@ final class TableAccess {
             .filter(one -> !earlier.contains(one.name()) && !found.containsKey(one.name()))
             .map(one -> Schema.adding(session, sql.table(), one))
             .toList();
+    alter(session, statements, "needs columns for its changed view");
+    return !statements.isEmpty();
+  }
+
+  boolean isOwn(Session session) throws SQLException {
+    return positions(session)
+        .readIfCreated()
+        .filter(state -> state.owner().sink().equals(sink))
+        .isPresent();
+  }
+
+  /** Commits these statements, or fails with a message that asks the user to run them. */
+  void alter(Session session, List<String> statements, String need) throws TargetException {
     try {
       for (String statement : statements) {
         session.update(statement);
@@ -130,39 +140,23 @@ final class TableAccess {
     } catch (SQLException e) {
       throw TargetException.outage(
           about(
-              "needs columns for its changed view. Run %s; because the sink could not: %s"
-                  .formatted(String.join("; ", statements), SqlErrors.describe(e))),
+              "%s. Run %s; because the sink could not: %s"
+                  .formatted(need, String.join("; ", statements), SqlErrors.describe(e))),
           e);
     }
-    return !statements.isEmpty();
   }
 
-  /** Reads the table's columns, and takes note of the optional ones that it lacks. */
-  Map<String, Schema.Found> inspect(Session session) throws SQLException {
+  /** Reads the table's columns, after a {@link TableUpgrade} if that is due. */
+  private Map<String, Schema.Found> inspect(Session session) throws SQLException, TargetException {
     Map<String, Schema.Found> found = Schema.read(session, sql.table());
-    lacking =
-        rows.columns.stream()
-            .filter(one -> Rows.OPTIONAL.contains(one.name()) || one.name().equals(Rows.CHECKSUM))
-            .filter(one -> !found.isEmpty() && !found.containsKey(one.name()))
-            .toList();
-    return found;
-  }
-
-  private List<Column> filled() {
-    return rows.columns.stream().filter(one -> !lacking.contains(one)).toList();
-  }
-
-  /** A warning if the table lacks columns that erasures need. Any thread may call it. */
-  Optional<String> blindSpot() {
-    String wanted =
-        lacking.stream()
-            .filter(one -> Rows.OPTIONAL.contains(one.name()))
-            .map(one -> Session.quoted(one.name()) + " " + one.type().declaration(false))
-            .collect(Collectors.joining(", "));
-    return wanted.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            about("can keep rows of expired entries after an erasure. Add the columns " + wanted));
+    TableUpgrade upgrade = new TableUpgrade(this, session, rows, found);
+    if (!upgrade.isDue()) {
+      return found;
+    }
+    upgrade.run();
+    // The next opening then reads what the upgrade has recorded.
+    prepared = false;
+    return Schema.read(session, sql.table());
   }
 
   /** The table as it is, for reading. Empty if there is none. */
@@ -172,12 +166,12 @@ final class TableAccess {
       return Optional.empty();
     }
     requireFit(session, found);
-    return Optional.of(new Table(session, sql.table(), filled(), found));
+    return Optional.of(new Table(session, sql.table(), rows.columns, found));
   }
 
   private void requireFit(Session session, Map<String, Schema.Found> found)
       throws SQLException, TargetException {
-    List<String> misfits = Schema.misfits(session, sql.table(), filled(), found);
+    List<String> misfits = Schema.misfits(session, sql.table(), rows.columns, found);
     if (!misfits.isEmpty()) {
       throw TargetException.outage(about("does not fit: " + String.join("; ", misfits)), null);
     }
@@ -247,6 +241,6 @@ final class TableAccess {
   }
 
   Table table(Session session) {
-    return new Table(session, sql.table(), filled(), columns);
+    return new Table(session, sql.table(), rows.columns, columns);
   }
 }
