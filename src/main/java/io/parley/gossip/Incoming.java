@@ -60,7 +60,7 @@ final class Incoming {
             feeder,
             outgoing,
             turn);
-    this.relays = new RelayCheck(cluster, outgoing, turn);
+    this.relays = new RelayCheck(cluster, turn);
     this.deltas = new DeltaHandler(cluster, joining, forks, relays, outgoing, turn);
   }
 

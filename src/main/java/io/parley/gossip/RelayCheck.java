@@ -50,7 +50,6 @@ final class RelayCheck {
   private final Faults faults;
   private final RoundTrips trips;
   private final HeldPages pages;
-  private final Outgoing outgoing;
   private final Turn turn;
 
   /**
@@ -66,12 +65,11 @@ final class RelayCheck {
   /** Verified in this round. The pages of a catch-up share their heads. */
   private final Set<Head> authentic = new HashSet<>();
 
-  RelayCheck(ClusterView cluster, Outgoing outgoing, Turn turn) {
+  RelayCheck(ClusterView cluster, Turn turn) {
     this.heads = cluster.heads;
     this.faults = cluster.faults;
     this.trips = cluster.trips;
     this.pages = cluster.recovery.heldPages();
-    this.outgoing = outgoing;
     this.turn = turn;
   }
 
