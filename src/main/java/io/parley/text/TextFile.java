@@ -17,10 +17,26 @@ import java.util.List;
 public final class TextFile {
   private TextFile() {}
 
+  /**
+   * The text without a leading byte order mark. A zero byte is refused, because UTF-16 without a
+   * mark may be well-formed UTF-8.
+   *
+   * @since 2.0.0
+   */
+  public static String decode(byte[] bytes) throws EncodingException {
+    String text = Utf8.decode(bytes);
+    int zero = text.indexOf(0);
+    if (zero >= 0) {
+      throw new EncodingException(
+          Position.of(text, zero) + ": got a zero byte, as in UTF-16; save the file as UTF-8");
+    }
+    return text;
+  }
+
   /** The trimmed lines. Empty ones are included, so that line numbers match an editor's. */
   public static List<String> lines(Path path) throws IOException {
     try {
-      return Utf8.decode(Files.readAllBytes(path)).lines().map(TextFile::trim).toList();
+      return decode(Files.readAllBytes(path)).lines().map(TextFile::trim).toList();
     } catch (EncodingException e) {
       throw e.in(path);
     }
@@ -32,8 +48,8 @@ public final class TextFile {
   }
 
   /**
-   * The non-empty lines without surrounding blanks, but with their byte order marks. Older nodes
-   * take the mark for part of a secret or password, so it must still be presented to them.
+   * The non-empty lines without surrounding blanks, but with their byte order marks. A stored hash
+   * may have been made of a password with its mark.
    */
   public static List<String> credentials(Path path) throws IOException {
     try {
@@ -56,7 +72,7 @@ public final class TextFile {
     while (true) {
       int next = in.read();
       if (next < 0 || next == '\n' || next == '\r') {
-        String text = Utf8.decode(read.toByteArray());
+        String text = decode(read.toByteArray());
         String line = text.lines().filter(one -> !trim(one).isEmpty()).findFirst().orElse("");
         if (next < 0 || !line.isEmpty()) {
           return line;

@@ -88,7 +88,7 @@ class UsersFileTest {
     Files.writeString(file, BOM + text);
     assertEquals(List.of("ann", "bob"), names(new UsersFile(file, nanos::get)));
     Files.writeString(file, BOM + text, StandardCharsets.UTF_16LE);
-    assertRejected("line 1: got UTF-16, not UTF-8");
+    assertRejected("line 1, column 1: got bytes that are not UTF-8");
     Files.writeString(file, text, StandardCharsets.ISO_8859_1);
     assertRejected("line 3, column 6: got bytes that are not UTF-8");
   }

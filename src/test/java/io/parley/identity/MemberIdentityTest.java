@@ -178,7 +178,7 @@ class MemberIdentityTest {
     for (String mark : List.of(BOM, "")) {
       SecretFile file =
           saved(mark + "0123456789abcdefghijklmnopqrstuv\r\n", StandardCharsets.UTF_16LE);
-      assertTrue(refused(file::get).contains("got UTF-16"));
+      assertTrue(refused(file::get).contains("UTF-16"));
     }
   }
 

@@ -39,16 +39,20 @@ class TextFileTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
-  void namesWideEncodingsWithAndWithoutAMark(String charset) throws IOException {
+  void refusesWideEncodingsWithAndWithoutAMark(String charset) throws IOException {
     for (String mark : List.of("", Utf8.BOM)) {
       Path file = file(mark + "text\r\n", charset);
       String message =
           assertThrows(EncodingException.class, () -> TextFile.lines(file)).getMessage();
-      assertTrue(
-          message.startsWith(file + " line 1: got " + charset.substring(0, 6) + ", not UTF-8"),
-          message);
-      assertTrue(message.contains("Set-Content -Encoding utf8"), message);
+      assertTrue(message.startsWith(file + " line 1, column "), message);
+      assertTrue(message.contains("UTF-16") && message.endsWith("save the file as UTF-8"), message);
     }
+  }
+
+  @Test
+  void refusesUtf16ThatBeginsWithoutZeroBytes() throws IOException {
+    Path file = file("пароль\n", "UTF-16LE");
+    assertThrows(EncodingException.class, () -> TextFile.lines(file));
   }
 
   @Test
@@ -57,7 +61,7 @@ class TextFileTest {
     String message = assertThrows(EncodingException.class, () -> TextFile.lines(file)).getMessage();
     assertEquals(
         file
-            + " line 3, column 6: got bytes that are not UTF-8, perhaps Windows-1252; save the file as UTF-8",
+            + " line 3, column 6: got bytes that are not UTF-8, perhaps UTF-16 or Windows-1252; save the file as UTF-8",
         message);
   }
 

@@ -192,7 +192,7 @@ class VerifyTest {
         chunk);
     String latin = file("latin", new byte[] {'"', (byte) 0xE9, '"'});
     assertUnreadable(
-        "--proof %s: line 1, column 2: got bytes that are not UTF-8, perhaps Windows-1252; save the file as UTF-8"
+        "--proof %s: line 1, column 2: got bytes that are not UTF-8, perhaps UTF-16 or Windows-1252; save the file as UTF-8"
             .formatted(latin),
         "--root",
         ROOT,

@@ -2,7 +2,6 @@ package io.parley.cli.support;
 
 import io.parley.text.EncodingException;
 import io.parley.text.TextFile;
-import io.parley.text.Utf8;
 import io.parley.text.internal.GzipInput;
 import java.io.BufferedInputStream;
 import java.io.FileInputStream;
@@ -68,7 +67,7 @@ public final class UserFiles {
   private static <T> T input(Terminal terminal, String wanted, Decoder<T> decoder) {
     try {
       byte[] bytes = bytes(terminal.in());
-      if (Utf8.decode(bytes).isBlank()) {
+      if (TextFile.decode(bytes).isBlank()) {
         throw CommandException.usage("standard input is empty; give " + wanted);
       }
       return decoder.decode(bytes);
@@ -80,7 +79,7 @@ public final class UserFiles {
   /** A text file with its blanks and line breaks, for a payload. */
   public static String verbatim(Path file) {
     try {
-      return requireContent(Utf8.decode(bytes(file)));
+      return requireContent(TextFile.decode(bytes(file)));
     } catch (EncodingException | IllegalArgumentException e) {
       throw CommandException.file(file, e);
     }
@@ -88,7 +87,7 @@ public final class UserFiles {
 
   /** The same for all of standard input. If it is empty, the error asks for {@code wanted}. */
   public static String verbatimInput(Terminal terminal, String wanted) {
-    return input(terminal, wanted, Utf8::decode);
+    return input(terminal, wanted, TextFile::decode);
   }
 
   private interface Decoder<T> {
@@ -103,7 +102,8 @@ public final class UserFiles {
   }
 
   private static String text(byte[] bytes) throws EncodingException {
-    String text = Utf8.decode(bytes).lines().map(TextFile::trim).collect(Collectors.joining("\n"));
+    String text =
+        TextFile.decode(bytes).lines().map(TextFile::trim).collect(Collectors.joining("\n"));
     return requireContent(text).stripTrailing() + "\n";
   }
 

@@ -70,8 +70,8 @@ class LinesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "UTF-16,got UTF-16",
-    "UTF-16LE,got UTF-16",
+    "UTF-16,perhaps UTF-16",
+    "UTF-16LE,perhaps UTF-16",
     "windows-1252,'line 3, column 2: got bytes that are not UTF-8'"
   })
   void namesOtherEncodings(Charset charset, String expected) {

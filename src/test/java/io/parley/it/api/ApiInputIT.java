@@ -138,7 +138,7 @@ class ApiInputIT extends ApiTest {
           .forEach((body, found) -> assertDetail(found, api.post(path, JSON, body).is(400)));
       byte[] utf16 = (BOM + "{}\r\n").getBytes(StandardCharsets.UTF_16LE);
       assertDetail(
-          "UTF-16, not UTF-8; save", api.call("POST", path, utf16, "Content-Type", JSON).is(400));
+          "not UTF-8, perhaps UTF-16", api.call("POST", path, utf16, "Content-Type", JSON).is(400));
     }
     assertDetail("got nothing", api.post("/log/entries", JSON, "").is(400));
   }

@@ -1,8 +1,9 @@
 package io.parley.app.load.read;
 
-import static java.nio.charset.StandardCharsets.UTF_16BE;
-import static java.nio.charset.StandardCharsets.UTF_16LE;
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.apache.commons.io.ByteOrderMark.UTF_16BE;
+import static org.apache.commons.io.ByteOrderMark.UTF_16LE;
+import static org.apache.commons.io.ByteOrderMark.UTF_32LE;
+import static org.apache.commons.io.ByteOrderMark.UTF_8;
 
 import io.parley.app.load.option.BadLineException;
 import io.parley.app.load.option.Option;
@@ -17,6 +18,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.CodingErrorAction;
 import java.util.Arrays;
 import java.util.HexFormat;
+import org.apache.commons.io.input.BOMInputStream;
 import org.jspecify.annotations.Nullable;
 
 /** Decodes text in bounded memory. CR LF and CR are read as LF. */
@@ -48,22 +50,29 @@ final class TextReader {
   private long passedBreaks;
 
   /**
-   * Reads the first bytes to find the encoding.
+   * Reads the byte order mark, if there is one.
    *
    * @param gzip the decompressor behind {@code in}, if there is one
-   * @param fallback the encoding of a text that does not show its own
+   * @param fallback the encoding of a text without a mark
    * @param idle runs before the reader waits for input
    */
   TextReader(InputStream in, @Nullable GzipInput gzip, Charset fallback, Runnable idle)
       throws IOException {
     this.gzip = gzip;
-    InputStream buffered = new BufferedInputStream(in);
-    buffered.mark(4);
-    this.charset = detect(buffered, fallback);
-    buffered.reset();
+    InputStream bytes = new BufferedInputStream(in);
+    // The search for a mark waits for more bytes than the first line of a pipe may have.
+    BOMInputStream marked =
+        firstByte(bytes) < 0x80
+            ? null
+            : BOMInputStream.builder()
+                .setInputStream(bytes)
+                .setByteOrderMarks(UTF_8, UTF_16LE, UTF_16BE, UTF_32LE)
+                .get();
+    this.charset =
+        marked != null && marked.hasBOM() ? Charset.forName(marked.getBOMCharsetName()) : fallback;
     this.reader =
         new InputStreamReader(
-            buffered,
+            marked == null ? bytes : marked,
             charset
                 .newDecoder()
                 .onMalformedInput(CodingErrorAction.REPLACE)
@@ -73,34 +82,28 @@ final class TextReader {
   }
 
   /**
-   * Finds the encoding from a byte order mark. It also refuses the signatures of gzip (1f8b), ZIP
+   * Returns the first byte without consuming it. It refuses the signatures of gzip (1f8b), ZIP
    * (504b) and the old Office format (d0cf), which would otherwise be reported as bad text.
    */
-  private static Charset detect(InputStream in, Charset fallback) throws IOException {
-    return switch (HexFormat.of().formatHex(in.readNBytes(2))) {
-      case "efbb" -> UTF_8;
-      case "feff" -> UTF_16BE;
-      case "fffe" ->
-          Arrays.equals(in.readNBytes(2), new byte[2]) ? Charset.forName("UTF-32LE") : UTF_16LE;
-      case "1f8b" ->
-          throw new IOException(
-              "the input is compressed twice with gzip; unpack it once, such as with zcat");
-      case "504b" -> {
-        if (Arrays.equals(in.readNBytes(2), new byte[] {3, 4})) {
-          throw new IOException(
-              "a ZIP archive or a workbook cannot be read from a pipe or from gzip; give an xlsx file by its name");
-        }
-        yield fallback;
-      }
-      case "d0cf" -> {
-        if (Arrays.equals(in.readNBytes(2), new byte[] {0x11, (byte) 0xe0})) {
-          throw new IOException(
-              "got an xls workbook or one with a password; save it as xlsx or CSV, without a password");
-        }
-        yield fallback;
-      }
-      default -> fallback;
-    };
+  private static int firstByte(InputStream in) throws IOException {
+    in.mark(4);
+    byte[] start = in.readNBytes(2);
+    String signature = HexFormat.of().formatHex(start);
+    if (signature.equals("1f8b")) {
+      throw new IOException(
+          "the input is compressed twice with gzip; unpack it once, such as with zcat");
+    }
+    if (signature.equals("504b") && Arrays.equals(in.readNBytes(2), new byte[] {3, 4})) {
+      throw new IOException(
+          "a ZIP archive or a workbook cannot be read from a pipe or from gzip; give an xlsx file by its name");
+    }
+    if (signature.equals("d0cf")
+        && Arrays.equals(in.readNBytes(2), new byte[] {0x11, (byte) 0xe0})) {
+      throw new IOException(
+          "got an xls workbook or one with a password; save it as xlsx or CSV, without a password");
+    }
+    in.reset();
+    return start.length == 0 ? -1 : start[0] & 0xff;
   }
 
   /**
