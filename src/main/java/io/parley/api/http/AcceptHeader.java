@@ -2,8 +2,6 @@ package io.parley.api.http;
 
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
-import java.text.ParseException;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -19,16 +17,10 @@ public record AcceptHeader(List<MediaRange> ranges) {
 
   /** Parses all header lines as one list; empty if the list is malformed. */
   public static Optional<AcceptHeader> parse(List<String> lines) {
-    HeaderScanner header = new HeaderScanner(String.join(",", lines));
-    List<MediaRange> ranges = new ArrayList<>();
-    try {
-      for (header.listSpace(); !header.atEnd(); header.listSpace()) {
-        ranges.add(MediaRange.read(header));
-      }
-    } catch (ParseException e) {
-      return Optional.empty();
-    }
-    return Optional.of(new AcceptHeader(List.copyOf(ranges)));
+    return MediaRange.list(String.join(",", lines))
+        .map(ranges -> ranges.stream().map(MediaRange::weighted).toList())
+        .filter(ranges -> ranges.stream().allMatch(Optional::isPresent))
+        .map(ranges -> new AcceptHeader(ranges.stream().map(Optional::orElseThrow).toList()));
   }
 
   /** How much the client wants a media type, by its closest range. */

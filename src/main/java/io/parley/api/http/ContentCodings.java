@@ -7,15 +7,19 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.text.ParseException;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
+import org.apache.hc.core5.http.HeaderElement;
+import org.apache.hc.core5.http.NameValuePair;
+import org.apache.hc.core5.http.message.BasicHeaderValueParser;
+import org.apache.hc.core5.http.message.ParserCursor;
 
 /** The content codings of a body (RFC 9110, section 8.4). */
 public final class ContentCodings {
@@ -59,21 +63,23 @@ public final class ContentCodings {
         .toList();
   }
 
-  /** Whether the lines of {@code Accept-Encoding} allow gzip. A malformed list does not. */
+  /** Whether the lines of {@code Accept-Encoding} allow gzip. */
   public static boolean acceptsGzip(List<String> lines) {
-    HeaderScanner header = new HeaderScanner(String.join(",", lines));
     Map<String, Boolean> accepted = new HashMap<>();
-    try {
-      for (header.listSpace(); !header.atEnd(); header.listSpace()) {
-        String coding = header.token().toLowerCase(Locale.ROOT);
-        // A weight of zero, such as q=0 or q=0.0, refuses the coding.
-        accepted.put(coding, !header.parameters().getOrDefault("q", "1").matches("[0.]*"));
-        header.endOfElement();
-      }
-    } catch (ParseException e) {
-      return false;
+    for (HeaderElement coding : elements(lines)) {
+      // A weight of zero, such as q=0 or q=0.0, refuses the coding.
+      NameValuePair weight = coding.getParameterByName("q");
+      accepted.put(
+          coding.getName().toLowerCase(Locale.ROOT),
+          weight == null || !Objects.toString(weight.getValue(), "").matches("[0.]*"));
     }
     return accepted.getOrDefault("gzip", accepted.getOrDefault("*", false));
+  }
+
+  /** The elements of all lines of a header. HttpCore reads them alike on every server. */
+  static HeaderElement[] elements(List<String> lines) {
+    String list = String.join(",", lines);
+    return BasicHeaderValueParser.INSTANCE.parseElements(list, new ParserCursor(0, list.length()));
   }
 
   public static byte[] gzip(byte[] body) {

@@ -1,12 +1,20 @@
 package io.parley.api.http;
 
-import java.text.ParseException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Media types that a client accepts (RFC 9110, section 12.5.1).
+ *
+ * <p>No library reads these. JAX-RS needs a server's runtime, which the in-memory cluster lacks.
+ * HttpCore accepts malformed parameters, and keeps backslashes in values that events hash.
  *
  * @param type in lower case; a star is any
  * @param subtype in lower case; a star is any
@@ -20,35 +28,61 @@ record MediaRange(String type, String subtype, Map<String, String> parameters, d
   /** The last form is not in the RFC, but Java's own client sends it. */
   private static final String WEIGHTS = "1(\\.0{0,3})?|0(\\.[0-9]{0,3})?|\\.[0-9]{1,3}";
 
-  /** Reads one range with its weight, up to a comma or the end. */
-  static MediaRange read(HeaderScanner header) throws ParseException {
-    MediaRange range = readType(header);
-    String weight = range.parameters().get(WEIGHT);
-    if (weight == null) {
-      return range;
+  // Every quantifier is possessive, so that client input cannot cause backtracking.
+  private static final Pattern PARAMETER =
+      Pattern.compile(
+          "(%s)=(?:(%<s)|\"((?:\\\\[%s]|[%<s&&[^\"\\\\]])*+)\")"
+              .formatted(MediaTypes.TOKEN, "\\t\\x20-\\x7e\\x80-\\x{10ffff}"));
+
+  /** One element of a list. A lone star is any type: Java's own client sends it. */
+  private static final Pattern ELEMENT =
+      Pattern.compile(
+          "(?:(?<type>%s)/(?<subtype>%<s)|\\*)(?<parameters>(?:[ \t]*+;[ \t]*+(?:%s)?+)*+)[ \t]*+(?:,[, \t]*+|\\z)"
+              .formatted(MediaTypes.TOKEN, PARAMETER));
+
+  private static final Pattern EMPTY_ELEMENTS = Pattern.compile("^[, \t]++");
+  private static final Pattern ESCAPE = Pattern.compile("\\\\(.)", Pattern.DOTALL);
+
+  /** Reads a list of ranges without interpreting their weights; empty if it is malformed. */
+  static Optional<List<MediaRange>> list(String header) {
+    String text = EMPTY_ELEMENTS.matcher(header).replaceFirst("");
+    List<MediaRange> ranges = new ArrayList<>();
+    Matcher element = ELEMENT.matcher(text);
+    for (int at = 0; at < text.length(); at = element.end()) {
+      if (!element.region(at, text.length()).lookingAt()) {
+        return Optional.empty();
+      }
+      ranges.add(
+          new MediaRange(
+              Objects.requireNonNullElse(element.group("type"), ANY).toLowerCase(Locale.ROOT),
+              Objects.requireNonNullElse(element.group("subtype"), ANY).toLowerCase(Locale.ROOT),
+              parametersIn(element.group("parameters")),
+              1));
     }
-    if (!weight.matches(WEIGHTS)) {
-      throw new ParseException(weight, 0);
-    }
-    Map<String, String> others = new LinkedHashMap<>(range.parameters());
-    others.remove(WEIGHT);
-    return new MediaRange(range.type(), range.subtype(), others, Double.parseDouble(weight));
+    return Optional.of(ranges);
   }
 
-  /**
-   * Reads a range without interpreting its weight, up to a comma or the end. A lone star is any
-   * type: Java's own client sends it.
-   */
-  static MediaRange readType(HeaderScanner header) throws ParseException {
-    String type = header.token().toLowerCase(Locale.ROOT);
-    boolean divided = header.take('/');
-    if (!divided && !type.equals(ANY)) {
-      throw new ParseException(type, 0);
+  /** Lower-cases names and unquotes values. If a name repeats, the first value wins. */
+  private static Map<String, String> parametersIn(String text) {
+    Map<String, String> parameters = new LinkedHashMap<>();
+    for (Matcher one = PARAMETER.matcher(text); one.find(); ) {
+      parameters.putIfAbsent(
+          one.group(1).toLowerCase(Locale.ROOT),
+          one.group(2) != null ? one.group(2) : ESCAPE.matcher(one.group(3)).replaceAll("$1"));
     }
-    String subtype = divided ? header.token().toLowerCase(Locale.ROOT) : ANY;
-    Map<String, String> parameters = header.parameters();
-    header.endOfElement();
-    return new MediaRange(type, subtype, parameters, 1);
+    return parameters;
+  }
+
+  /** This range with its parameter {@code q} as the weight; empty if that is malformed. */
+  Optional<MediaRange> weighted() {
+    Map<String, String> others = new LinkedHashMap<>(parameters);
+    String text = others.remove(WEIGHT);
+    if (text == null) {
+      return Optional.of(this);
+    }
+    return text.matches(WEIGHTS)
+        ? Optional.of(new MediaRange(type, subtype, others, Double.parseDouble(text)))
+        : Optional.empty();
   }
 
   /**

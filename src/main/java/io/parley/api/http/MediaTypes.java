@@ -7,7 +7,6 @@ import io.parley.crdt.InvalidInputException;
 import io.parley.replica.Limits;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.text.ParseException;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +35,7 @@ public final class MediaTypes {
           "application/json-seq");
 
   // Every quantifier is possessive, so that client input cannot cause backtracking.
-  private static final String TOKEN = "[!#$%&'*+.^_`|~0-9A-Za-z-]++";
+  static final String TOKEN = "[!#$%&'*+.^_`|~0-9A-Za-z-]++";
   private static final String QUOTED = "\"(?:[ !#-\\[\\]-~]|\\\\[ -~])*+\"";
   private static final String PARAMETERS =
       "(?: *+; *+(?:%s=(?:%s|%s))?+)*+".formatted(TOKEN, TOKEN, QUOTED);
@@ -119,11 +118,9 @@ public final class MediaTypes {
 
   /** A media type in its parts. */
   static MediaRange parsed(String mediaType) {
-    try {
-      return MediaRange.readType(new HeaderScanner(mediaType));
-    } catch (ParseException e) {
-      throw new InvalidInputException("media type: got " + Quoted.of(mediaType), e);
-    }
+    return MediaRange.list(mediaType)
+        .flatMap(ranges -> ranges.stream().findFirst())
+        .orElseThrow(() -> new InvalidInputException("media type: got " + Quoted.of(mediaType)));
   }
 
   /**

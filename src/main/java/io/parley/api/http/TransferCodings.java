@@ -1,9 +1,9 @@
 package io.parley.api.http;
 
-import java.text.ParseException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The transfer codings of a request's body (RFC 9112, sections 6.1 and 6.3). Servers treat any
@@ -11,6 +11,8 @@ import java.util.Locale;
  */
 final class TransferCodings {
   private static final String CHUNKED = "chunked";
+  private static final Pattern ONLY_CHUNKED =
+      Pattern.compile("[, \t]*+chunked[, \t]*+", Pattern.CASE_INSENSITIVE);
 
   private TransferCodings() {}
 
@@ -25,32 +27,19 @@ final class TransferCodings {
 
   /** Checks all header lines as one list. No lines means no codings. */
   static Verdict of(List<String> lines) {
-    List<String> codings;
-    try {
-      codings = read(new HeaderScanner(String.join(",", lines)));
-    } catch (ParseException e) {
-      return Verdict.MALFORMED;
+    // The parser is lenient, so it only chooses between the two refusals.
+    if (lines.isEmpty() || ONLY_CHUNKED.matcher(String.join(",", lines)).matches()) {
+      return Verdict.UNDERSTOOD;
     }
+    List<String> codings =
+        Stream.of(ContentCodings.elements(lines))
+            .map(coding -> coding.getName().toLowerCase(Locale.ROOT))
+            .toList();
     int chunked = codings.indexOf(CHUNKED);
-    if ((chunked >= 0 && chunked < codings.size() - 1) || (codings.isEmpty() && !lines.isEmpty())) {
-      return Verdict.MALFORMED;
-    }
-    return codings.isEmpty() || codings.equals(List.of(CHUNKED))
-        ? Verdict.UNDERSTOOD
-        : Verdict.UNKNOWN;
-  }
-
-  private static List<String> read(HeaderScanner header) throws ParseException {
-    List<String> codings = new ArrayList<>();
-    for (header.listSpace(); !header.atEnd(); header.listSpace()) {
-      String coding = header.token().toLowerCase(Locale.ROOT);
-      boolean parameters = !header.parameters().isEmpty();
-      header.endOfElement();
-      if (parameters && coding.equals(CHUNKED)) {
-        throw new ParseException(coding, 0);
-      }
-      codings.add(coding);
-    }
-    return codings;
+    boolean wellFormed =
+        !codings.isEmpty()
+            && codings.stream().allMatch(coding -> coding.matches(MediaTypes.TOKEN))
+            && (chunked < 0 || (chunked > 0 && chunked == codings.size() - 1));
+    return wellFormed ? Verdict.UNKNOWN : Verdict.MALFORMED;
   }
 }

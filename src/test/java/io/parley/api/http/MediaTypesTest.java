@@ -10,6 +10,7 @@ import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
 import io.parley.it.support.Eventually;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,6 +59,14 @@ class MediaTypesTest {
   void refusesOnesThatNoCellCanHold() {
     assertTrue(MediaTypes.valid("a/" + "b".repeat(253)));
     assertFalse(MediaTypes.valid("a/" + "b".repeat(254)));
+  }
+
+  /** An event's fingerprint covers these. */
+  @Test
+  void parametersAreUnquotedAndTheFirstOfANameWins() {
+    assertEquals(
+        Map.of("a", "b;c=d,\"e", "f", "G", "h", ""),
+        MediaTypes.parameters("x/y; A=\"\\b;c=d,\\\"e\" ;;f=G;a=2;h=\"\""));
   }
 
   @Test
