@@ -175,7 +175,7 @@ class ArchitectureTest {
   /** Runs the core in one process, for developers who build on it. */
   private static final String LOCAL = "io.parley.local..";
 
-  /** Checks proofs without a server, using only the core. */
+  /** Checks proofs without a server, using only the core and JSON. */
   private static final String VERIFY = "io.parley.verify..";
 
   /** The command line tool, which has a jar of its own. */
@@ -478,7 +478,7 @@ class ArchitectureTest {
               "org.wildfly..");
 
   @ArchTest
-  static final ArchRule whatChecksProofsUsesTheCoreAndJavaAlone =
+  static final ArchRule whatChecksProofsUsesOnlyTheCoreAndJson =
       classes()
           .that()
           .resideInAPackage(VERIFY)
@@ -489,6 +489,7 @@ class ArchitectureTest {
               NULLNESS,
               VERIFY,
               TEXT,
+              packageOf("json"),
               packageOf("checkpoint"),
               packageOf("group"),
               packageOf("replica"),

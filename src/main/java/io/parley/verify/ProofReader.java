@@ -5,6 +5,8 @@ import io.parley.checkpoint.NodeHeader;
 import io.parley.checkpoint.Opening;
 import io.parley.checkpoint.ProofJson;
 import io.parley.checkpoint.StateHead;
+import io.parley.json.JsonTree;
+import io.parley.json.Selection;
 import io.parley.merkle.Hash;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a proof as {@link ProofJson} describes it. Requires exactly those fields and checks their
@@ -24,12 +27,21 @@ final class ProofReader {
   private static final Pattern WHOLE = Pattern.compile("0|[1-9][0-9]{0,18}");
   private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
 
+  /** A number as it is written, which must not pass for a string. */
+  private record Literal(String text) {
+    @Override
+    public String toString() {
+      return text;
+    }
+  }
+
   /** The name of the object that is being read, for messages; empty for the whole proof. */
   private final String in;
 
   private final Map<?, ?> fields;
 
-  private ProofReader(String in, Object value, String... wanted) throws UnreadableException {
+  private ProofReader(String in, @Nullable Object value, String... wanted)
+      throws UnreadableException {
     this.in = in;
     if (!(value instanceof Map<?, ?> map)) {
       throw fault("", value, "an object");
@@ -50,7 +62,7 @@ final class ProofReader {
     ProofReader proof =
         new ProofReader(
             "",
-            StrictJson.parse(json),
+            parse(json),
             ProofJson.FORMAT,
             ProofJson.CHECKPOINT,
             ProofJson.HEADER,
@@ -136,6 +148,14 @@ final class ProofReader {
     }
   }
 
+  private static @Nullable Object parse(String json) throws UnreadableException {
+    try {
+      return JsonTree.parse(json, Selection.ALL, Literal::new);
+    } catch (io.parley.json.UnreadableException e) {
+      throw new UnreadableException(shown(e.getMessage()), e);
+    }
+  }
+
   private ProofReader object(String name, String... wanted) throws UnreadableException {
     return new ProofReader(name, field(name), wanted);
   }
@@ -179,7 +199,7 @@ final class ProofReader {
   /** A whole number from 0 that is written as a number. */
   private int number(String name) throws UnreadableException {
     Object value = field(name);
-    if (!(value instanceof StrictJson.Literal literal)) {
+    if (!(value instanceof Literal literal)) {
       throw fault(name, value, "a number");
     }
     return (int) whole(name, literal.text(), Integer.MAX_VALUE, "a whole number");
@@ -222,7 +242,7 @@ final class ProofReader {
     return Hash.parse(text);
   }
 
-  private UnreadableException fault(String name, Object got, String want) {
+  private UnreadableException fault(String name, @Nullable Object got, String want) {
     return new UnreadableException("%s: got %s, want %s".formatted(path(name), shown(got), want));
   }
 
@@ -233,11 +253,11 @@ final class ProofReader {
   }
 
   /** Formats bad input for a message: one short line without terminal control characters. */
-  static String shown(Object value) {
+  static String shown(@Nullable Object value) {
     String text =
         value instanceof Map<?, ?>
             ? "an object"
-            : value instanceof List<?> ? "an array" : value.toString();
+            : value instanceof List<?> ? "an array" : String.valueOf(value);
     String shortened = text.length() <= 100 ? text : text.substring(0, 100) + "...";
     return shortened.replaceAll("[^ -~]", "?");
   }

@@ -28,7 +28,7 @@ public final class Verify {
       """
       Checks a state or one chunk of a checkpoint against its combined root, without a server.
 
-        java -cp parley-classes.jar io.parley.verify.Verify \\
+        java -cp parley-cli.jar io.parley.verify.Verify \\
             --root HEX --proof FILE (--state FILE | --chunk FILE) [--id ID]
 
         --root HEX     the combined root that you trust, 64 hex digits

@@ -17,6 +17,7 @@ import io.parley.replica.Entry;
 import io.parley.replica.NewEntry;
 import io.parley.replica.Stamp;
 import io.parley.replica.StreamPattern;
+import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,8 +64,9 @@ class ReleasedParsingTest {
         }
         return entries.toString();
       } catch (RuntimeException e) {
-        // The advice on encodings is not recorded.
-        return Problems.of(e).json("/").build().toString().replaceFirst("(not UTF-8)[^\"]*", "$1");
+        // Of a malformed body, only the refusal is recorded. Other tests check its wording.
+        JsonObject whole = Problems.of(e).json("/").build();
+        return whole.getString("type").endsWith(":serialisation") ? "malformed" : whole.toString();
       }
     }
   }

@@ -6,23 +6,27 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.parley.checkpoint.ProofJson;
 import io.parley.checkpoint.Submissions;
 import io.parley.it.support.Eventually;
+import jakarta.json.spi.JsonProvider;
+import java.io.File;
 import java.io.IOException;
+import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.eclipse.parsson.JsonProviderImpl;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the command as users do, with only a JDK and Parley's classes. */
+/** Runs the command in a process of its own, with a small heap. */
 class VerifyProcessTest {
   private static final int STATE_BYTES = 48 << 20;
 
   @TempDir Path directory;
 
   @Test
-  void aStateLargerThanTheHeapIsCheckedWithParleysClassesAlone() throws Exception {
+  void aStateLargerThanTheHeapIsChecked() throws Exception {
     Submissions of = Submissions.of("real", List.of(STATE_BYTES, 10));
     Path proof = directory.resolve("proof.json");
     Files.writeString(proof, ProofJson.write(of.proof("n1", 5)));
@@ -37,14 +41,17 @@ class VerifyProcessTest {
   }
 
   private int run(String root, Path proof, Path state) throws Exception {
-    Path classes =
-        Path.of(Verify.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+
     Process process =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx16m",
                 "-cp",
-                classes.toString(),
+                String.join(
+                    File.pathSeparator,
+                    jarOf(Verify.class),
+                    jarOf(JsonProviderImpl.class),
+                    jarOf(JsonProvider.class)),
                 Verify.class.getName(),
                 "--root",
                 root,
@@ -62,6 +69,10 @@ class VerifyProcessTest {
     } finally {
       process.destroyForcibly();
     }
+  }
+
+  private static String jarOf(Class<?> type) throws URISyntaxException {
+    return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI()).toString();
   }
 
   private String output() throws IOException {

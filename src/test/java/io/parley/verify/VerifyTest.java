@@ -202,8 +202,7 @@ class VerifyTest {
         chunk);
     String text = file("text", "proof".getBytes(StandardCharsets.UTF_8));
     assertUnreadable(
-        "--proof %s: JSON at line 1, column 1: got proof, want an object, array, string, number, true or false"
-            .formatted(text),
+        "--proof %s: got text that is not JSON, want one JSON value".formatted(text),
         "--root",
         ROOT,
         "--proof",

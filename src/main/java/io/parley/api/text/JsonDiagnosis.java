@@ -1,176 +1,112 @@
 package io.parley.api.text;
 
 import io.parley.text.Position;
-import jakarta.json.stream.JsonParser;
-import java.io.StringReader;
-import java.util.HashSet;
-import java.util.Set;
+import jakarta.json.stream.JsonParser.Event;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the first fault in a text that the parser has rejected. The parser's own positions are
- * imprecise, and its messages differ between servers.
+ * Says what stands where the parser has stopped. The parser's own messages give character codes,
+ * and differ between servers.
  *
  * <p>A message shows at most one character of a value, because the value may be a password.
  */
-final class JsonDiagnosis {
+record JsonDiagnosis(String text) {
   private static final String VALUE = "a JSON value";
-  private static final Pattern LITERAL =
-      Pattern.compile("true|false|null|-?(0|[1-9][0-9]*+)(\\.[0-9]++)?([eE][+-]?[0-9]++)?");
   private static final Pattern WORD = Pattern.compile("[\\p{L}0-9_.+-]++");
-  private static final Pattern ESCAPE = Pattern.compile("\\\\([\"\\\\/bfnrt]|u\\p{XDigit}{4})");
+
+  /** A string up to its closing quote, or up to its fault. */
+  private static final Pattern STRING =
+      Pattern.compile("\"(?:[^\"\\\\\\x00-\\x1f]++|\\\\[\"\\\\/bfnrt]|\\\\u\\p{XDigit}{4})*+");
 
   /** Literals of JSON and of the languages that people print it from. */
   private static final Pattern KEYWORD =
       Pattern.compile("(?i)[+-]?(nan|inf|infinity)|true|false|null|none|nil|undefined");
 
-  private final String text;
-  private final int maxDepth;
-  private int at;
-  private @Nullable JsonFault fault;
-
-  private JsonDiagnosis(String text, int maxDepth) {
-    this.text = text;
-    this.maxDepth = maxDepth;
+  /**
+   * The fault after the last event that the parser has accepted.
+   *
+   * @param last null if there was none
+   * @param end of that event's text
+   * @param open the start of the innermost open object or array; null outside all
+   */
+  JsonFault after(@Nullable Event last, long end, @Nullable Event open) {
+    int at = afterBlanks(end);
+    if (last == null) {
+      return at == text.length() ? fault(at, "nothing", VALUE) : inValue(at, VALUE);
+    }
+    if (last == Event.KEY_NAME) {
+      return isAt(at, ":") ? inValue(afterBlanks(at + 1L), VALUE) : unexpected(at, "':'");
+    }
+    if (last == Event.VALUE_NUMBER && at == end && at > 0 && isAt(at, "0123456789")) {
+      return fault(at - 1, "a malformed number", VALUE);
+    }
+    if (open == null) {
+      return isAt(at, "{[\"-0123456789")
+          ? fault(at, "a second value", "one; send several as application/x-ndjson, one per line")
+          : unexpected(at, "nothing after the value");
+    }
+    String close = open == Event.START_OBJECT ? "}" : "]";
+    String item = open == Event.START_OBJECT ? "a name in double quotes" : VALUE;
+    if (last == open) {
+      return inValue(at, item);
+    }
+    if (!isAt(at, ",")) {
+      return unexpected(at, "',' or '" + close + "'");
+    }
+    int next = afterBlanks(at + 1L);
+    return isAt(next, close)
+        ? fault(at, "a trailing comma", "none before '" + close + "'")
+        : inValue(next, item);
   }
 
-  static JsonFault of(String text, int maxDepth) {
-    JsonDiagnosis diagnosis = new JsonDiagnosis(text, maxDepth);
-    diagnosis.document();
-    return diagnosis.fault != null
-        ? diagnosis.fault
-        : new JsonFault(new Position(1, 1), "a value beyond the parser's limits", "a smaller one");
+  /** A fault of the name or value that follows this end of an event. */
+  JsonFault ofNext(long end, String got, String want) {
+    int at = afterBlanks(end);
+    return fault(isAt(at, ",:") ? afterBlanks(at + 1L) : at, got, want);
   }
 
-  private void document() {
-    skipBlanks();
-    if (at == text.length()) {
-      fail("nothing", VALUE);
-    } else if (value(0)) {
-      skipBlanks();
-      if (isAt("{[\"") || match(LITERAL).lookingAt()) {
-        fail("a second value", "one; send several as application/x-ndjson, one per line");
-      } else if (at < text.length()) {
-        unexpected("nothing after the value");
-      }
+  private JsonFault inValue(int at, String want) {
+    Matcher string = STRING.matcher(text).region(at, text.length());
+    if (!string.lookingAt()) {
+      return unexpected(at, want);
     }
+    int stop = string.end();
+    if (stop == text.length()) {
+      return fault(at, "an unclosed string", "a closing quote");
+    }
+    return switch (text.charAt(stop)) {
+      case '"' -> fault(at, "a value beyond the parser's limits", "a smaller one");
+      case '\\' -> fault(stop, "an invalid escape", "a backslash written as \\\\");
+      default -> fault(stop, character(stop) + " in a string", "it escaped, or a closing quote");
+    };
   }
 
-  /** Like the methods below, moves past valid text, or records a fault and returns false. */
-  private boolean value(int depth) {
-    skipBlanks();
-    if (isAt("{[")) {
-      return depth < maxDepth
-          ? container(depth + 1)
-          : fail("values nested deeper than " + maxDepth, "at most that");
-    }
-    if (isAt("\"")) {
-      return string();
-    }
-    Matcher word = match(WORD);
-    if (word.lookingAt() && LITERAL.matcher(word.group()).matches()) {
-      at = word.end();
-      return true;
-    }
-    return unexpected(VALUE);
+  private JsonFault unexpected(int at, String want) {
+    return fault(at, found(at), want);
   }
 
-  private boolean container(int depth) {
-    boolean object = text.charAt(at++) == '{';
-    String close = object ? "}" : "]";
-    Set<String> names = new HashSet<>();
-    if (take(close)) {
-      return true;
-    }
-    while ((!object || name(names)) && value(depth)) {
-      if (!take(",")) {
-        return take(close) || unexpected("',' or '" + close + "'");
-      }
-      int comma = at - 1;
-      if (take(close)) {
-        at = comma;
-        return fail("a trailing comma", "none before '" + close + "'");
-      }
-    }
-    return false;
-  }
-
-  private boolean name(Set<String> earlier) {
-    int start = at;
-    if (!isAt("\"")) {
-      return unexpected("a name in double quotes");
-    }
-    if (!string()) {
-      return false;
-    }
-    String name = unquoted(text.substring(start, at));
-    if (!earlier.add(name)) {
-      at = start;
-      return fail("the name %s twice in one object".formatted(Quoted.of(name)), "it once");
-    }
-    return take(":") || unexpected("':'");
-  }
-
-  private static String unquoted(String string) {
-    if (string.indexOf('\\') < 0) {
-      return string.substring(1, string.length() - 1);
-    }
-    try (JsonParser parser = Json.PROVIDER.createParser(new StringReader(string))) {
-      parser.next();
-      return parser.getString();
-    }
-  }
-
-  private boolean string() {
-    int start = at++;
-    while (at < text.length()) {
-      char c = text.charAt(at);
-      if (c < ' ') {
-        return fail(character() + " in a string", "it escaped, or a closing quote");
-      } else if (c == '\\') {
-        Matcher escape = match(ESCAPE);
-        if (!escape.lookingAt()) {
-          return fail("an invalid escape", "a backslash written as \\\\");
-        }
-        at = escape.end();
-      } else {
-        at++;
-        if (c == '"') {
-          return true;
-        }
-      }
-    }
-    at = start;
-    return fail("an unclosed string", "a closing quote");
-  }
-
-  private boolean unexpected(String want) {
-    return fail(found(), want);
-  }
-
-  private String found() {
+  private String found(int at) {
     if (at == text.length()) {
       return "the end of the text";
     }
-    if (text.startsWith("//", at) || text.startsWith("/*", at) || isAt("#")) {
+    if (text.startsWith("//", at) || text.startsWith("/*", at) || isAt(at, "#")) {
       return "a comment";
     }
-    Matcher word = match(WORD);
+    Matcher word = WORD.matcher(text).region(at, text.length());
     if (!word.lookingAt()) {
-      return character();
+      return character(at);
     }
     if (KEYWORD.matcher(word.group()).matches()) {
       return word.group();
     }
-    if (isAt("0123456789+-.")) {
-      return LITERAL.matcher(word.group()).matches() ? "a number" : "a malformed number";
-    }
-    return "unquoted text starting with " + character();
+    return isAt(at, "0123456789+-.")
+        ? "a malformed or misplaced number"
+        : "unquoted text starting with " + character(at);
   }
 
-  private String character() {
+  private String character(int at) {
     int c = text.codePointAt(at);
     return switch (c) {
       case '"' -> "a string";
@@ -187,29 +123,20 @@ final class JsonDiagnosis {
     };
   }
 
-  private boolean fail(String got, String want) {
-    fault = new JsonFault(Position.of(text, at), got, want);
-    return false;
+  private JsonFault fault(int at, String got, String want) {
+    return new JsonFault(Position.of(text, at), got, want);
   }
 
-  private boolean take(String character) {
-    skipBlanks();
-    boolean found = isAt(character);
-    at += found ? 1 : 0;
-    return found;
-  }
-
-  private void skipBlanks() {
-    while (isAt(" \t\r\n")) {
+  /** The parser's offset overshoots at the end of the text. */
+  private int afterBlanks(long offset) {
+    int at = (int) Math.max(0, Math.min(offset, text.length()));
+    while (isAt(at, " \t\r\n")) {
       at++;
     }
+    return at;
   }
 
-  private boolean isAt(String anyOf) {
+  private boolean isAt(int at, String anyOf) {
     return at < text.length() && anyOf.indexOf(text.charAt(at)) >= 0;
-  }
-
-  private Matcher match(Pattern pattern) {
-    return pattern.matcher(text).region(at, text.length());
   }
 }

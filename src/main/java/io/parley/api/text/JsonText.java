@@ -2,10 +2,12 @@ package io.parley.api.text;
 
 import jakarta.json.JsonException;
 import jakarta.json.stream.JsonParser;
+import jakarta.json.stream.JsonParser.Event;
 import java.io.StringReader;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Set;
 
@@ -31,44 +33,51 @@ public final class JsonText {
     return fault(text, MAX_DEPTH);
   }
 
-  private static Optional<JsonFault> fault(String text, int maxDepth) {
-    return isValid(text, maxDepth)
-        ? Optional.empty()
-        : Optional.of(JsonDiagnosis.of(text, maxDepth));
-  }
-
   /** As {@link #fault(String)}, for an array whose items may each nest to the full depth. */
   public static Optional<JsonFault> faultOfArray(String text) {
     return fault(text, MAX_DEPTH + 1);
   }
 
-  private static boolean isValid(String text, int maxDepth) {
-    Deque<Set<String>> names = new ArrayDeque<>();
+  /** An object or array that has begun, with the names so far. */
+  private record Open(Event start, Set<String> names) {}
+
+  private static Optional<JsonFault> fault(String text, int maxDepth) {
+    // Asking for the position costs an object for each event, so only a second pass does that.
+    return read(text, maxDepth, false).flatMap(unplaced -> read(text, maxDepth, true));
+  }
+
+  private static Optional<JsonFault> read(String text, int maxDepth, boolean locates) {
+    JsonDiagnosis diagnosis = new JsonDiagnosis(text);
+    Deque<Open> open = new ArrayDeque<>();
+    Event last = null;
+    long end = 0;
     try (JsonParser parser = parser(text)) {
-      if (!parser.hasNext()) {
-        return false;
-      }
-      while (parser.hasNext()) {
-        switch (parser.next()) {
+      while (last == null || parser.hasNext()) {
+        last = parser.next();
+        switch (last) {
           case START_OBJECT, START_ARRAY -> {
-            names.push(new HashSet<>());
-            if (names.size() > maxDepth) {
-              return false;
+            if (open.size() == maxDepth) {
+              return Optional.of(
+                  diagnosis.ofNext(end, "values nested deeper than " + maxDepth, "at most that"));
             }
+            open.push(new Open(last, last == Event.START_OBJECT ? new HashSet<>() : Set.of()));
           }
-          case END_OBJECT, END_ARRAY -> names.pop();
+          case END_OBJECT, END_ARRAY -> open.pop();
           case KEY_NAME -> {
             String name = parser.getString();
-            if (!names.getFirst().add(name)) {
-              return false;
+            if (!open.getFirst().names().add(name)) {
+              String twice = "the name %s twice in one object".formatted(Quoted.of(name));
+              return Optional.of(diagnosis.ofNext(end, twice, "it once"));
             }
           }
           default -> {}
         }
+        end = locates ? parser.getLocation().getStreamOffset() : 0;
       }
-      return true;
-    } catch (JsonException | java.util.NoSuchElementException e) {
-      return false;
+      return Optional.empty();
+    } catch (JsonException | NoSuchElementException e) {
+      return Optional.of(
+          diagnosis.after(last, end, open.isEmpty() ? null : open.getFirst().start()));
     }
   }
 }

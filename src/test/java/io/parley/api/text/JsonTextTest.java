@@ -112,21 +112,22 @@ class JsonTextTest {
   }
 
   @Test
-  void theDiagnosisAgreesWithTheParser() {
+  void aFaultKeepsItsPlaceBeyondTheParsersBuffer() {
     String valid = "{\"a\":[1,-0.5e3,true,null,{}],\"b\":{\"c\":\"\\n\\u00e9\"}}";
     String alphabet = valid + " \n\t'/+";
-    JsonFault none = JsonDiagnosis.of(valid, JsonText.MAX_DEPTH);
     Random random = new Random(1);
-    for (int i = 0; i < 20_000; i++) {
+    for (int i = 0; i < 5000; i++) {
       int at = random.nextInt(valid.length());
       String text =
           new StringBuilder(valid)
               .delete(at, at + random.nextInt(4))
               .insert(at, alphabet.charAt(random.nextInt(alphabet.length())))
               .toString();
+      // The parser reads 4,096 characters at a time, so this splits the text at any place.
+      int lines = 4096 - random.nextInt(valid.length());
       assertEquals(
-          JsonText.fault(text).isEmpty(),
-          JsonDiagnosis.of(text, JsonText.MAX_DEPTH).equals(none),
+          JsonText.fault(text).map(fault -> fault.fromLine(1 + lines)),
+          JsonText.fault("\n".repeat(lines) + text).map(fault -> fault.fromLine(1)),
           text);
     }
   }
