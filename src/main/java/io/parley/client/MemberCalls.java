@@ -173,8 +173,8 @@ final class MemberCalls {
       Route.Target target = lane.route().target();
       boolean deleted =
           is(e, Calls.UNKNOWN_NAME) && target != null && knowGroup.contains(target.name());
-      // This node may not have received the group yet, or be too old for groups, so the next one is
-      // tried. The refusal is final if this very node has had the group before.
+      // This node may not have received the group yet, so the next one is tried. The refusal is
+      // final if this very node has had the group before.
       throw Calls.isTemporary(e) || (needsRenewal(e) && !deleted) ? node.failOver(lane, e) : e;
     }
   }

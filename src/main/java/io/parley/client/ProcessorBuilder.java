@@ -169,7 +169,6 @@ public final class ProcessorBuilder {
    * @throws RefusedException if a setting is out of range, the group has other streams or
    *     partitions, or the user lacks a right
    * @throws UnavailableException if no node accepts it within the client's timeout
-   * @throws IllegalStateException if the node is too old for groups
    */
   public Processor start(Processor.Handler handler) {
     return join(context(Objects.requireNonNull(handler, "handler"), null));

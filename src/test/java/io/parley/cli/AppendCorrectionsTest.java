@@ -3,7 +3,6 @@ package io.parley.cli;
 import static io.parley.client.testing.LoopbackCluster.problem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.sun.net.httpserver.HttpHandler;
 import io.parley.cli.remote.Fields;
 import java.io.IOException;
 import java.net.URI;
@@ -13,7 +12,6 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeEach;
@@ -330,17 +328,5 @@ class AppendCorrectionsTest extends ExportsFixture {
     parley("append s --row-ids", write("a.csv", HEADER + rows(1, 2))).expect(0);
     cluster.advance(Duration.ofDays(30));
     parley("append s --row-ids", write("b.csv", HEADER + rows(2, 3))).expect(0, "Appended 1 entry");
-  }
-
-  @Test
-  void aNodeWithoutCorrectionsLoadsAsBefore() throws IOException {
-    HttpHandler absent = problem(404, "no-such-path", "no such path");
-    cluster.next(ROUTE, Collections.nCopies(20, absent).toArray(HttpHandler[]::new));
-    parley("append s", IDS, export("wrong.csv")).expect(0, "Appended 3");
-    parley("append s", IDS, export("wrong.csv")).expect(0, "skipped 3");
-    parley("append s --dry-run", IDS, export("corrected.csv")).expect(0, "could not be compared");
-    parley("append s", IDS, export("corrected.csv")).expect(6, "line 3: ", "--replace");
-    parley("append s --replace", IDS, export("corrected.csv")).expect(6, "too old");
-    parley("append s --undo wrong.csv").expect(6, "too old");
   }
 }

@@ -150,19 +150,6 @@ public final class CellEvents implements EventSource {
     }
   }
 
-  /** For callers that still pass a flag, which has no effect. */
-  public CellEvents(
-      List<WatchFilter> watched,
-      Optional<VersionVector> after,
-      boolean inUrl,
-      WatchFormat format,
-      Supplier<ReplicaState> state,
-      CellService cells,
-      CellFeed feed,
-      Runnable pollSoon) {
-    this(watched, after, format, state, cells, feed, pollSoon);
-  }
-
   private void startOver(ReplicaState now, Phase next) {
     follower.detach();
     inCut = false;

@@ -107,7 +107,7 @@ final class RowCorrections {
         }
       } else if (options.replaces()
           || options.restores()
-          || !Set.of(403, 404, 405, 409, 501).contains(e.status)) {
+          || !Set.of(403, 404, 409).contains(e.status)) {
         throw e;
       } else {
         unavailable = e;

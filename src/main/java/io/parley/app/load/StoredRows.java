@@ -10,7 +10,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -105,12 +104,12 @@ final class StoredRows {
       after = reply.getString("next", null);
       gap = reply.getBoolean("archived", false) ? "some of its entries are archived" : gap;
     } catch (Target.Failure e) {
-      if (!Set.of(400, 403, 404, 405, 501).contains(e.status)) {
+      if (e.status != 403) {
         throw e;
       }
       page = List.of();
       after = null;
-      gap = e.status == 403 ? "you may not read it" : "the node is too old to list it";
+      gap = "you may not read it";
     }
     ended = after == null;
   }

@@ -81,9 +81,7 @@ public final class ApiException extends CommandException {
       return "the node needs a login: give --user or --token-file, or set PARLEY_USER";
     }
     String hint = Http.hint(status, response.headers().firstValue("Location").orElse(null));
-    if (problem.text("type").endsWith(":no-such-path")) {
-      hint = " (the node's release may be too old for this command)";
-    } else if (problem.text("detail").contains("disk is full")) {
+    if (problem.text("detail").contains("disk is full")) {
       hint = " (free some space there, and repeat the command)";
     }
     return (problem.has("detail")

@@ -91,7 +91,6 @@ final class NameRoutes {
         new CellEvents(
             filters,
             Optional.empty(),
-            /* inUrl= */ false,
             query.format(),
             node::state,
             data.cells(),
