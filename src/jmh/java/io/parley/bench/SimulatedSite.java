@@ -181,7 +181,10 @@ final class SimulatedSite {
     }
     UpRequest.Builder request = UpRequest.newBuilder().setVersion(Wire.VERSION);
     Report.Builder report =
-        Report.newBuilder().setHasManifests(true).setErased(ErasureMark.getDefaultInstance());
+        Report.newBuilder()
+            .setHasManifests(true)
+            .setErasedRelayed(true)
+            .setErased(ErasureMark.getDefaultInstance());
     if (known != null) {
       request.addAllSeen(known.getAtList());
     }

@@ -6,17 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
-import io.parley.replica.EntryAttributes;
-import io.parley.replica.NewEntry;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Stable writes and lost writes. */
 class StreamsProtocolTest {
-  private static final NewEntry PLAIN =
-      new NewEntry("default", "a/b", new byte[1], EntryAttributes.NONE.withWriter("ada"));
-  private static final NewEntry ORDER =
-      new NewEntry("orders", "a/b", new byte[1], EntryAttributes.NONE);
 
   private final List<Server> group = Server.group(3);
   private final Server a = group.get(0);

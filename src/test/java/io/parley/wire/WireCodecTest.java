@@ -341,10 +341,6 @@ class WireCodecTest {
 
   // ---- versions ----
 
-  private static io.parley.replica.Delta delta() {
-    return new io.parley.replica.Delta(SENDER, MANY, MANY + 1, cells(SENDER, 1), null);
-  }
-
   // ---- what is refused ----
 
   @Test

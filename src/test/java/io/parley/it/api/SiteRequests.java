@@ -66,7 +66,7 @@ public final class SiteRequests {
     return Wire.encode(
         UpRequest.newBuilder()
             .setVersion(Wire.VERSION)
-            .setReport(report.toBuilder().setHasManifests(true))
+            .setReport(report.toBuilder().setHasManifests(true).setErasedRelayed(true))
             .build());
   }
 }
