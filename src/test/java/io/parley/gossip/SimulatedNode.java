@@ -361,6 +361,9 @@ final class SimulatedNode implements Transport {
   }
 
   private void receive(Envelope envelope, WriteBatch batch) {
+    if (TakenOverNode.omitsCauses(envelope, this)) {
+      return;
+    }
     if (envelope.message() instanceof BriefMessage) {
       briefs.add(envelope.vector());
     }

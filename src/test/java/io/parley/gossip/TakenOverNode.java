@@ -73,6 +73,19 @@ final class TakenOverNode {
     }
   }
 
+  /**
+   * Whether this member's page would be applied without an origin for which it has faked a fork.
+   * That equals leaving causes out of the page, which no node can tell.
+   */
+  static boolean omitsCauses(Envelope envelope, SimulatedNode to) {
+    return envelope.from().equals(ID)
+        && envelope.message() instanceof PageMessage page
+        && page.deltas().size() > 1
+        && page.deltas().stream()
+            .map(Delta::origin)
+            .anyMatch(to.gossip().cluster().faults.forkedWith(ID)::contains);
+  }
+
   /** Drops recorded messages, because lost data cannot be repeated. */
   void lose(Predicate<Envelope> wanted) {
     recorded.removeIf(wanted);
