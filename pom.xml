@@ -51,8 +51,7 @@
     <commons-csv.version>1.14.1</commons-csv.version>
     <commons-io.version>2.21.0</commons-io.version>
     <commons-codec.version>1.21.0</commons-codec.version>
-    <!-- These two are also in src/testing/pom.xml. -->
-    <commons-text.version>1.15.0</commons-text.version>
+    <!-- Also in src/testing/pom.xml. -->
     <caffeine.version>3.3.1</caffeine.version>
     <h2.version>2.2.224</h2.version>
     <!-- Also in server-config/wildfly/postgresql/module.xml. -->
@@ -379,18 +378,6 @@
       <groupId>commons-codec</groupId>
       <artifactId>commons-codec</artifactId>
       <version>${commons-codec.version}</version>
-    </dependency>
-    <!-- The edit distance of misspelt names, which needs no other library. Also in parley-cli.jar. -->
-    <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-text</artifactId>
-      <version>${commons-text.version}</version>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>com.github.ben-manes.caffeine</groupId>
@@ -1592,7 +1579,7 @@
                   <arg file="${project.build.directory}/picocli"/>
                 </java>
                 <jar destfile="${project.build.directory}/parley-cli.jar" update="false">
-                  <fileset dir="${project.build.outputDirectory}" includes="io/parley/app/load/**,io/parley/app/site/SiteCopy.class,io/parley/app/statement/**,io/parley/app/view/**,io/parley/archive/**,io/parley/cli/**,io/parley/entry/**,io/parley/json/**,io/parley/segment/**,io/parley/spelling/**,io/parley/text/**,io/parley/verify/**"
+                  <fileset dir="${project.build.outputDirectory}" includes="io/parley/app/load/**,io/parley/app/site/SiteCopy.class,io/parley/app/statement/**,io/parley/app/view/**,io/parley/archive/**,io/parley/cli/**,io/parley/entry/**,io/parley/json/**,io/parley/segment/**,io/parley/text/**,io/parley/verify/**"
                            excludes="io/parley/app/*/http/**,io/parley/app/*/service/**"/>
                   <zipfileset src="${project.build.directory}/parley-core.jar" includes="io/**"/>
                   <fileset dir="${project.build.directory}/picocli"/>
@@ -1603,7 +1590,6 @@
                   <zipfileset src="${org.eclipse.parsson:parsson:jar}" includes="META-INF/NOTICE.md" fullpath="META-INF/json-p/NOTICE-parsson.md"/>
                   <zipfileset src="${org.eclipse.parsson:parsson:jar}" includes="META-INF/LICENSE.md" fullpath="META-INF/json-p/LICENSE.md"/>
                   <zipfileset src="${org.apache.commons:commons-csv:jar}" includes="org/**,META-INF/maven/**"/>
-                  <zipfileset src="${org.apache.commons:commons-text:jar}" includes="org/apache/commons/text/similarity/**,META-INF/maven/**"/>
                   <zipfileset src="${commons-io:commons-io:jar}" includes="org/**,META-INF/maven/**"/>
                   <zipfileset src="${commons-codec:commons-codec:jar}" includes="org/**,META-INF/maven/**"/>
                   <zipfileset src="${org.apache.lucene:lucene-core:jar}" includes="org/**"/>

@@ -56,11 +56,5 @@
       <version>3.3.1</version>
       <scope>runtime</scope>
     </dependency>
-    <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-text</artifactId>
-      <version>1.15.0</version>
-      <scope>runtime</scope>
-    </dependency>
   </dependencies>
 </project>

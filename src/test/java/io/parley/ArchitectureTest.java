@@ -72,7 +72,7 @@ class ArchitectureTest {
           List.of("persistence", "hazelcast"),
           List.of("access", "wire"),
           List.of("archive", "entry"),
-          List.of("identity", "concurrent", "json", "outbound", "segment", "spelling"),
+          List.of("identity", "concurrent", "json", "outbound", "segment"),
           List.of("export", "retention"),
           List.of("checkpoint", "gossip", "group"),
           List.of("head"),

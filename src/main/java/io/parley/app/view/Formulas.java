@@ -6,7 +6,7 @@ import io.parley.app.view.formula.Type;
 import io.parley.crdt.InvalidInputException;
 import io.parley.json.DefinitionJson;
 import io.parley.json.Pointer;
-import io.parley.spelling.Spelling;
+import io.parley.text.internal.Spelling;
 import java.time.ZoneId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -8,7 +8,7 @@ import io.parley.json.Pointer;
 import io.parley.json.Selection;
 import io.parley.json.UnreadableException;
 import io.parley.replica.Entry;
-import io.parley.spelling.Spelling;
+import io.parley.text.internal.Spelling;
 import io.parley.text.internal.Warning;
 import java.util.ArrayList;
 import java.util.Collections;

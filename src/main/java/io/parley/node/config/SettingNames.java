@@ -1,6 +1,6 @@
 package io.parley.node.config;
 
-import io.parley.spelling.Spelling;
+import io.parley.text.internal.Spelling;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;

@@ -2,7 +2,7 @@ package io.parley.app.view.formula;
 
 import io.parley.app.view.payload.WrittenTime;
 import io.parley.json.UnreadableException;
-import io.parley.spelling.Spelling;
+import io.parley.text.internal.Spelling;
 import java.math.BigDecimal;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;

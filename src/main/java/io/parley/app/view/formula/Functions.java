@@ -1,6 +1,6 @@
 package io.parley.app.view.formula;
 
-import io.parley.spelling.Spelling;
+import io.parley.text.internal.Spelling;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;

@@ -10,7 +10,7 @@ import io.parley.crdt.InvalidInputException;
 import io.parley.json.DefinitionJson;
 import io.parley.json.JsonTree;
 import io.parley.json.Pointer;
-import io.parley.spelling.Spelling;
+import io.parley.text.internal.Spelling;
 import io.parley.text.internal.Warning;
 import java.util.ArrayList;
 import java.util.BitSet;

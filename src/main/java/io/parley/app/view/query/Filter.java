@@ -11,7 +11,7 @@ import io.parley.crdt.InvalidInputException;
 import io.parley.json.JsonTree;
 import io.parley.json.Pointer;
 import io.parley.json.UnreadableException;
-import io.parley.spelling.Spelling;
+import io.parley.text.internal.Spelling;
 import java.math.BigDecimal;
 import java.time.ZoneId;
 import java.util.LinkedHashMap;

@@ -1,12 +1,11 @@
-package io.parley.spelling;
+package io.parley.text.internal;
 
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
-import org.apache.commons.text.similarity.DamerauLevenshteinDistance;
 
-/** Suggests the name that a user has probably meant. */
+/** Suggests the name that a user has probably meant. The launcher needs it, and has no library. */
 public final class Spelling {
   private static final int MAX_CHARS = 128;
 
@@ -46,6 +45,23 @@ public final class Spelling {
    * The number of characters that must be added, removed, replaced, or swapped with a neighbour.
    */
   private static int distance(String one, String other) {
-    return new DamerauLevenshteinDistance().apply(one, other);
+    int[][] edits = new int[one.length() + 1][other.length() + 1];
+    for (int i = 0; i <= one.length(); i++) {
+      for (int j = 0; j <= other.length(); j++) {
+        if (i == 0 || j == 0) {
+          edits[i][j] = i + j;
+          continue;
+        }
+        int replaced = edits[i - 1][j - 1] + (one.charAt(i - 1) == other.charAt(j - 1) ? 0 : 1);
+        edits[i][j] = Math.min(replaced, Math.min(edits[i - 1][j], edits[i][j - 1]) + 1);
+        if (i > 1
+            && j > 1
+            && one.charAt(i - 1) == other.charAt(j - 2)
+            && one.charAt(i - 2) == other.charAt(j - 1)) {
+          edits[i][j] = Math.min(edits[i][j], edits[i - 2][j - 2] + 1);
+        }
+      }
+    }
+    return edits[one.length()][other.length()];
   }
 }
