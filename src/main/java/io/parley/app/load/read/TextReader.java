@@ -193,7 +193,7 @@ final class TextReader {
       throw new BadLineException(
           Problem.at(
                   splitter.place(),
-                  "got a zero byte, want text; for UTF-16 without a byte order mark, add --encoding UTF-16LE")
+                  "got a zero byte, want text; for UTF-16 without a byte order mark, add --encoding UTF-16LE (as from Windows) or UTF-16BE")
               .or("UTF-16", Option.ENCODING, "UTF-16LE"));
     }
     return piece;
