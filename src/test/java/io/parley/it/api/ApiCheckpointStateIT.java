@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.parley.it.PayaraShortSuite;
 import io.parley.it.Tier;
 import io.parley.it.api.ApiClient.Answer;
+import io.parley.it.server.Deployments;
 import io.parley.verify.Verify;
 import jakarta.json.JsonObject;
 import java.io.IOException;
@@ -232,15 +233,14 @@ class ApiCheckpointStateIT extends ApiTest {
     assertProved(1, root, files.resolve("proof0"), "--state", read);
   }
 
-  /** Runs the command as a user would, with only the classes. */
+  /** Runs the command as a user would, with only its jar. */
   private static void assertProved(int wanted, String root, Path proof, String what, Path file)
       throws Exception {
     List<String> command =
         List.of(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-cp",
-            Path.of(Verify.class.getProtectionDomain().getCodeSource().getLocation().toURI())
-                .toString(),
+            Deployments.WAR.resolveSibling("parley-cli.jar").toString(),
             Verify.class.getName(),
             "--root",
             root,
