@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -319,6 +320,11 @@ final class SimulatedWorld {
 
   /** After the quiet phase, no data may be missing or in doubt, and no peer abandoned. */
   private void finish() {
+    // A damaged disk is reported like a fork (I6), until a digest from after its repair arrives.
+    if (SimulatedDamage.ACTS.stream().anyMatch(this::has)) {
+      within(
+          MAX_ROUNDS, node -> Set.of(TakenOverNode.ID).containsAll(node.gossip().forks().keySet()));
+    }
     nodes.forEach(SimulatedWorld::dismissTakenOver);
     for (SimulatedNode node : nodes) {
       checker.followsFromVector(node);
