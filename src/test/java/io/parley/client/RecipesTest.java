@@ -3,6 +3,8 @@ package io.parley.client;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.parley.client.testing.ClusterWarnings;
+import io.parley.client.testing.InMemoryCluster;
 import java.lang.reflect.Method;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -18,7 +20,7 @@ import org.junit.platform.commons.support.ReflectionSupport;
 /** Runs the page of recipes as it is printed. */
 class RecipesTest {
   @Test
-  void eachRecipePasses(@TempDir Path folder) throws Exception {
+  void eachRecipePassesAndLeavesNoWarning(@TempDir Path folder) throws Exception {
     URL[] classes = {
       Manual.compile(Manual.sources("src/docs/guides/recipes.md"), folder).toUri().toURL()
     };
@@ -33,6 +35,11 @@ class RecipesTest {
         Object test = ReflectionSupport.newInstance(page);
         try {
           assertDoesNotThrow(() -> ReflectionSupport.invokeMethod(recipe, test), recipe.getName());
+          InMemoryCluster cluster =
+              (InMemoryCluster)
+                  ReflectionSupport.tryToReadFieldValue(page.getDeclaredField("cluster"), test)
+                      .get();
+          assertEquals(List.of(), ClusterWarnings.of(cluster), recipe.getName());
         } finally {
           ReflectionSupport.invokeMethod(page.getDeclaredMethod("close"), test);
         }

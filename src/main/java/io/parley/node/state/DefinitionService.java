@@ -28,22 +28,6 @@ import org.jspecify.annotations.Nullable;
  * sites and other features. It does not parse their JSON. Thread-safe.
  */
 public final class DefinitionService {
-  /** The kinds that this release serves. */
-  public static final List<String> KINDS =
-      List.of(
-          "view",
-          "closing",
-          "formula",
-          "threshold",
-          "notice-source",
-          "sink",
-          "sink-note",
-          "token",
-          "token-keys",
-          "token-revocation",
-          "site",
-          "site-template");
-
   private static final DefinitionKind<CellKind<?>, NamedCell, Stamp> CELLS =
       CellKinds.definitions();
 

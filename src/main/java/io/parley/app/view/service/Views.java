@@ -33,7 +33,6 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -367,17 +366,8 @@ public final class Views {
     return last.erasures().has(erasure) || isSame(definitions.all(), last.withoutViews());
   }
 
-  /** The definitions that this node cannot serve. It does not read the store. */
+  /** The views that this node cannot serve. It does not read the store. */
   public List<String> warnings() {
-    Stream<String> unknown =
-        Stream.ofNullable(known)
-            .flatMap(List::stream)
-            .filter(one -> !DefinitionService.KINDS.contains(one.kind()))
-            .map(
-                one ->
-                    "%s \"%s\": this node does not know such definitions, and needs an upgrade"
-                        .formatted(one.kind(), one.name()));
-    return Stream.concat(views.values().stream().flatMap(view -> view.warning().stream()), unknown)
-        .toList();
+    return views.values().stream().flatMap(view -> view.warning().stream()).toList();
   }
 }

@@ -249,9 +249,9 @@ class ViewsTest {
   void definitionsOfALaterReleaseAreReported() {
     var cells = CellKinds.definitions();
     node.local.write(batch -> batch.write(at -> cells.cell(at, "view", "v", "{\"future\":1}")));
-    node.local.write(batch -> batch.write(at -> cells.cell(at, "robot", "r", "{}")));
+
     node.finishViews();
-    assertEquals(2, node.views.warnings().size());
+    assertEquals(1, node.views.warnings().size());
     node.views.warnings().forEach(warning -> assertTrue(warning.contains("upgrade"), warning));
     assertThrows(ReplicationException.class, () -> node.views.get("v").read(true, reader -> 0));
   }
