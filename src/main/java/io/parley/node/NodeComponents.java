@@ -75,7 +75,7 @@ final class NodeComponents {
                 new NamedCellReader(node.store).elements()::countContested,
                 node.platform.executor())
             .component(),
-        NodeReverts.component(node.checkpointValues),
+        NodeReverts.component(node.checkpointValues, node.platform.executor()),
         new Component("the database's size")
             .metrics(all -> NodeGauges.registerDisk(all, node.disk))
             .start(node.disk::measureIfDue)

@@ -1,10 +1,12 @@
 package io.parley.node;
 
 import io.parley.node.revert.CheckpointValues;
+import io.parley.node.revert.InterruptedReverts;
 import io.parley.node.revert.ValueServices;
 import io.parley.node.writer.ReplicationWaits;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.NullMarked;
@@ -33,9 +35,14 @@ final class NodeReverts {
             node.clock::time));
   }
 
-  static Component component(CheckpointValues values) {
+  static Component component(CheckpointValues values, Executor executor) {
+    InterruptedReverts interrupted = values.interrupted(executor);
     return new Component("the values of checkpoints")
         .start(values::start)
+        .committed(interrupted::committed)
+        .tick(interrupted::tick)
+        .warnings("revert-interrupted", interrupted::warnings)
+        .stop(interrupted::stop)
         .metrics(
             all ->
                 all.count(

@@ -51,15 +51,25 @@ final class RevertCommand extends ValuesCommand {
           "nothing was changed; to revert %s as shown, run: parley checkpoints revert %s --preview %s"
               .formatted(count(changes), id, end.text("preview")));
     }
-    // With --yes, the revert is sent even if nothing differs. It also clears the record of an
-    // interrupted revert, which blocks reverts of counters at other nodes.
-    return changes > 0 || yes ? revert(end.text("preview")) : report(end);
+    return changes > 0 ? revert(end.text("preview")) : report(end);
   }
 
   private Exit revert(String shown) {
     String body = Fields.of("preview", shown).toString();
     HttpRequest.Builder post = api().request("POST", path() + "/revert", "application/json", body);
-    return report(show(post, item -> wantsJson() || item.has("skipped"), "IN " + id, "NOW"));
+    try {
+      return report(show(post, item -> wantsJson() || item.has("skipped"), "IN " + id, "NOW"));
+    } catch (CommandException e) {
+
+      if (e.exit != Exit.UNAVAILABLE) {
+        throw e;
+      }
+      throw new CommandException(
+          e.exit,
+          "the revert was interrupted, and may be partly done. It is safe to repeat: run the command again with --name or --prefix once the node responds. The cause: "
+              + e.getMessage(),
+          e);
+    }
   }
 
   private Exit report(Fields end) {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
@@ -78,6 +79,11 @@ public final class CheckpointValues {
   /** Deletes the temporary files that a crash has left. */
   public void start() {
     SortFolder.deleteLeftovers();
+  }
+
+  /** Returns a new watch over the reverts that a crash has interrupted. */
+  public InterruptedReverts interrupted(Executor executor) {
+    return new InterruptedReverts(parts.writer(), lock, () -> !reverting.get(), executor);
   }
 
   /** How many items this node has reverted since it started. */

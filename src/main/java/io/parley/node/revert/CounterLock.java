@@ -5,6 +5,7 @@ import io.parley.node.state.CellService;
 import io.parley.node.writer.Writes;
 import io.parley.replica.CellKind;
 import io.parley.replica.CellKinds;
+import io.parley.replica.Changes;
 import io.parley.replica.NamedCell;
 import io.parley.replica.Stamp;
 import io.parley.replica.internal.RecordKind;
@@ -21,9 +22,13 @@ import java.util.function.BooleanSupplier;
  * nodes at least one then sees the other's record. If that record is still set, the node gives up.
  * If it is cleared, the node also has the writes before it, and its revert leaves those counters
  * alone.
+ *
+ * <p>A crash leaves the record set. Only its own node may clear it, because only that node knows
+ * that the revert has ended.
  */
 final class CounterLock {
   private static final RecordKind<CellKind<?>, NamedCell, Stamp> RECORDS = CellKinds.records();
+  private static final String PREFIX = "reverting/";
   private static final int WEIGHT = 400;
 
   private final Writes writer;
@@ -41,7 +46,7 @@ final class CounterLock {
 
   /** Returns why it could not be taken. Call {@link #release} in either case. */
   Optional<String> take() {
-    set(true);
+    set(true, () -> true);
     if (!majority.getAsBoolean()) {
       return Optional.of(
           "No majority of the nodes has confirmed that no other revert is changing counters. Try again when they are reachable.");
@@ -53,35 +58,53 @@ final class CounterLock {
         .findFirst()
         .map(
             node ->
-                "A revert of counters at %s is under way, or was interrupted. Wait for it, or revert at that node."
+                "A revert of counters at %s is under way, or was interrupted. Wait for it, or start that node."
                     .formatted(node));
   }
 
-  /** Also clears the record that an interrupted revert has left. */
   void release() {
     if (isSet(writer.state().current().node())) {
-      set(false);
+      set(false, () -> true);
     }
   }
 
-  private boolean isSet(String node) {
+  /**
+   * Clears the record that an interrupted revert has left.
+   *
+   * @param idle whether no revert runs. The writer asks, so a revert that begins later sets its
+   *     record after this write
+   */
+  void releaseIf(BooleanSupplier idle) {
+    set(false, idle);
+  }
+
+  static boolean isChangedBy(Changes changes) {
+    return changes.put().stream()
+        .anyMatch(
+            cell -> cell.kind().tag() == RECORDS.kind().tag() && cell.name().startsWith(PREFIX));
+  }
+
+  boolean isSet(String node) {
     return cells.read(RECORDS.kind(), name(node)).stream()
         .anyMatch(cell -> RECORDS.value(cell).length > 0);
   }
 
-  private void set(boolean reverting) {
+  private void set(boolean reverting, BooleanSupplier due) {
     Revert.await(
         writer.submit(
             batch -> {
               String name = name(batch.current().node());
               List<? extends NamedCell> present = batch.named(RECORDS.kind(), name);
-              return batch.write(
-                  stamp -> RECORDS.cell(stamp, name, present, new byte[reverting ? 1 : 0]));
+              if (due.getAsBoolean()) {
+                batch.write(
+                    stamp -> RECORDS.cell(stamp, name, present, new byte[reverting ? 1 : 0]));
+              }
+              return true;
             },
             WEIGHT));
   }
 
   private static String name(String node) {
-    return "reverting/" + node;
+    return PREFIX + node;
   }
 }
