@@ -48,6 +48,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -87,6 +88,7 @@ public final class JpaStore implements Store, StreamNames {
   private final CellsByVersion byVersion;
   private final HistoryRewrites rewrites;
   private final VisibleOrigins visible = new VisibleOrigins(this);
+  private final List<FrozenStore> frozen = new CopyOnWriteArrayList<>();
 
   /**
    * Uses the persistence unit {@code parley}, whose schema is {@link Migration}'s.
@@ -219,6 +221,13 @@ public final class JpaStore implements Store, StreamNames {
     return new ReplicaState(published.current(), visible.get(), published.checkpoints());
   }
 
+  /** Keeps the writer's state readable until it is closed. Only the writer may call it. */
+  public FrozenStore freeze(ReplicaState state) {
+    FrozenStore past = new FrozenStore(this, state, frozen::remove);
+    frozen.add(past);
+    return past;
+  }
+
   private Contents load(EntityManager em) {
     List<OriginState> states = origins.load(em);
     bounds.load(em);
@@ -339,6 +348,7 @@ public final class JpaStore implements Store, StreamNames {
     bounds.include(changes.put());
     removedNames.add(changes.removed());
     purgedTombstones.add(changes);
+    frozen.forEach(past -> past.deleting(changes.removed()));
     visible.writing(changes);
     keeper.write(changes, () -> commits.write(new Commit(changes, answers, checkpoints)));
     versions.committed(changes.origins());

@@ -104,12 +104,13 @@ final class CheckpointScheduler {
     // The writer checks again, because a peer's automatic checkpoint may arrive before this write.
     long opened = last.timestamp();
     TreeSet<String> expected = new TreeSet<>(checkpoints.registered());
+    Duration timeout = checkpoints.defaultTimeout(null, true);
     var unused =
         writer.<BarrierCell>submit(
             CheckpointService.granted(
                 batch ->
                     Checkpoints.lastAutomatic(batch.checkpoints()) <= opened
-                        ? Checkpoints.openByPolicy(batch, expected, policy.timeout())
+                        ? Checkpoints.openByPolicy(batch, expected, timeout)
                         : null),
             CheckpointService.CELL_BYTES);
   }

@@ -93,10 +93,12 @@ public final class CheckpointService {
   public Write<CheckpointView> opening(OpeningRequest opening) {
     String series = opening.series();
     Duration asked = opening.timeout();
+    boolean automatic = opening.automatic() == null ? series == null : opening.automatic();
     // This policy is built only so that its constructor checks the timeout's bounds. Its other two
     // values are placeholders.
     Duration timeout =
-        new CheckpointPolicy(Optional.empty(), asked == null ? policy(series).timeout() : asked, 1)
+        new CheckpointPolicy(
+                Optional.empty(), asked == null ? defaultTimeout(series, automatic) : asked, 1)
             .timeout();
     return new Write<>(
         granted(
@@ -108,10 +110,21 @@ public final class CheckpointService {
                       opening.id(),
                       expected(opening),
                       asked == null ? joinedTimeout(batch, opening).orElse(timeout) : timeout,
-                      opening.automatic() == null ? series == null : opening.automatic());
+                      automatic);
               return view(Checkpoints.require(batch.checkpoints(), barrier.id()));
             }),
         CELL_BYTES);
+  }
+
+  /**
+   * The policy's timeout. If that is the default one, snapshots get as long again for every 100,000
+   * names, which a busy node needs to write them.
+   */
+  Duration defaultTimeout(@Nullable String series, boolean automatic) {
+    Duration timeout = policy(series).timeout();
+    return automatic && timeout.equals(CheckpointPolicy.DEFAULT.timeout())
+        ? timeout.multipliedBy(1 + Math.min(1_000, writer.state().usage().names() / 100_000))
+        : timeout;
   }
 
   /**

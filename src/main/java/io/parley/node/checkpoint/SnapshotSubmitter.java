@@ -7,8 +7,12 @@ import io.parley.checkpoint.Snapshot;
 import io.parley.checkpoint.TornSnapshotException;
 import io.parley.node.writer.NodeClock;
 import io.parley.node.writer.Writer;
+import io.parley.persistence.FrozenStore;
+import io.parley.persistence.JpaStore;
 import io.parley.replica.ReplicaState;
-import io.parley.replica.Store;
+import io.parley.replica.StoreException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -22,25 +26,17 @@ import java.util.concurrent.TimeoutException;
 /**
  * Submits a snapshot of this node's replica to the automatic checkpoints that wait for it.
  *
- * <p>A snapshot is first taken while writes go on. If a counter or register changes meanwhile, the
- * snapshot is <b>torn</b>, and is tried again. After a few attempts the writer is paused for it,
- * unless that would take too long.
+ * <p>The snapshot reads a {@link FrozenStore}, so writes go on meanwhile.
  */
 final class SnapshotSubmitter {
   private static final System.Logger LOG = System.getLogger(SnapshotSubmitter.class.getName());
-
-  /** How many snapshots to try alongside the writer before pausing the writer for one. */
-  private static final int ATTEMPTS = 3;
-
-  /** The writer is not paused for a snapshot that takes longer than this. */
-  private static final long MAX_HOLD_MICROS = 2_000_000;
 
   /** After a slower snapshot than this, the submitter rests, because it may have delayed writes. */
   private static final long QUICK_MICROS = 1_000_000;
 
   /**
    * The length of that rest, as a multiple of the snapshot's duration. Checkpoints opened meanwhile
-   * share one snapshot.
+   * share one snapshot. The rest ends in time for their deadlines.
    */
   private static final int REST = 4;
 
@@ -50,7 +46,7 @@ final class SnapshotSubmitter {
   private static final Duration COMMIT = Duration.ofSeconds(30);
 
   private final Writer writer;
-  private final Store replica;
+  private final JpaStore replica;
   private final CheckpointService checkpoints;
   private final ChunkStore store;
   private final Pins pins;
@@ -61,15 +57,17 @@ final class SnapshotSubmitter {
    */
   private final long started;
 
-  /** The elapsed time in microseconds before which no further snapshot is taken. */
-  private long restsUntil = Long.MIN_VALUE;
+  /** The elapsed time in microseconds at which the last snapshot ended, and how long it took. */
+  private long ended;
+
+  private long took;
 
   /** Checkpoints to which this node cannot submit, whatever it tries. */
   private final Set<String> hopeless = new HashSet<>();
 
   SnapshotSubmitter(
       Writer writer,
-      Store replica,
+      JpaStore replica,
       CheckpointService checkpoints,
       ChunkStore store,
       Pins pins,
@@ -100,18 +98,18 @@ final class SnapshotSubmitter {
         writer.status().lacksOwn(state) || writer.status().importing()
             ? clock.time() - (clock.elapsed() - started)
             : 0;
-    List<String> awaiting =
+    List<Checkpoint> due =
         Checkpoints.awaiting(state.checkpoints(), self, clock.time()).stream()
             .filter(checkpoint -> checkpoint.openedAt() > openedAfter)
-            .map(Checkpoint::id)
-            .filter(id -> !hopeless.contains(id))
+            .filter(checkpoint -> !hopeless.contains(checkpoint.id()))
             .toList();
+    List<String> awaiting = due.stream().map(Checkpoint::id).toList();
     hopeless.retainAll(state.checkpoints().ids());
     // Also wait while the node is fetching a lost log, and has fewer entries than it once
     // submitted.
     if (awaiting.isEmpty()
         || state.entries() < Checkpoints.floor(state.checkpoints(), self, true)
-        || clock.elapsed() < restsUntil) {
+        || rests(due)) {
       return;
     }
     long begin = clock.elapsed();
@@ -124,15 +122,12 @@ final class SnapshotSubmitter {
           "This node submits no snapshot to " + awaiting + ": " + e.getMessage());
       hopeless.addAll(awaiting);
       return;
-    } catch (TornSnapshotException e) {
-      LOG.log(
-          System.Logger.Level.INFO,
-          "Snapshot postponed: counters or registers keep changing, and pausing the writer would"
-              + " take too long");
+    } catch (TornSnapshotException | StoreException | UncheckedIOException e) {
+      LOG.log(System.Logger.Level.WARNING, "The snapshot will be tried again: " + e.getMessage());
       return;
     } finally {
-      long took = clock.elapsed() - begin;
-      restsUntil = took > QUICK_MICROS ? begin + took + REST * took : Long.MIN_VALUE;
+      ended = clock.elapsed();
+      took = ended - begin;
     }
     try {
       for (int from = 0; from < awaiting.size(); from += AT_ONCE) {
@@ -143,33 +138,22 @@ final class SnapshotSubmitter {
     }
   }
 
-  /**
-   * Takes a snapshot. Throws {@link TornSnapshotException} if the write load is too high for one.
-   */
-  private Taken take() {
-    for (int i = 1; i <= ATTEMPTS; i++) {
-      long begin = clock.elapsed();
-      try {
-        return write(writer.state());
-      } catch (TornSnapshotException e) {
-        LOG.log(System.Logger.Level.DEBUG, "Counters or registers changed meanwhile", e);
-        // The last attempt's duration is the estimate of how long the writer would be paused.
-        if (i == ATTEMPTS && clock.elapsed() - begin > MAX_HOLD_MICROS) {
-          throw e;
-        }
-      }
-    }
-    try {
-      return writer.control(gossip -> write(gossip.state())).join();
-    } catch (CompletionException e) {
-      throw e.getCause() instanceof RuntimeException cause ? cause : e;
-    }
+  /** Leaves three times the last snapshot's duration before the first deadline. */
+  private boolean rests(List<Checkpoint> due) {
+    return took > QUICK_MICROS
+        && clock.elapsed() < ended + REST * took
+        && due.stream().allMatch(one -> one.deadline() - clock.time() > 3 * took);
   }
 
-  private Taken write(ReplicaState state) {
-    try (StateWriter out = new StateWriter(store, pins)) {
-      Snapshot.write(state, replica, piece -> out.write(piece, 0, piece.length));
-      return new Taken(out.finish(), state.entries());
+  private Taken take() {
+    try (FrozenStore past = writer.control(gossip -> replica.freeze(gossip.state())).join();
+        StateWriter out = new StateWriter(store, pins)) {
+      Snapshot.write(past.state(), past, piece -> out.write(piece, 0, piece.length));
+      return new Taken(out.finish(), past.state().entries());
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof RuntimeException cause ? cause : e;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

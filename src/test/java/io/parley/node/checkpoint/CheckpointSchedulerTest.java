@@ -13,6 +13,8 @@ import io.parley.checkpoint.Chunk;
 import io.parley.checkpoint.Snapshot;
 import io.parley.persistence.CheckpointTotals;
 import io.parley.persistence.CompletedCheckpoint;
+import io.parley.persistence.FrozenStore;
+import io.parley.replica.Counters;
 import io.parley.replica.HeaderCell;
 import io.parley.replica.Limits;
 import io.parley.replica.StoreException;
@@ -243,45 +245,84 @@ class CheckpointSchedulerTest {
 
   // ---- contributing ----
 
-  private static void count(CheckpointNodes.Member at) {
-    at.writer.submit(batch -> batch.increment("visits", 1), 100).join();
+  /** Replaces large and small values, counters, and the reset that one counter's value needs. */
+  private static void changeEverything(CheckpointNodes.Member at, int round) {
+    for (int i = 0; i < 24; i++) {
+      String name = "n" + i;
+      byte[] large = CheckpointNodes.bytes(round * 100 + i, 200_000);
+      at.writer.submit(batch -> batch.put(name, "text/plain", large), 1).join();
+      at.writer.submit(batch -> batch.increment(name, round), 1).join();
+    }
+    register(at, "small", "round " + round);
+    at.writer.submit(batch -> Counters.reset(batch, "n1"), 1).join();
+    at.writer.submit(batch -> batch.increment("n1", 1), 1).join();
   }
 
   @Test
-  void aSnapshotIsTornByWritesUntilTheWriterRestsForOne() {
+  void aSnapshotHasTheStateOfItsBeginningWhileEverythingChanges() {
     CheckpointNodes.Member n1 = start("n1");
-    for (int i = 0; i < 24; i++) {
-      String name = "large-" + i;
-      n1.writer.submit(batch -> batch.put(name, "text/plain", new byte[200_000]), 1).join();
-    }
-    count(n1);
+    changeEverything(n1, 1);
     n1.writer.submit(batch -> batch.append("text/plain", new byte[] {1}), 1).join();
-    long[] begun = {0};
+    int[] round = {1};
     byte[][] expected = new byte[1][];
     nodes.together(
         () -> {
           n1.open("c", true, "n1");
-          // Each attempt begins a state within the registers; the counter is read after them.
+          expected[0] = snapshot(n1);
           n1.chunks.after(
               () -> {
-                if (n1.number("select count(*) from parley_state") > begun[0]) {
-                  begun[0]++;
-                  if (begun[0] <= 3) {
-                    count(n1);
-                  } else {
-                    expected[0] = snapshot(n1);
-                    var unused = n1.writer.submit(batch -> batch.increment("visits", 1), 100);
-                  }
+                if (round[0] < 4) {
+                  changeEverything(n1, ++round[0]);
                 }
               });
         });
-    n1.chunks.after(() -> {});
-    assertEquals(4, begun[0], "three beside the writer, one while it rests");
+    assertEquals(4, round[0]);
     assertTrue(n1.verify("c").valid());
     assertArrayEquals(expected[0], n1.read("c", "n1"));
     assertEquals(1, all(n1).get(0).headers().get("n1").logicalTime());
-    n1.sweep();
-    assertEquals(1, n1.number("select count(*) from parley_state"), "of the others nothing stays");
+    assertEquals(1, n1.number("select count(*) from parley_state"), "one attempt");
+  }
+
+  @Test
+  void aFrozenStoreKeepsTheResetOfAPeer() throws IOException {
+    CheckpointNodes.Member n1 = start("n1", "n2");
+    CheckpointNodes.Member n2 = nodes.node("n2");
+    n1.writer.submit(batch -> batch.increment("c", 5), 1).join();
+    nodes.settle();
+    n1.away(true);
+    n2.writer.submit(batch -> Counters.reset(batch, "c"), 1).join();
+    n1.writer.submit(batch -> batch.increment("c", 1), 1).join();
+    n1.away(false);
+    for (int i = 0; i < 4; i++) {
+      nodes.pass(Duration.ofSeconds(1));
+      nodes.settle();
+    }
+    assertEquals(1, n1.store.tombstones(n2.writer.state().current(), 0, 99, 9).size());
+    byte[] expected = snapshot(n1);
+    try (FrozenStore past = n1.store.freeze(n1.writer.state())) {
+      n2.writer.submit(batch -> Counters.reset(batch, "c"), 1).join();
+      changeEverything(n1, 1);
+      ByteArrayOutputStream out = new ByteArrayOutputStream();
+      Snapshot.write(past.state(), past, out::writeBytes);
+      assertArrayEquals(expected, out.toByteArray());
+    }
+  }
+
+  @Test
+  void theRestAfterASlowSnapshotEndsBeforeTheNextDeadline() {
+    CheckpointNodes.Member n1 = start("n1");
+    register(n1, "a", "b");
+    n1.chunks.after(
+        () -> {
+          n1.chunks.after(() -> {});
+          nodes.pass(Duration.ofSeconds(16));
+        });
+    n1.open("slow", true, "n1");
+    n1.open("next", true, "n1");
+    assertEquals(Set.of("n1"), n1.checkpoints.service().find("next").checkpoint().missing());
+    nodes.pass(Duration.ofSeconds(15));
+    nodes.settle();
+    assertTrue(n1.checkpoints.service().find("next").checkpoint().complete());
   }
 
   @Test
