@@ -114,7 +114,7 @@ paths:
       tags:
       - log
       summary: Append one entry, or one for each line
-      description: Writes to the stream `default`. `ce-` headers are not stored, and cause a `warning` in the response.
+      description: Writes to the stream `default`. `ce-` headers are refused.
       parameters:
       - $ref: '#/components/parameters/idempotencyKey'
       - $ref: '#/components/parameters/nodes'

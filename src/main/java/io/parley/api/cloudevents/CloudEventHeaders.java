@@ -65,11 +65,6 @@ public record CloudEventHeaders(SortedMap<String, List<String>> sent) {
     }
   }
 
-  /** For a route that accepts them without storing them; empty if there are none. */
-  public Optional<String> warning(String stream) {
-    return notStored(sent.keySet()).map(text -> text + ADVICE.formatted(stream));
-  }
-
   /** For a body that holds the attributes itself; empty if the headers only repeat them. */
   Optional<String> warningBeside(Map<String, String> attributes) {
     List<String> others = new ArrayList<>();
@@ -84,13 +79,11 @@ public record CloudEventHeaders(SortedMap<String, List<String>> sent) {
             others.add(name);
           }
         });
-    return notStored(others).map(text -> text + "with this Content-Type, only the body counts");
-  }
-
-  private static Optional<String> notStored(Collection<String> attributes) {
-    return attributes.isEmpty()
+    return others.isEmpty()
         ? Optional.empty()
-        : Optional.of("The headers %s were not stored; ".formatted(names(attributes)));
+        : Optional.of(
+            "The headers %s were not stored; with this Content-Type, only the body counts"
+                .formatted(names(others)));
   }
 
   private static String names(Collection<String> attributes) {

@@ -15,7 +15,6 @@ import io.parley.api.response.DataWrites;
 import io.parley.api.response.Responses;
 import io.parley.api.route.RequestContext;
 import io.parley.api.session.IdempotencyKey;
-import io.parley.api.text.WarningJson;
 import io.parley.node.DataServices;
 import io.parley.node.Service;
 import io.parley.node.config.LimitSettings;
@@ -25,7 +24,6 @@ import io.parley.replica.EntryAttributes;
 import io.parley.replica.NewEntry;
 import io.parley.replica.StreamPattern;
 import io.parley.replica.internal.Patterns;
-import io.parley.text.internal.Warning;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObjectBuilder;
@@ -47,7 +45,6 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -70,20 +67,16 @@ public class StreamResource {
       @PathParam("stream") String stream, InputStream body, @Context HttpServletRequest request) {
     CloudEventHeaders.of(request).requireNone(StreamPattern.requireName(stream));
     CloudEventHeaders.requireNoEvent(request.getHeader(HttpHeaders.CONTENT_TYPE), stream);
-    write(stream, body, request, Optional.empty());
+    write(stream, body, request);
   }
 
-  /** For {@code /log/entries}, whose callers may send {@code ce-} headers. */
+  /** For {@code /log/entries}, which stores a body of any media type. */
   public void appendToDefault(InputStream body, HttpServletRequest request) {
-    write(
-        Entry.DEFAULT_STREAM,
-        body,
-        request,
-        CloudEventHeaders.of(request).warning(Entry.DEFAULT_STREAM));
+    CloudEventHeaders.of(request).requireNone(Entry.DEFAULT_STREAM);
+    write(Entry.DEFAULT_STREAM, body, request);
   }
 
-  private void write(
-      String stream, InputStream body, HttpServletRequest request, Optional<String> warning) {
+  private void write(String stream, InputStream body, HttpServletRequest request) {
     Caller caller = RequestContext.of(request).caller();
     caller.rights().requireAppend(stream);
     String mediaType = MediaTypes.ofBody(request.getHeader(HttpHeaders.CONTENT_TYPE));
@@ -115,8 +108,7 @@ public class StreamResource {
         done -> {
           JsonObjectBuilder json =
               many ? Appends.many(stream, done) : Appends.one(stream, done.get(0));
-          warning.ifPresent(
-              text -> WarningJson.add(json, new Warning(CloudEventHeaders.WARNING_CODE, text)));
+
           return Appends.response(base, done, json);
         });
   }

@@ -145,13 +145,7 @@ class CloudEventsIT extends ApiTest {
             "/streams/" + name + "/events",
             send("/streams/" + name + end, SdkRequest.structured(ONE)));
       }
-      JsonObject entry = send("/log" + end, SdkRequest.binary(ONE)).is(201).json();
-      assertTrue(entry.getString("warning").contains("/streams/default/events"));
-      assertEquals(
-          "one",
-          api.get("/log/entries/" + entry.getString("origin") + "/" + entry.get("sequence"))
-              .text());
-      assertFalse(api.post("/log" + end, JSON, "1").is(201).json().containsKey("warning"));
+      assertProblem(400, "/streams/default/events", send("/log" + end, SdkRequest.binary(ONE)));
     }
     api.get("/streams/" + stream).is(404);
   }
