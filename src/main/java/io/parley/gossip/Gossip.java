@@ -110,7 +110,7 @@ public final class Gossip {
 
   /** Whether this node may take writes, which it may once it has joined (I7). */
   public boolean writable() {
-    return joining.done();
+    return joining.done() && !cluster.peers.isShutOut();
   }
 
   /**
@@ -219,6 +219,20 @@ public final class Gossip {
   /** Registers a peer for an administrator, even if it was removed before. */
   public void register(String node) {
     roster.register(node, rounds.number());
+  }
+
+  /**
+   * Refuses a node's messages until this node has all writes of that node's database. Call it after
+   * {@link #register} if the node was removed, because such writes can bring back deleted values.
+   */
+  public void screen(String node) {
+    checkPeer(node);
+    cluster.peers.screen(node);
+  }
+
+  /** The nodes that are being screened, also those of whose removal a peer has told this one. */
+  public Set<String> screened() {
+    return cluster.peers.removed.screened();
   }
 
   /** Removes a peer for an administrator. Its messages are then refused. */

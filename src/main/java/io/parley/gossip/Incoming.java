@@ -25,6 +25,7 @@ final class Incoming {
   final MissingBodies bodies;
   final PageFeeder feeder;
   final Probes probes;
+  final Returns returns;
   private final Reconciliation reconciliation;
   private Consumer<RepairMessage> repairs = message -> {};
   private long received;
@@ -48,6 +49,7 @@ final class Incoming {
     this.reconciliation = new Reconciliation(replica, cluster, outgoing, turn);
     this.feeder = new PageFeeder(replica, cluster, outgoing, turn);
     this.probes = new Probes(cluster, outgoing);
+    this.returns = new Returns(replica, cluster, outgoing, turn);
     this.digests =
         new DigestHandler(
             replica,
@@ -72,6 +74,13 @@ final class Incoming {
       turn.refuse(refusal);
       // Unknown names get no budget, because nothing bounds their number.
       if (refusal == Refusal.REMOVED_PEER) {
+        ignoreIfFlooding(from);
+        returns.onRefused(message);
+      }
+      return;
+    }
+    if (!returns.accepts(message)) {
+      if (!(message instanceof PushMessage)) {
         ignoreIfFlooding(from);
       }
       return;

@@ -15,6 +15,7 @@ public sealed interface Message
         PushMessage,
         RepairMessage,
         HeadMessage,
+        RemovalMessage,
         ForkMessage {
   /** The origin under which the sending node writes now. */
   Origin sender();

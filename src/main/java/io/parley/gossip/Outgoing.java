@@ -42,6 +42,7 @@ final class Outgoing {
   private final Transport transport;
   private final RoundTrips trips;
   private final Faults faults;
+  private final Peers peers;
   private final HeadChannel heads;
   private final SendPause sendPause;
 
@@ -63,6 +64,7 @@ final class Outgoing {
     this.transport = transport;
     this.trips = cluster.trips;
     this.faults = cluster.faults;
+    this.peers = cluster.peers;
     this.heads = cluster.heads;
     this.sendPause = sendPause;
     this.maxMessageBytes = maxMessageBytes;
@@ -253,8 +255,10 @@ final class Outgoing {
   }
 
   void send(String node, Message message) {
-    sent++;
-    transport.send(node, message);
+    if (!peers.avoids(node)) {
+      sent++;
+      transport.send(node, message);
+    }
   }
 
   void ignore(String node) {

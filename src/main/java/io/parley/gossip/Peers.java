@@ -58,7 +58,7 @@ final class Peers {
   }
 
   private final Map<String, PeerRecord> entries = new TreeMap<>();
-  private final RemovedPeers removed = new RemovedPeers();
+  final RemovedPeers removed = new RemovedPeers();
 
   /** By node id, the addresses of all members, including those without a place. */
   private final Map<String, String> members = new LinkedHashMap<>();
@@ -84,7 +84,7 @@ final class Peers {
 
   private void markUp(String node, PeerRecord entry, long round) {
     entry.address = Objects.requireNonNull(members.get(node), node);
-    entry.freshRound = round;
+    entry.freshRound = removed.isScreened(node) ? Long.MIN_VALUE : round;
     entry.touched = ++touches;
     // Its last report may have come from an earlier process.
     entry.report = null;
@@ -146,6 +146,48 @@ final class Peers {
     admit(round);
   }
 
+  /** Screens a node; see {@link Returns}. It keeps its place, but is no member until it passes. */
+  void screen(String node) {
+    PeerRecord entry = entries.get(node);
+    if (removed.screen(node, entry != null) && entry != null) {
+      entry.freshRound = Long.MIN_VALUE;
+    }
+  }
+
+  /** Ends the screening of a connected node that has a place, and returns whether it did. */
+  boolean pass(String node, long round) {
+    boolean passes = entries.containsKey(node) && members.containsKey(node) && removed.pass(node);
+    if (passes) {
+      markUp(node, entry(node), round);
+      entry(node).heard = true;
+    }
+    return passes;
+  }
+
+  /** The connected peers that this node screens, or that refuse this node. */
+  List<String> apart() {
+    return entries.keySet().stream()
+        .filter(members::containsKey)
+        .filter(node -> removed.isScreened(node) || removed.isRefusedBy(node))
+        .toList();
+  }
+
+  /**
+   * Whether this node was removed and has never met that one, which may not know of the removal.
+   */
+  boolean avoids(String node) {
+    return removed.isRefusedByAny()
+        && !isExpected(node)
+        && !removed.isRefusedBy(node)
+        && !isRemoved(node);
+  }
+
+  /** Whether all peers within reach have removed this node, so that its writes would be lost. */
+  boolean isShutOut() {
+    return removed.isRefusedByAny()
+        && members().stream().allMatch(node -> removed.isRefusedBy(node) || !isExpected(node));
+  }
+
   /** Gives places to waiting members, in order of arrival. */
   private void admit(long round) {
     for (String node : members.keySet()) {
@@ -195,12 +237,24 @@ final class Peers {
   }
 
   /** Whether the node is a member of the transport, with or without a place. */
-  boolean isMember(String node) {
+  boolean isConnected(String node) {
     return members.containsKey(node);
   }
 
+  /** Whether the node is connected, and not screened. */
+  boolean isMember(String node) {
+    return members.containsKey(node) && !removed.isScreened(node);
+  }
+
+  /** As {@link Peer#expected}. */
+  boolean isExpected(String node) {
+    PeerRecord entry = entries.get(node);
+    return entry != null && (entry.heard || entry.registered);
+  }
+
+  /** Whether the node is removed or screened. */
   boolean isRemoved(String node) {
-    return removed.contains(node);
+    return removed.contains(node) || removed.isScreened(node);
   }
 
   /** The entry of a node that has a place. */
@@ -270,7 +324,7 @@ final class Peers {
 
   /** The peers with a place that are members of the transport. */
   List<String> members() {
-    return entries.keySet().stream().filter(members::containsKey).toList();
+    return entries.keySet().stream().filter(this::isMember).toList();
   }
 
   /** {@code fanout} distinct live peers, uniformly at random; and now and then a stale one. */
@@ -324,7 +378,8 @@ final class Peers {
                     0,
                     VersionVector.empty(),
                     PeerClock.UNKNOWN,
-                    Optional.empty())));
+                    Optional.empty(),
+                    removed.admission(node))));
     entries.forEach(
         (node, e) -> {
           Peer.State state = stale(e, round, settings) ? Peer.State.STALE : Peer.State.LIVE;
@@ -334,13 +389,14 @@ final class Peers {
                   node,
                   e.address,
                   state,
-                  members.containsKey(node),
+                  isMember(node),
                   e.heard || e.registered,
                   e.heardRound,
                   e.heardMicros,
                   e.known,
                   PeerClock.UNKNOWN,
-                  Optional.ofNullable(e.report)));
+                  Optional.ofNullable(e.report),
+                  removed.admission(node)));
         });
     return List.copyOf(all.values());
   }

@@ -67,6 +67,7 @@ final class Rounds {
       GossipSettings settings,
       boolean quiet,
       UnaryOperator<Want> adjustWant) {
+    incoming.returns.round(reading, round, quiet);
     List<String> members = joining.done() ? List.of() : peers.members();
     joining.round(members, reading.elapsed());
     if (!joining.done()) {

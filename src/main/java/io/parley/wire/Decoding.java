@@ -15,6 +15,7 @@ import io.parley.gossip.NodeReport;
 import io.parley.gossip.PageMessage;
 import io.parley.gossip.PageRequest;
 import io.parley.gossip.PushMessage;
+import io.parley.gossip.RemovalMessage;
 import io.parley.gossip.RepairMessage;
 import io.parley.gossip.internal.ErasureReport;
 import io.parley.merkle.Hash;
@@ -101,6 +102,7 @@ final class Decoding {
           new Arrived(sender, TransferEncoding.statesHeld(envelope.getStatesHeld()));
       case PUSH -> new Arrived(decoding.push(envelope.getPush()));
       case FORK -> new Arrived(decoding.fork(envelope.getFork()));
+      case REMOVAL -> new Arrived(new RemovalMessage(sender, envelope.getRemoval().getNodesList()));
       case LIST_REQUEST ->
           new Arrived(sender, TransferEncoding.listRequest(envelope.getListRequest()));
       case LIST_ANSWER ->

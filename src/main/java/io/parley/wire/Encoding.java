@@ -19,6 +19,7 @@ import io.parley.gossip.PageMessage;
 import io.parley.gossip.PageRequest;
 import io.parley.gossip.Protocol;
 import io.parley.gossip.PushMessage;
+import io.parley.gossip.RemovalMessage;
 import io.parley.gossip.RepairMessage;
 import io.parley.merkle.Hash;
 import io.parley.replica.Cell;
@@ -32,6 +33,7 @@ import io.parley.wire.proto.Envelope;
 import io.parley.wire.proto.ForkBody;
 import io.parley.wire.proto.PageBody;
 import io.parley.wire.proto.PushBody;
+import io.parley.wire.proto.RemovalBody;
 import io.parley.wire.proto.RepairCellsBody;
 import io.parley.wire.proto.RepairEntriesBody;
 import io.parley.wire.proto.RepairRequestBody;
@@ -85,6 +87,8 @@ final class Encoding {
         body.setBasis(hash(page.basis()));
       }
       envelope.setPage(body);
+    } else if (message instanceof RemovalMessage removal) {
+      envelope.setRemoval(RemovalBody.newBuilder().addAllNodes(removal.nodes()));
     } else if (message instanceof ForkMessage fork) {
       envelope.setFork(
           ForkBody.newBuilder()

@@ -131,6 +131,8 @@ final class TakenOverNode {
       return new BucketRequest(SELF, request.digest(), request.buckets());
     } else if (said instanceof BucketAnswer answer) {
       return new BucketAnswer(SELF, answer.parts());
+    } else if (said instanceof RemovalMessage removal) {
+      return new RemovalMessage(SELF, removal.nodes());
     }
     return new ForkMessage(SELF, ((ForkMessage) said).fork());
   }

@@ -23,6 +23,7 @@ import io.parley.gossip.NodeReport;
 import io.parley.gossip.PageMessage;
 import io.parley.gossip.PageRequest;
 import io.parley.gossip.PushMessage;
+import io.parley.gossip.RemovalMessage;
 import io.parley.gossip.RepairMessage;
 import io.parley.gossip.internal.ErasureReport;
 import io.parley.head.Head;
@@ -76,7 +77,8 @@ public final class RandomMessages {
 
   public Message next() {
     Origin sender = origin();
-    return switch (random.nextInt(12)) {
+    return switch (random.nextInt(13)) {
+      case 12 -> new RemovalMessage(sender, List.of(origin().node(), origin().node()));
       case 11 -> heads(sender);
       case 7 -> new Ack(sender, vector(random.nextInt(4)));
       case 8 -> new AckRequest(sender, vector(random.nextInt(4)));

@@ -4,6 +4,8 @@ import io.parley.gossip.Gossip;
 import io.parley.gossip.Peer;
 import io.parley.node.config.Limit;
 import io.parley.node.error.LimitReachedException;
+import io.parley.node.error.MergeConflictException;
+import io.parley.node.monitor.RemovedMembers;
 import io.parley.persistence.admin.StoredPeer;
 import io.parley.persistence.admin.StoredPeers;
 import io.parley.replica.Limits;
@@ -55,6 +57,11 @@ public final class PeerRegistry {
       case MEMBER -> gossip.remember(peer.node());
       case REGISTERED -> gossip.register(peer.node());
       case REMOVED -> gossip.remove(peer.node());
+      case RETURNING -> {
+        gossip.register(peer.node());
+        gossip.screen(peer.node());
+      }
+      case SCREENED -> gossip.screen(peer.node());
     }
   }
 
@@ -95,30 +102,38 @@ public final class PeerRegistry {
 
   /**
    * Stores the registration, then applies it; see {@link Gossip#register}. Throws {@link
-   * LimitReachedException} if there are too many peers.
-   *
-   * @return a warning if the peer was removed, which is logged too
+   * LimitReachedException} if there are too many peers. A peer that was removed is screened, and
+   * gets a {@link MergeConflictException} if it is already known to have unsent writes.
    */
-  Optional<String> register(Gossip gossip, String node) {
+  void register(Gossip gossip, String node) {
     gossip.checkPeer(node);
     if (!gossip.hasRoom(node)) {
       // This always throws, with the usual message of a limit.
       PLACES.require(PLACES.max(), 1);
     }
-    StoredPeer before = stored.get(node);
-    put(new StoredPeer(node, StoredPeer.State.REGISTERED, Optional.empty()));
-    gossip.register(node);
-    store(gossip);
-    if (before == null || hasPlace(before)) {
-      return Optional.empty();
+    Peer before = places(gossip).get(node);
+    if (before != null && before.admission().unsent() > 0) {
+      throw new MergeConflictException(RemovedMembers.refusal(before));
     }
-    String warning =
-        node
-            + " was removed. If it has writes that no other node has, they can bring back values"
-            + " that were deleted meanwhile, or supersede a final statement. Once it is in sync,"
-            + " repeat such deletions, and check the warnings of the periods closed meanwhile";
-    LOG.log(System.Logger.Level.WARNING, "peers: " + warning);
-    return Optional.of(warning);
+    boolean returns =
+        gossip.screened().contains(node)
+            || (before != null && before.state() == Peer.State.REMOVED);
+    StoredPeer.State state = returns ? StoredPeer.State.RETURNING : StoredPeer.State.REGISTERED;
+    StoredPeer peer = new StoredPeer(node, state, Optional.empty());
+    put(peer);
+    tell(gossip, peer);
+    store(gossip);
+  }
+
+  /** Whether a peer was registered, and nothing shows that it has ever run in this cluster. */
+  boolean isOnlyRegistered(Gossip gossip, Peer peer) {
+    StoredPeer row = stored.get(peer.node());
+    return row != null
+        && row.state() == StoredPeer.State.REGISTERED
+        && peer.address().isEmpty()
+        && peer.lastHeardRound() < 0
+        && gossip.state().version().asMap().keySet().stream()
+            .noneMatch(origin -> origin.node().equals(peer.node()));
   }
 
   /** Stores the removal, then applies it; see {@link Gossip#remove}. */
@@ -146,22 +161,32 @@ public final class PeerRegistry {
   public void store(Gossip gossip) {
     Map<String, Peer> places = places(gossip);
     List<StoredPeer> written = new ArrayList<>();
+    Set<String> screened = gossip.screened();
     places.forEach(
         (node, peer) -> {
           StoredPeer before = stored.get(node);
-          if (peer.expected() && (before == null || !hasPlace(before))) {
+          if (!peer.expected() || screened.contains(node)) {
+            return;
+          }
+          if (before == null || !hasPlace(before)) {
             written.add(new StoredPeer(node, StoredPeer.State.MEMBER, Optional.of(peer.address())));
+          } else if (before.state() == StoredPeer.State.RETURNING) {
+            written.add(new StoredPeer(node, StoredPeer.State.REGISTERED, Optional.empty()));
           }
         });
+    screened.stream()
+        .filter(node -> !stored.containsKey(node))
+        .forEach(
+            node -> written.add(new StoredPeer(node, StoredPeer.State.SCREENED, Optional.empty())));
     Set<String> forgotten =
         stored.keySet().stream()
-            .filter(node -> !places.containsKey(node))
+            .filter(node -> !places.containsKey(node) && !screened.contains(node))
             .collect(Collectors.toSet());
     tryToStore(written, forgotten);
   }
 
   private static boolean hasPlace(StoredPeer peer) {
-    return peer != null && peer.state() != StoredPeer.State.REMOVED;
+    return peer.state() != StoredPeer.State.REMOVED && peer.state() != StoredPeer.State.SCREENED;
   }
 
   private void tryToStore(List<StoredPeer> written, Set<String> forgotten) {

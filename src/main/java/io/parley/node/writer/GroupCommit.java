@@ -41,7 +41,7 @@ public final class GroupCommit {
 
   /** Why a node that has not joined takes no writes. */
   public static final String NOT_JOINED =
-      "node: still joining, it takes no writes yet; try again in a moment";
+      "node: still joining, it takes no writes yet; try again in a moment. If this lasts, see in parley status whether its peers have removed it";
 
   /**
    * Dequeued writes deferred to the next turn, because the last turn reached its limit on replaced

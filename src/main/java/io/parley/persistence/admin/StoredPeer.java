@@ -16,7 +16,11 @@ public record StoredPeer(String node, State state, Optional<String> address) {
     /** It was a member, and nobody registered it. */
     MEMBER,
     REGISTERED,
-    REMOVED
+    REMOVED,
+    /** It was registered after its removal, and has yet to show that it has no unsent writes. */
+    RETURNING,
+    /** As {@link #RETURNING}, but only a peer has told of its removal, so nothing waits for it. */
+    SCREENED
   }
 
   /** The longest host name is 253. */

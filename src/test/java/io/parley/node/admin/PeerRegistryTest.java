@@ -23,8 +23,8 @@ import io.parley.replica.StoreException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -54,12 +54,18 @@ class PeerRegistryTest {
   }
 
   @Test
-  void onlyTheRegistrationOfARemovedPeerWarnsAlsoAfterARestart() {
-    assertEquals(Optional.empty(), registry.register(gossip, "b"));
+  void onlyARemovedPeerIsScreenedAlsoAfterARestart() {
+    registry.register(gossip, "a");
+    registry.register(gossip, "b");
     registry.remove(gossip, "b");
     start();
-    assertTrue(registry.register(gossip, "b").orElseThrow().contains("bring back values"));
-    assertEquals(Optional.empty(), registry.register(gossip, "b"));
+    registry.register(gossip, "b");
+    registry.register(gossip, "b");
+    gossip.screen("named-by-a-peer");
+    registry.store(gossip);
+    start();
+    assertEquals(Set.of("b", "named-by-a-peer"), gossip.screened());
+    assertEquals(List.of("a", "b"), gossip.peers().stream().map(Peer::node).toList());
   }
 
   /** Another process on the same database. */
