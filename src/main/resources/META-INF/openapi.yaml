@@ -1404,7 +1404,7 @@ paths:
       description: Needs `parley-admin`, and is audited. The stream then counts towards no limit, and the next entry creates it again. The response is 409 if it has entries, forbids erasure, would inherit lower limits or is `default`. For a pattern, it deletes the pattern's limits, and the body is a PatternPolicy.
       parameters:
       - $ref: '#/components/parameters/streamOrPattern'
-      - {name: confirm, in: query, description: 'For a pattern: accepts that another pattern then drops entries at once', schema: {type: boolean}}
+      - $ref: '#/components/parameters/confirm'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
       - $ref: '#/components/parameters/prefer'
@@ -1445,7 +1445,7 @@ paths:
       description: Needs `parley-admin`, and is audited. The stream need not have entries yet. For a pattern, it sets the policy of all matching streams, also future ones, and the body is a PatternPolicy.
       parameters:
       - $ref: '#/components/parameters/streamOrPattern'
-      - {name: confirm, in: query, description: Accepts that the change drops entries at once, schema: {type: boolean}}
+      - $ref: '#/components/parameters/confirm'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
       - $ref: '#/components/parameters/prefer'
@@ -3174,6 +3174,7 @@ paths:
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
       - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/confirm'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
       requestBody:
@@ -3219,6 +3220,7 @@ paths:
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
       - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/confirm'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
       responses:
@@ -4577,6 +4579,7 @@ paths:
       - $ref: '#/components/parameters/checkpointSeries'
       - $ref: '#/components/parameters/idempotencyKey'
       - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/confirm'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
       - $ref: '#/components/parameters/prefer'
@@ -6217,7 +6220,7 @@ paths:
       operationId: registerPeer
       tags:
       - peers
-      summary: Register a peer, again if it was removed
+      summary: Register a peer. One that was removed stays refused until this node has all its writes
       description: There is room for 1,023 peers. One that nobody registered, and that has left the membership, makes room when
         it is needed; when there is none, one more is refused (507).
       parameters:
@@ -6256,6 +6259,8 @@ paths:
           $ref: '#/components/responses/Forbidden'
         '406':
           $ref: '#/components/responses/NotAcceptable'
+        '409':
+          $ref: '#/components/responses/Conflict'
         '413':
           $ref: '#/components/responses/TooLarge'
         '415':
@@ -6282,6 +6287,7 @@ paths:
         required: true
         schema:
           $ref: '#/components/schemas/NodeId'
+      - $ref: '#/components/parameters/confirm'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
       responses:
@@ -6306,6 +6312,8 @@ paths:
           $ref: '#/components/responses/NotFound'
         '406':
           $ref: '#/components/responses/NotAcceptable'
+        '409':
+          $ref: '#/components/responses/Conflict'
         '415':
           $ref: '#/components/responses/UnsupportedMediaType'
         '421':
@@ -6891,6 +6899,7 @@ paths:
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
       - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/confirm'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
       requestBody:
@@ -6944,6 +6953,7 @@ paths:
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
       - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/confirm'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
       responses:
@@ -7688,7 +7698,7 @@ paths:
       description: Needs `parley-admin`, and is audited. Its table stays.
       parameters:
       - $ref: '#/components/parameters/sink'
-      - {name: force, in: query, description: 'Needed for a sink with a table, because erasures no longer reach its rows', schema: {type: boolean}}
+      - $ref: '#/components/parameters/confirm'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
       - $ref: '#/components/parameters/prefer'
@@ -9524,6 +9534,7 @@ components:
         instance:
           type: string
           description: The path of the request
+        loss: {type: string, description: 'With `confirmation-required`: what would be lost, in sentences for people'}
         entries: {type: integer, format: int64, description: 'With `confirmation-required`: the entries that would be dropped'}
         bytes: {type: integer, format: int64, description: 'With `confirmation-required`: the size of their payloads'}
         exact: {type: boolean, description: 'With `confirmation-required`: false if the numbers are lower bounds'}
@@ -11090,10 +11101,6 @@ components:
         lagKnown:
           type: boolean
           description: Whether the peer has reported recently. If not, behind and ahead are outdated
-        warning:
-          type: string
-          description: Only in the response to a removal, if the peer may hold unreplicated writes, and to the registration of a removed peer
-        warningCode: {type: string, description: The stable code of the warning}
         paused: {type: boolean, description: True if the peer says that its gossip is paused; otherwise absent}
         inSync:
           type: boolean
@@ -12694,7 +12701,8 @@ components:
             $ref: '#/components/schemas/Problem'
     Conflict:
       description: '`merge-conflict`: the Idempotency-Key was used for another request, an identity is known with other content, a sum would leave its range,
-        Parley keeps this counter or register itself, or a different checkpoint or state already has this name.
+        Parley keeps this counter or register itself, a different checkpoint or state already has this name, or a removed peer has unsent writes.
+        `confirmation-required`: the change would lose what `loss` says; repeat with `confirm=true`.
         A write to a set or map also gets it if too many values would stay. `below-floor`: a decrement would take the counter below `atLeast`.
         `stale-state`: the checkpoint is not open any more, or not complete yet, or the logical time is behind that
         of the node''s last complete one.'
@@ -12707,8 +12715,8 @@ components:
         `state-missing`: this node does not keep a state with that root; upload it again. `merge-conflict`: the request contradicts the group''s settings or state, or the group belongs to a sink.'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     SinkConflict:
-      description: '`merge-conflict`: the streams, view or table would change, the table or the group''s name is taken, a sink with a table is deleted without `force`, an entry cannot be set aside,
-        or the Idempotency-Key was used for another request. `stale-epoch`: the sink was created again during the request.'
+      description: '`merge-conflict`: the streams, view or table would change, the table or the group''s name is taken, an entry cannot be set aside,
+        or the Idempotency-Key was used for another request. `stale-epoch`: the sink was created again during the request. `confirmation-required`: a sink with a table is deleted without `confirm=true`.'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     SiteConflict:
       description: '`merge-conflict`: this node is part of a site and cannot have sites, the site is not forked or cannot be served, the entry is not the one that is refused, the template is in use,
@@ -12919,6 +12927,7 @@ components:
           schema:
             type: integer
   parameters:
+    confirm: {name: confirm, in: query, description: 'Accepts what the change would lose. Without it, a harmful change gets 409 `confirmation-required`', schema: {type: boolean}}
     checkpointSeries:
       name: series
       in: query

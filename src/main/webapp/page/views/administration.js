@@ -1,6 +1,7 @@
 /** The Settings tab: users, peers, gossip, the checkpoint policy, backups and the check of the database. */
 
 import {get, path, send} from '../client.js';
+import {confirming} from '../confirming.js';
 import {el} from '../dom.js';
 import {table} from '../table.js';
 import {count, number, seconds} from '../text.js';
@@ -102,7 +103,7 @@ function gossip(view, settings, change) {
 function policy(view, rules, change) {
   const onsubmit = view.action(async form => {
     const patch = {interval: durationOf(form, 'interval'), timeout: durationOf(form, 'timeout'), retain: Number(form.get('retain'))};
-    await change(() => merge('checkpoints/policy', patch));
+    await confirming(view, 'Remove checkpoints', 'checkpoints/policy', where => change(() => merge(where, patch)));
     return 'Checkpoint policy saved.';
   });
   return panel(
@@ -129,19 +130,15 @@ function peers(view, nodes, change) {
     const where = path('peers', node);
     if (state === 'removed') {
       const register = async () => {
-        const {warning} = await change(() => send('PUT', where));
-        view.toast(warning ? 'warning' : 'good', warning ? `Registered ${node}. Warning: ${warning}.` : `Registered ${node}.`);
+        await change(() => send('PUT', where));
+        return `Registered ${node}.`;
       };
       return button('Register', view.action(register));
     }
     const content = el('p', {}, `${view.user.node} will reject all messages from ${node} until you register it again.`);
     const remove = async () => {
-      const {warning} = await change(() => send('DELETE', where));
-      if (warning) {
-        view.toast('warning', `Removed ${node}. Warning: ${warning}.`);
-      } else {
-        view.toast('good', `Removed ${node}.`);
-      }
+      await confirming(view, 'Remove anyway', where, to => change(() => send('DELETE', to)));
+      return `Removed ${node}.`;
     };
     return button('Remove', () => view.dialog({title: 'Remove peer', verb: 'Remove', danger: true, content}, remove), {class: 'danger'});
   }

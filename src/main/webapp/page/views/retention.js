@@ -1,6 +1,7 @@
 /** Showing and changing the retention, hard limit, archive policy and ban on erasure of a stream or a pattern. */
 
 import {Refusal, get, path, send} from '../client.js';
+import {confirming} from '../confirming.js';
 import {el} from '../dom.js';
 import {count, exactSize, parseSize, seconds, size} from '../text.js';
 import {button, checkbox, field, hint, input, notice} from '../ui.js';
@@ -140,26 +141,8 @@ const warning = (effect, detail) => notice('warning', el('strong', {}, effect), 
  * Asks first if the change drops entries.
  * @type {(view: View, method: string, name: string, patch?: object) => Promise<{warnings?: string[]}>}
  */
-export async function changePolicy(view, method, name, patch) {
-  const where = path('streams', name);
-  try {
-    return await send(method, where, patch);
-  } catch (failure) {
-    if (!(failure instanceof Refusal) || failure.problem.type !== 'urn:parley:problem:confirmation-required') {
-      throw failure;
-    }
-    const {entries, bytes, exact, archived, streams, patterns} = failure.problem;
-    if (patterns) {
-      await view.confirm('Lower limits', notice('warning', `${name} copies the limits of a wider pattern, and they override the higher ones of ${patterns.join(', ')}.`));
-    }
-    const effect = `This drops ${exact === false ? 'at least ' : ''}${count(entries, 'entry', 'entries')} (${size(bytes)}) of ${name}.`;
-    const cold = archived > 0 ? ` It drops up to ${count(archived, 'archived entry', 'archived entries')}.` : '';
-    const affected = streams ? `They are in streams such as ${streams.join(', ')}. ` : '';
-    if (!patterns || streams.length > 0) {
-      await view.confirm('Drop entries', warning(effect + cold, `${affected}That is the count on ${view.user.node}; all nodes drop them.`));
-    }
-    return send(method, `${where}?confirm=true`, patch);
-  }
+export function changePolicy(view, method, name, patch) {
+  return confirming(view, 'Drop entries', path('streams', name), where => send(method, where, patch));
 }
 
 /**

@@ -177,7 +177,7 @@ final class SinkBenchmark {
                 Thread.sleep(20);
               }
             });
-    commit(sinks.deleting("bench", true));
+    commit(sinks.deleting("bench"));
     return seconds;
   }
 

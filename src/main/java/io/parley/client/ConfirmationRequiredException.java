@@ -1,9 +1,11 @@
 package io.parley.client;
 
 /**
- * A policy would drop data at once, and was not stored.
+ * A change would lose or reveal data, and was not made. The message says what.
  *
  * @see StreamRetention#confirmed
+ * @see Counters#confirmed
+ * @see View#confirmed
  * @since 1.0.0
  */
 public final class ConfirmationRequiredException extends RefusedException {
@@ -24,7 +26,7 @@ public final class ConfirmationRequiredException extends RefusedException {
     this.bytes = bytes;
   }
 
-  /** How many entries would expire; a lower limit if there are very many. */
+  /** How many entries a policy would expire, or a lower limit of that; 0 for other changes. */
   public long entries() {
     return entries;
   }

@@ -17,10 +17,25 @@ public final class Counters {
 
   private final Nodes nodes;
   private final String prefix;
+  private final boolean confirmed;
 
   Counters(Nodes nodes, String prefix) {
+    this(nodes, prefix, false);
+  }
+
+  private Counters(Nodes nodes, String prefix, boolean confirmed) {
+    this.confirmed = confirmed;
     this.nodes = nodes;
     this.prefix = prefix;
+  }
+
+  /**
+   * The same, but a change of their expiry may reset counters at once.
+   *
+   * @since 2.0.0
+   */
+  public Counters confirmed() {
+    return new Counters(nodes, prefix, true);
   }
 
   /** Their values, ordered by name. Each 1,000 take a request, so this is no snapshot. */
@@ -59,11 +74,11 @@ public final class Counters {
 
   /**
    * Resets each of these counters once no node has changed it for this long, which also frees its
-   * name. That includes the counters that are idle already. Where prefixes overlap, the longest
-   * applies. Nothing expires while a registered node is away. It needs the role {@code
-   * parley-admin}.
+   * name. Where prefixes overlap, the longest applies. Nothing expires while a registered node is
+   * away. It needs the role {@code parley-admin}.
    *
    * @param idle at least a second
+   * @throws ConfirmationRequiredException if some are idle already, unless {@link #confirmed}
    * @since 1.2.0
    */
   public void expireWhenIdle(Duration idle) {
@@ -83,6 +98,8 @@ public final class Counters {
   /**
    * Undoes {@link #expireWhenIdle} for exactly this prefix, and returns whether it had an expiry.
    *
+   * @throws ConfirmationRequiredException if a shorter prefix's expiry would then reset counters at
+   *     once, unless {@link #confirmed}
    * @since 1.2.0
    */
   public boolean removeExpiry() {
@@ -128,7 +145,7 @@ public final class Counters {
       throw new IllegalArgumentException(
           "An expiry needs a prefix, so that it cannot reset all counters. Name one in counters(prefix)");
     }
-    String path = EXPIRIES + "/" + Nodes.segment(prefix);
+    String path = EXPIRIES + "/" + Nodes.segment(prefix) + (confirmed ? "?confirm=true" : "");
     return nodes.call(MemberCalls.request(method, path, json)).thenApply(Calls::json);
   }
 }

@@ -48,11 +48,18 @@ public class RefusedException extends ParleyException {
     return switch (type) {
       case CursorExpiredException.TYPE -> new CursorExpiredException(this, problem.text("first"));
       case BelowFloorException.TYPE -> new BelowFloorException(this);
-      // An erasure that keeps credits is refused with this type too, but without these figures.
+      // An erasure that keeps credits is refused with this type too, but cannot be confirmed.
       case ConfirmationRequiredException.TYPE ->
-          problem.has("entries")
+          problem.has("loss")
               ? new ConfirmationRequiredException(
-                  this, problem.number("entries"), problem.number("bytes"))
+                  new RefusedException(
+                      status,
+                      type,
+                      problem.text("loss") + " To accept that, make the call through confirmed().",
+                      node,
+                      nodeId),
+                  problem.has("entries") ? problem.number("entries") : 0,
+                  problem.has("bytes") ? problem.number("bytes") : 0)
               : this;
       case EntryGoneException.ERASED, EntryGoneException.EXPIRED, EntryGoneException.LOST ->
           new EntryGoneException(this, problem);

@@ -21,22 +21,38 @@ import java.util.stream.Stream;
  */
 public final class View extends ViewQuery {
   private final String name;
+  private final boolean confirmed;
 
   View(Nodes nodes, String name) {
+    this(nodes, name, false);
+  }
+
+  private View(Nodes nodes, String name, boolean confirmed) {
     super(nodes, "views/" + Arguments.name("view", name), ViewSelection.ALL, Shape.DEFAULT);
     this.name = name;
+    this.confirmed = confirmed;
   }
 
   /** The same view, with another replication level for {@link #define} and {@link #delete}. */
   public View withLevel(ReplicationLevel level) {
-    return new View(nodes.withLevel(level), name);
+    return new View(nodes.withLevel(level), name, confirmed);
+  }
+
+  /**
+   * The same view, but {@link #define}, {@link #defineFrom} and {@link #delete} accept their
+   * losses. Otherwise they throw {@link ConfirmationRequiredException} if they would drop a price,
+   * show more to customer links, leave entries unbilled, or delete thresholds.
+   *
+   * @since 2.0.0
+   */
+  public View confirmed() {
+    return new View(nodes, name, true);
   }
 
   /**
    * Creates or replaces the view, which then fills from the log in the background. An equal
-   * definition changes nothing, but any other also drops the changes of {@link #defineFrom}, which
-   * {@link ViewStatus#warnings} then names. At an application's start, call {@link
-   * #defineIfAbsent}.
+   * definition changes nothing, but any other also drops the changes of {@link #defineFrom}, and
+   * must then be {@link #confirmed}. At an application's start, call {@link #defineIfAbsent}.
    *
    * @param definition in JSON. With a {@code "period"}, the view has statements, and with a {@code
    *     "grace"} they are made without a request
@@ -309,7 +325,7 @@ public final class View extends ViewQuery {
   }
 
   /**
-   * Deletes the view at all nodes. Its entries stay in the log. See {@link #deletionWarnings}.
+   * Deletes the view at all nodes. Its entries stay in the log. See {@link #confirmed}.
    *
    * @throws RefusedException if there is no such view
    */
@@ -323,6 +339,7 @@ public final class View extends ViewQuery {
   }
 
   private CompletableFuture<String> change(String method, String query, String json) {
-    return nodes.call(MemberCalls.request(method, query, json)).thenApply(Calls::json);
+    String target = confirmed ? Nodes.withParameter(query, "confirm", "true") : query;
+    return nodes.call(MemberCalls.request(method, target, json)).thenApply(Calls::json);
   }
 }

@@ -1,6 +1,7 @@
 /** What an administrator can do with a sink. */
 
-import {Refusal, path, send} from '../../client.js';
+import {path, send} from '../../client.js';
+import {confirming} from '../../confirming.js';
 import {el} from '../../dom.js';
 import {number} from '../../text.js';
 import {button, checkbox, keyed} from '../../ui.js';
@@ -113,13 +114,7 @@ function remove(view, {name}) {
     el('p', {}, 'The sink stops, and loses its cursor and parked entries. This cannot be undone. The entries stay in their streams.'),
   ];
   view.dialog({title: `Delete ${name}`, verb: 'Delete', danger: true, content}, async () => {
-    await send('DELETE', where).catch(async failure => {
-      if (!(failure instanceof Refusal && failure.problem.type === 'urn:parley:problem:merge-conflict')) {
-        throw failure;
-      }
-      await view.confirm('Force deletion', [el('p', {}, failure.message)]);
-      await send('DELETE', `${where}?force=true`);
-    });
+    await confirming(view, 'Delete anyway', where, to => send('DELETE', to));
     location.hash = '#sinks';
   });
 }

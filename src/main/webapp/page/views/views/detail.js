@@ -4,12 +4,12 @@
  */
 
 import {Refusal, get, path, send} from '../../client.js';
+import {confirming} from '../../confirming.js';
 import {createLinkButton} from '../../customer/create-link.js';
 import {el} from '../../dom.js';
 import {count, number} from '../../text.js';
 import {badge, button, heading, keyed, loading, notice} from '../../ui.js';
 import {thresholds} from '../thresholds.js';
-import {reworded} from './advice.js';
 import {periods, unbilled} from './periods.js';
 import {addressOf, changed, isBilling, resolved, sectionOf} from './query.js';
 import {questionLine} from './question/line.js';
@@ -164,19 +164,12 @@ function sectionLinks(query, {definition, rejected, conflicts}) {
 
 /** @type {(tab: View, status: Status) => HTMLElement[]} */
 function adminTools(tab, {name}) {
-  async function remove() {
-    const content = [el('p', {}, 'All nodes delete the view’s definition, totals and thresholds. The entries stay in their streams.'), await deletionWarnings(name, tab.signal)];
+  function remove() {
+    const content = el('p', {}, 'All nodes delete the view’s definition, totals and thresholds. The entries stay in their streams.');
     tab.dialog({title: `Delete ${name}`, verb: 'Delete', danger: true, content}, async () => {
-      await send('DELETE', path('views', name));
+      await confirming(tab, 'Delete anyway', path('views', name), where => send('DELETE', where));
       location.hash = '#views';
     });
   }
-  return [button('Edit', () => (location.hash = addressOf({view: name, show: 'editor'}))), button('Delete', tab.action(remove), {class: 'danger'})];
-}
-
-/** @type {(name: string, signal: AbortSignal) => Promise<HTMLElement[]>} */
-async function deletionWarnings(name, signal) {
-  /** @type {{warnings: string[]}} The view must be deletable even if the preview fails. */
-  const preview = await get(path('views', name, 'deletion'), {signal}).catch(() => ({warnings: ['the node could not say whether the view has unbilled entries']}));
-  return preview.warnings.map(reworded).map(text => notice('warning', `${text[0].toUpperCase()}${text.slice(1)}.`));
+  return [button('Edit', () => (location.hash = addressOf({view: name, show: 'editor'}))), button('Delete', remove, {class: 'danger'})];
 }

@@ -1,6 +1,7 @@
 /** The editor of a view's definition. A form and a JSON text show the same definition, and a dry run tries it on the latest entries. */
 
 import {Refusal, call, get, path} from '../../client.js';
+import {confirming} from '../../confirming.js';
 import {el} from '../../dom.js';
 import {button, empty, field, footer, heading, hint, loading, notice, panel} from '../../ui.js';
 import {messageOf} from '../../view.js';
@@ -11,7 +12,7 @@ import {bound, partsForm} from './parts.js';
 import {addressOf} from './query.js';
 import {samplePanel} from './sample.js';
 import {rulesNote} from './status.js';
-import {confirmDrops, earlierNote, fromField} from './versions.js';
+import {earlierNote, fromField} from './versions.js';
 
 /** @import {View} from '../../view.js' */
 /** @import {Draft} from './draft.js' */
@@ -136,11 +137,7 @@ export async function saveView(tab, name, body, present, from = '') {
     await tab.confirm('Replace view', el('p', {}, `${conflict} Your definition would take its place.`));
   }
   const request = {body, headers: {'Content-Type': 'application/json'}};
-  if (stored?.earlier) {
-    const trial = await call('PUT', `${path('views', name)}?${new URLSearchParams({dryRun: 'true', ...(from && {from})})}`, request);
-    await confirmDrops(tab, (await trial.json()).dropped ?? []);
-  }
-  await call('PUT', `${path('views', name)}${from && `?${new URLSearchParams({from})}`}`, request);
+  await confirming(tab, 'Save anyway', `${path('views', name)}${from && `?${new URLSearchParams({from})}`}`, where => call('PUT', where, request));
 }
 
 /** @param {Status} status */

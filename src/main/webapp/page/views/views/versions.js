@@ -2,9 +2,7 @@
 
 import {el} from '../../dom.js';
 import {highlighted} from '../../payload.js';
-import {capitalised} from '../../text.js';
 import {button, field, hint, keyed, notice, toolbar} from '../../ui.js';
-import {reworded} from './advice.js';
 import {bound} from './parts.js';
 import {dateOf, windowName} from './times.js';
 
@@ -16,14 +14,6 @@ export function fromField({definition}, target, onChanged) {
   const example = windowName(definition.period ?? 'month', dateOf(Date.now()));
   const help = `Such as ${example}. Earlier periods keep their definition. If it is empty, the change is for all periods.`;
   return field('From period', bound(target, 'from', onChanged), help);
-}
-
-/** @type {(tab: View, dropped: string[]) => Promise<void>} fails unless the user agrees */
-export async function confirmDrops(tab, dropped) {
-  if (dropped.length > 0) {
-    const advice = el('p', {}, 'This changes what those periods bill. To keep them as they are, cancel, and name a later period in From period.');
-    await tab.confirm('Drop definitions', [notice('warning', dropped.map(text => el('p', {}, `${capitalised(reworded(text))}.`))), advice]);
-  }
 }
 
 /** @type {(tab: View, status: Status) => HTMLElement | false} */

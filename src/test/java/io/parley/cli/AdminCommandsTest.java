@@ -73,7 +73,8 @@ class AdminCommandsTest extends CommandFixture {
   @Test
   void aPatternIsSetShownAndListedBesideItsStreams() {
     piped(numbers(1, 5), "append a.b").expect(0);
-    parley("streams set a.* --retention 2entries").expect(6, "3 entries", "from a.b", "--yes");
+    parley("streams set a.* --retention 2entries")
+        .expect(6, "3 entries", "from stream \"a.b\"", "--yes");
     parley("streams set a.* --retention 30d").expect(0, "pattern", "a.*", "30d");
     parley("streams show a.b").expect(0, "policy from", "a.*", "30d");
     parley("streams").expect(0, "POLICY FROM", "PATTERN", "a.*");
@@ -88,7 +89,7 @@ class AdminCommandsTest extends CommandFixture {
         "/streams/a.*",
         json(
             409,
-            "{'type':'urn:parley:problem:confirmation-required','entries':3,'exact':true,'streams':['a.b']}"),
+            "{'type':'urn:parley:problem:confirmation-required','loss':'This would drop 3 entries from a.b.'}"),
         json(200, "{'pattern':'a.*','erasable':false}"));
     typed("y\n", "streams remove a.*").expect(0, "3 entries", "from a.b", "still forbid erasure");
   }

@@ -37,6 +37,17 @@ class CountersCommandTest extends ScriptedFixture {
   }
 
   @Test
+  void aRuleThatResetsCountersAtOnceMustBeConfirmed() throws IOException {
+    cluster.batch("{'op':'increment','name':'revenue'}");
+    cluster.advance(Duration.ofHours(1));
+    parley("counters expire r 10m").expect(6, "1 idle counter: \"revenue\"", "add --yes");
+    typed("n\n", "counters expire r 10m").expect(6, "[y/N]");
+    parley("counters get revenue").expect(0, "1");
+    typed("y\n", "counters expire r 10m").expect(0, "now expire");
+    parley("counters get revenue").expect(6, "revenue");
+  }
+
+  @Test
   void errorsNameTheirCause() {
     parley("counters keep rate/").expect(6, "has no expiry");
     parley("counters expire rate/ soon").expect(2, "idle");

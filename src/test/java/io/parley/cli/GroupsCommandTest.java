@@ -105,7 +105,7 @@ class GroupsCommandTest extends CommandFixture {
     parley("groups discard mailer --all", first).expect(2, "either");
     parley("groups discard mailer", first, first + "9").expect(6, "not parked");
     parley("groups discard mailer --all").expect(6, "3 entries of mailer", "--yes");
-    typed("n\n", "groups discard mailer --all").expect(6, "for good?");
+    typed("n\n", "groups discard mailer --all").expect(6, "for good. Continue?");
     assertEquals(3, parked().size());
   }
 

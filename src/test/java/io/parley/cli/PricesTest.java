@@ -67,7 +67,7 @@ class PricesTest extends CommandFixture {
     assertNoWarning(define(edited, "--from", "2020-02", "--dry-run"));
     String[] named = {"before 2020-02", "computed.price changes from \"n * 2\" to \"n * 3\""};
     define(edited, "--dry-run").expect(0, named);
-    define(edited).expect(0, named);
+    define(edited, "--yes").expect(0, named);
     parley("close bill 2020-02").expect(0, named);
     parley("close bill 2020-01 --dry-run").expect(0, named);
     parley("close bill 2020-01 --url", cluster.url("n2")).expect(0, named).expect(0, "due 3 EUR");
@@ -76,13 +76,14 @@ class PricesTest extends CommandFixture {
   }
 
   @Test
-  void aRepeatedSetUpScriptIsWarnedUnlessItAsksForAnAbsentView() {
+  void aRepeatedSetUpScriptIsRefusedUnlessItAsksForAnAbsentView() {
     define(TWO, "--if-absent").expect(0, "Created");
     raiseThePrice();
     parley("close bill 2020-01").expect(0, "due 2 EUR");
     assertNoWarning(define(TWO, "--if-absent").expect(0, "unchanged"));
     parley("close bill 2020-02 --dry-run").expect(0, "due 3 EUR");
-    define(TWO).expect(0, "from 2020-02 on", "from \"n * 3\"");
+    piped(view(TWO), "views define bill").expect(6, "from 2020-02 on", "add --yes");
+    define(TWO, "--yes").expect(0, "from 2020-02 on", "from \"n * 3\"");
     assertTrue(parley("close bill 2020-02 --json").expect(0).out().contains("n * 3"));
     assertNoWarning(parley("close bill 2020-03"));
   }
@@ -90,7 +91,7 @@ class PricesTest extends CommandFixture {
   @Test
   void aPriceThatIsPutBackIsNoLongerNamed() {
     raiseThePrice();
-    define(TWO).expect(0, "n * 3");
+    define(TWO, "--yes").expect(0, "n * 3");
     assertNoWarning(define(THREE, "--from", "2020-02"));
     assertNoWarning(define(TWO.replace('2', '4'), "--from", "2020-04"));
     assertNoWarning(parley("close bill 2020-04"));
@@ -100,9 +101,11 @@ class PricesTest extends CommandFixture {
   void anEarlierChangeAndADeletionDropPricesToo() {
     raiseThePrice();
     define(TWO.replace('2', '4'), "--from", "2020-04");
-    define(THREE, "--from", "2020-02").expect(0, "from 2020-04 on", "n * 4");
-    parley("views delete bill --dry-run --json").expect(0, "[\"deletion-leaves-unbilled\"]");
-    parley("views delete bill").expect(0, "2 entries", "2020-01");
+    piped(view(THREE), "views define bill --from 2020-02").expect(6, "from 2020-04 on", "n * 4");
+    define(THREE, "--from", "2020-02", "--yes").expect(0, "from 2020-04 on", "n * 4");
+    parley("views delete bill --dry-run --json").expect(0, "[\"confirmation-required\"]");
+    parley("views delete bill").expect(6, "2 entries", "2020-01", "add --yes");
+    parley("views delete bill --yes").expect(0, "Deleted");
     define(TWO).expect(0, "from 2020-02 on", "n * 3");
     parley("close bill 2020-02").expect(0, "n * 3", "n * 4");
     parley("close bill 2020-01").expect(0);
@@ -125,7 +128,8 @@ class PricesTest extends CommandFixture {
     define(
         THREE.replace("'EUR'}", "'USD'},'n':{'sum':'/n'}") + ",'fields':{'id':'/id'}",
         "--from",
-        "2020-02");
+        "2020-02",
+        "--yes");
     parley("totals bill --by id")
         .expect(
             0,

@@ -167,18 +167,21 @@ class SinksCommandTest extends ScriptedFixture {
     cluster.next(SINK + "/resume", recorded(is("")));
     cluster.next(
         SINK,
-        recorded(problem(409, "merge-conflict", "its table may still have erased entries")),
+        recorded(
+            json(
+                409,
+                "{'type':'urn:parley:problem:confirmation-required','loss':'It has erased entries.'}")),
         recorded(exchange -> exchange.sendResponseHeaders(204, -1)));
     parley("sinks pause crm --json").expect(0, "\"state\":\"paused\"");
     parley("sinks resume crm").expect(0, "Resumed the sink crm");
-    parley("sinks delete crm").expect(6, "erased entries (see --force)");
-    parley("sinks delete crm --force").expect(0, "Deleted the sink crm");
+    parley("sinks delete crm").expect(6, "erased entries", "add --yes");
+    parley("sinks delete crm --yes").expect(0, "Deleted the sink crm");
     assertEquals(
         List.of(
             "POST /sinks/crm/pause",
             "POST /sinks/crm/resume",
             "DELETE /sinks/crm",
-            "DELETE /sinks/crm?force=true"),
+            "DELETE /sinks/crm?confirm=true"),
         requests);
   }
 

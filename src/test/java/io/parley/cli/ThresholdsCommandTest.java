@@ -52,7 +52,8 @@ class ThresholdsCommandTest extends CommandFixture {
         rows("thresholds usage usage --key a&b --period 2200-01"));
     parley("thresholds delete usage own").expect(0);
     parley("thresholds delete usage own").expect(6, "threshold \"own\": unknown");
-    parley("views delete usage --dry-run --json").expect(0, "deletion-takes-thresholds");
-    parley("views delete usage").expect(0, "its thresholds are deleted too");
+    parley("views delete usage --dry-run --json").expect(0, "confirmation-required");
+    parley("views delete usage").expect(6, "thresholds would be deleted too");
+    parley("views delete usage --yes").expect(0, "Deleted");
   }
 }

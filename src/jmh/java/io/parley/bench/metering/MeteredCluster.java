@@ -212,7 +212,7 @@ record MeteredCluster(ServerNode server, Path folder, Database database, int nod
         throw new AssertionError("rows: got %d, want %d".formatted(count.getLong(1), events));
       }
     }
-    server.sendUntilDone(server.request(0, "/sinks/dwh?force=true").DELETE());
+    server.sendUntilDone(server.request(0, "/sinks/dwh?confirm=true").DELETE());
     return seconds;
   }
 

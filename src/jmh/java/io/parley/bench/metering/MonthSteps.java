@@ -264,7 +264,7 @@ final class MonthSteps {
           .formatted(ready, Load.secondsSince(start));
     } finally {
       Benchmarks.delete(cluster.folder().resolve(id));
-      cluster.command("peers remove " + id);
+      cluster.command("peers remove --yes " + id);
     }
   }
 

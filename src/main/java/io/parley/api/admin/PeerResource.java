@@ -2,16 +2,15 @@ package io.parley.api.admin;
 
 import io.parley.api.http.Cursor;
 import io.parley.api.http.Paging;
+import io.parley.api.http.QueryFlag;
 import io.parley.api.http.RequestBody;
 import io.parley.api.response.AsyncResponses;
 import io.parley.api.response.Responses;
-import io.parley.api.text.WarningJson;
 import io.parley.crdt.Origin;
 import io.parley.node.Service;
 import io.parley.node.admin.Administration;
 import io.parley.node.admin.PeerView;
 import io.parley.node.monitor.NodeMonitor;
-import io.parley.text.internal.Warning;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObjectBuilder;
@@ -25,11 +24,10 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
-import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.io.InputStream;
 import java.util.List;
-import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The nodes that this one talks to. */
 @Path("peers")
@@ -72,7 +70,7 @@ public class PeerResource {
     responses.when(administration.get().peer(id), uri, peer -> Responses.json(json(peer)));
   }
 
-  /** Registers a peer, even if it was removed. */
+  /** Registers a peer, even if it was removed, unless it has writes that this node lacks. */
   @PUT
   @Path("{node}")
   public void register(
@@ -82,27 +80,21 @@ public class PeerResource {
       @Context UriInfo uri) {
     Origin.requireNodeId(id);
     RequestBody.none(body, headers);
-    responses.when(
-        administration.get().register(id),
-        uri,
-        done -> withWarning(done.peer(), "peer-returns", done.warning()));
+    responses.when(administration.get().register(id), uri, peer -> Responses.json(json(peer)));
   }
 
   /** Removes a peer. */
   @DELETE
   @Path("{node}")
-  public void remove(@PathParam("node") String id, @Context UriInfo uri) {
+  public void remove(
+      @PathParam("node") String id,
+      @QueryParam("confirm") @Nullable String confirm,
+      @Context UriInfo uri) {
     Origin.requireNodeId(id);
     responses.when(
-        administration.get().remove(id),
+        administration.get().remove(id, QueryFlag.confirmation(confirm)::require),
         uri,
-        done -> withWarning(done.peer(), "peer-not-drained", done.warning()));
-  }
-
-  private Response withWarning(PeerView peer, String code, Optional<String> warning) {
-    JsonObjectBuilder json = json(peer);
-    warning.ifPresent(text -> WarningJson.add(json, new Warning(code, text)));
-    return Responses.json(json);
+        peer -> Responses.json(json(peer)));
   }
 
   private JsonObjectBuilder json(PeerView peer) {

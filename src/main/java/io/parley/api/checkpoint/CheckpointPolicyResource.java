@@ -1,10 +1,13 @@
 package io.parley.api.checkpoint;
 
 import io.parley.api.http.JsonFields;
+import io.parley.api.http.QueryFlag;
 import io.parley.api.http.RequestBody;
+import io.parley.api.problem.Confirmation;
 import io.parley.api.response.DataWrite;
 import io.parley.api.response.DataWrites;
 import io.parley.api.response.Responses;
+import io.parley.checkpoint.Checkpoint;
 import io.parley.checkpoint.CheckpointPolicy;
 import io.parley.checkpoint.CheckpointPolicy.Field;
 import io.parley.node.Service;
@@ -26,6 +29,8 @@ import java.io.InputStream;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * When automatic checkpoints open, and how long checkpoints are kept. All nodes share the policy.
@@ -35,6 +40,7 @@ import java.util.Map;
 @ApplicationScoped
 public class CheckpointPolicyResource {
   private static final List<String> FIELDS = List.of("interval", "timeout", "retain");
+  private static final int MAX_NAMED = 3;
 
   @Inject private Service<NodeCheckpoints> checkpoints;
 
@@ -52,18 +58,41 @@ public class CheckpointPolicyResource {
   @PATCH
   public void change(
       @QueryParam("series") String text,
+      @QueryParam("confirm") @Nullable String confirm,
       InputStream body,
       @Context HttpHeaders headers,
       @Context UriInfo uri) {
     String series = CheckpointPage.series(text);
     JsonFields fields = RequestBody.patch(body, headers, FIELDS);
     Map<Field, String> change = change(fields, series != null);
+    Confirmation confirmation = QueryFlag.confirmation(confirm);
     writes.respond(
         new DataWrite<>(
-            checkpoints.get().service().changing(series, change),
+            checkpoints
+                .get()
+                .service()
+                .changing(series, change, dropped -> confirmation.require(losses(dropped))),
             CheckpointJson::policy,
             series == null ? List.of("policy", change) : List.of("policy", change, series)),
         uri);
+  }
+
+  private static List<String> losses(List<Checkpoint> dropped) {
+    if (dropped.isEmpty()) {
+      return List.of();
+    }
+    return List.of(
+        "This would at once remove %d %s: %s%s."
+            .formatted(
+                dropped.size(),
+                dropped.size() == 1
+                    ? "checkpoint with its states"
+                    : "checkpoints with their states",
+                dropped.stream()
+                    .limit(MAX_NAMED)
+                    .map(Checkpoint::id)
+                    .collect(Collectors.joining(", ")),
+                dropped.size() > MAX_NAMED ? " and later ones" : ""));
   }
 
   /**

@@ -1,12 +1,15 @@
 package io.parley.api.data;
 
 import io.parley.api.http.JsonFields;
+import io.parley.api.http.QueryFlag;
 import io.parley.api.http.RequestBody;
 import io.parley.api.response.DataWrites;
 import io.parley.api.response.Responses;
 import io.parley.api.route.RequestContext;
+import io.parley.node.NodeStatus;
 import io.parley.node.Service;
 import io.parley.node.state.CounterExpiryService;
+import io.parley.persistence.query.NamedCellReader;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -16,10 +19,12 @@ import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.io.InputStream;
+import org.jspecify.annotations.Nullable;
 
 /** The rules by which idle counters expire. */
 @Path("counter-expiries")
@@ -27,6 +32,8 @@ import java.io.InputStream;
 @ApplicationScoped
 public class CounterExpiryResource {
   @Inject private Service<CounterExpiryService> rules;
+  @Inject private Service<NamedCellReader> reader;
+  @Inject private NodeStatus node;
   @Inject private DataWrites writes;
 
   /** Prefixes and idle times. */
@@ -39,19 +46,29 @@ public class CounterExpiryResource {
   @PUT
   @Path("{prefix}")
   public void put(
-      @PathParam("prefix") String prefix, InputStream body, @Context HttpServletRequest request) {
+      @PathParam("prefix") String prefix,
+      @QueryParam("confirm") @Nullable String confirm,
+      InputStream body,
+      @Context HttpServletRequest request) {
     JsonFields fields = RequestBody.fields(body, request, CounterExpiries.FIELDS);
-    writes.respond(expiries().put(prefix, fields), request, Responses::json);
+    writes.respond(
+        expiries().put(prefix, fields, QueryFlag.confirmation(confirm)), request, Responses::json);
   }
 
   /** Deletes the rule of a prefix. */
   @DELETE
   @Path("{prefix}")
-  public void delete(@PathParam("prefix") String prefix, @Context HttpServletRequest request) {
-    writes.respond(expiries().delete(prefix), request, json -> Response.noContent().build());
+  public void delete(
+      @PathParam("prefix") String prefix,
+      @QueryParam("confirm") @Nullable String confirm,
+      @Context HttpServletRequest request) {
+    writes.respond(
+        expiries().delete(prefix, QueryFlag.confirmation(confirm)),
+        request,
+        json -> Response.noContent().build());
   }
 
   private CounterExpiries expiries() {
-    return new CounterExpiries(rules.get());
+    return new CounterExpiries(rules.get(), reader.get()::counterShares, node.time());
   }
 }

@@ -1,5 +1,6 @@
 package io.parley.api.http;
 
+import io.parley.api.problem.Confirmation;
 import io.parley.api.problem.RequestException;
 import io.parley.api.text.Quoted;
 import org.jspecify.annotations.NullMarked;
@@ -9,6 +10,11 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class QueryFlag {
   private QueryFlag() {}
+
+  /** Reads the parameter {@value Confirmation#PARAMETER}. */
+  public static Confirmation confirmation(@Nullable String text) {
+    return new Confirmation(of(Confirmation.PARAMETER, text));
+  }
 
   public static boolean of(String name, @Nullable String text) {
     if (text != null && !text.equalsIgnoreCase("true") && !text.equalsIgnoreCase("false")) {

@@ -3,6 +3,7 @@ package io.parley.api.log;
 import io.parley.access.Rights;
 import io.parley.api.http.JsonFields;
 import io.parley.api.http.QueryFlag;
+import io.parley.api.problem.Confirmation;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
 import io.parley.api.response.DataWrite;
@@ -135,7 +136,7 @@ public final class RetentionWrites {
       @Nullable String confirm,
       Consumer<AppliedPolicy> check) {
     PolicyService policies = data.retention().policies();
-    return QueryFlag.of("confirm", confirm)
+    return QueryFlag.confirmation(confirm).given()
         ? policies.changing(change, check)
         : policies.changingWithoutLoss(
             change, check, loss -> confirmationRequired(change.name(), loss));
@@ -163,10 +164,7 @@ public final class RetentionWrites {
           "Pattern \"%s\" would copy the limits that the request leaves out from a wider pattern, and they would override the higher ones of \"%s\"."
               .formatted(name, String.join("\", \"", loss.patterns())));
     }
-    return new RequestException(
-        ProblemKind.CONFIRMATION_REQUIRED,
-        String.join(" ", effects) + " To accept that, repeat the request with ?confirm=true.",
-        fields.build());
+    return Confirmation.refusal(effects, fields);
   }
 
   private static String dropped(RetentionPreview due, List<String> streams) {

@@ -2,7 +2,7 @@ package io.parley.cli.admin;
 
 import com.google.gson.JsonObject;
 import io.parley.cli.remote.Api;
-import io.parley.cli.remote.ApiException;
+import io.parley.cli.remote.ConfirmOption;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.remote.NodeCommand;
 import io.parley.cli.support.CommandException;
@@ -12,10 +12,10 @@ import io.parley.cli.support.Terminal;
 import io.parley.cli.support.Units;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -30,8 +30,6 @@ import picocli.CommandLine.Parameters;
       StreamsCommand.Remove.class
     })
 public final class StreamsCommand extends NodeCommand {
-  private static final int NAMED_STREAMS = 3;
-
   @Override
   protected Exit run() {
     Fields streams = list(api(), "");
@@ -125,10 +123,7 @@ public final class StreamsCommand extends NodeCommand {
             "Refuse a correction that has no content, unless its op says that this is meant.")
     @Nullable Boolean requireOp;
 
-    @Option(
-        names = {"-y", "--yes"},
-        description = "Do not ask before dropping entries.")
-    boolean yes;
+    @Mixin ConfirmOption confirm = new ConfirmOption();
 
     @Override
     protected Exit run() {
@@ -156,7 +151,10 @@ public final class StreamsCommand extends NodeCommand {
             "give --archive, --retention, --hard-limit, --inherit, --correctable or --require-op");
       }
       Fields stream =
-          confirming(terminal(), name, yes, path -> api().change("PATCH", path, new Fields(patch)));
+          confirm.send(
+              terminal(),
+              "/streams/" + Api.encode(name),
+              path -> api().change("PATCH", path, new Fields(patch)));
       print(stream, () -> facts(stream).print(terminal()));
       stream.texts("warnings").forEach(terminal()::warn);
       return Exit.OK;
@@ -171,15 +169,12 @@ public final class StreamsCommand extends NodeCommand {
     @Parameters(paramLabel = "STREAM", description = "Its name, or a pattern that has a policy.")
     String name = "";
 
-    @Option(
-        names = {"-y", "--yes"},
-        description = "Do not ask if another pattern then drops entries.")
-    boolean yes;
+    @Mixin ConfirmOption confirm = new ConfirmOption();
 
     @Override
     protected Exit run() {
       if (name.contains("*")) {
-        Fields rest = confirming(terminal(), name, yes, api()::delete);
+        Fields rest = confirm.send(terminal(), "/streams/" + Api.encode(name), api()::delete);
         String lock = isErasable(rest) ? "" : "; its streams still forbid erasure";
         print(rest, () -> terminal().print("Removed the limits of " + name + lock));
       } else {
@@ -188,63 +183,6 @@ public final class StreamsCommand extends NodeCommand {
       }
       return Exit.OK;
     }
-  }
-
-  /** Sends a change to the path of a stream or pattern, and asks before it drops entries. */
-  private static Fields confirming(
-      Terminal terminal, String name, boolean confirmed, Function<String, Fields> change) {
-    try {
-      return change.apply("/streams/" + Api.encode(name) + "?confirm=" + confirmed);
-    } catch (ApiException e) {
-      if (confirmed || !e.is("confirmation-required")) {
-        throw e;
-      }
-      String loss = loss(e.problem, name);
-      if (!terminal.confirm("Drop " + loss + " for good?")) {
-        throw new CommandException(
-            Exit.REFUSED, "nothing was changed; to drop " + loss + ", add --yes", e);
-      }
-      return confirming(terminal, name, true, change);
-    }
-  }
-
-  /**
-   * Words what a change would drop, from the problem with which the node has asked for
-   * confirmation.
-   */
-  private static String loss(Fields problem, String name) {
-    List<String> patterns = problem.texts("patterns");
-    if (patterns.isEmpty()) {
-      return entriesLost(problem, name);
-    }
-    String limits =
-        "the higher limits of %s within %s".formatted(String.join(", ", patterns), name);
-    return problem.texts("streams").isEmpty()
-        ? limits
-        : entriesLost(problem, name) + " and " + limits;
-  }
-
-  private static String entriesLost(Fields problem, String name) {
-    List<String> streams = problem.texts("streams");
-    String from =
-        streams.isEmpty()
-            ? name
-            : String.join(", ", streams.subList(0, Math.min(NAMED_STREAMS, streams.size())))
-                + (streams.size() > NAMED_STREAMS ? " and other streams" : "");
-    String entries = Units.entries(problem.number("entries"));
-    return problem.number("archived") > 0
-        ? "at least %s from %s (%s archive loses at most %s)"
-            .formatted(
-                entries,
-                from,
-                streams.size() > 1 ? "their" : "its",
-                Units.number(problem.number("archived")))
-        : "%s%s (%s) from %s"
-            .formatted(
-                problem.flag("exact") ? "" : "at least ",
-                entries,
-                Units.bytes(problem.number("bytes")),
-                from);
   }
 
   /** All streams, and the policies by pattern, which every page has. */

@@ -2,6 +2,7 @@ package io.parley.cli.checkpoint;
 
 import com.google.gson.JsonNull;
 import io.parley.cli.remote.Api;
+import io.parley.cli.remote.ConfirmOption;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.remote.NodeCommand;
 import io.parley.cli.remote.ReplicationOptions;
@@ -145,6 +146,8 @@ public final class CheckpointsCommand extends NodeCommand {
     @Option(names = "--reset", description = "Let the series follow the cluster's policy again.")
     boolean reset;
 
+    @Mixin ConfirmOption confirm = new ConfirmOption();
+
     @Override
     protected Exit run() {
       String path = "/checkpoints/policy" + inSeries("?", series);
@@ -156,7 +159,10 @@ public final class CheckpointsCommand extends NodeCommand {
         }
         List.of("timeout", "retain").forEach(field -> set.json().add(field, JsonNull.INSTANCE));
       }
-      Fields policy = set.json().isEmpty() ? api().get(path) : api().change("PATCH", path, set);
+      Fields policy =
+          set.json().isEmpty()
+              ? api().get(path)
+              : confirm.send(terminal(), path, to -> api().change("PATCH", to, set));
       Table facts = new Table();
       facts.row("interval", policy.has("interval") ? Units.duration(policy.text("interval")) : "");
       facts.row("within", Units.duration(policy.text("timeout")));

@@ -1,6 +1,7 @@
 package io.parley.cli.counter;
 
 import io.parley.cli.remote.Api;
+import io.parley.cli.remote.ConfirmOption;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.remote.NodeCommand;
 import io.parley.cli.remote.ReplicationOptions;
@@ -26,6 +27,7 @@ final class ExpiryCommands {
     String prefix = "";
 
     @Mixin ReplicationOptions replication = new ReplicationOptions();
+    @Mixin ConfirmOption confirm = new ConfirmOption();
 
     final String path() {
       requireDecoded("the prefix", prefix);
@@ -37,7 +39,7 @@ final class ExpiryCommands {
       name = "expire",
       description = {
         "Resets each counter under a prefix once no node has changed it for a time.",
-        "Counters that are idle already go at once. Where prefixes overlap, the longest applies.%n"
+        "It asks first if some are idle already. Where prefixes overlap, the longest applies.%n"
       })
   static final class Expire extends OneRule {
     @Parameters(index = "1", paramLabel = "IDLE", description = "The time, such as 10m or 30d.")
@@ -45,7 +47,11 @@ final class ExpiryCommands {
 
     @Override
     protected Exit run() {
-      Api.Reply reply = replication.send(api(), "PUT", path(), Fields.of("idle", idle));
+      Api.Reply reply =
+          confirm.send(
+              terminal(),
+              path(),
+              to -> replication.send(api(), "PUT", to, Fields.of("idle", idle)));
       print(
           reply.body(),
           "Counters under %s now expire when they are idle for %s"
@@ -58,7 +64,9 @@ final class ExpiryCommands {
   static final class Keep extends OneRule {
     @Override
     protected Exit run() {
-      Api.Reply reply = replication.send(api(), api().request(path()).DELETE());
+      Api.Reply reply =
+          confirm.send(
+              terminal(), path(), to -> replication.send(api(), api().request(to).DELETE()));
       print(Fields.of("prefix", prefix), "Removed the expiry of the prefix " + prefix);
       return replication.requireConfirmed(reply);
     }

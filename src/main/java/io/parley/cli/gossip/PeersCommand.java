@@ -1,12 +1,14 @@
 package io.parley.cli.gossip;
 
 import io.parley.cli.remote.Api;
+import io.parley.cli.remote.ConfirmOption;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.remote.NodeCommand;
 import io.parley.cli.support.Exit;
 import io.parley.cli.support.Table;
 import io.parley.cli.support.Units;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Lists, registers and removes the peers of one node. */
@@ -50,7 +52,9 @@ public final class PeersCommand extends NodeCommand {
     }
   }
 
-  @Command(name = "add", description = "Registers a peer at this node, also after its removal.")
+  @Command(
+      name = "add",
+      description = "Registers a peer at this node. A removed one must be drained or empty.")
   static final class Add extends NodeCommand {
     @Parameters(paramLabel = "NODE", description = "Its id. Some writes fail until it has joined.")
     String node = "";
@@ -59,9 +63,6 @@ public final class PeersCommand extends NodeCommand {
     protected Exit run() {
       Fields peer = api().change("PUT", "/peers/" + Api.segment("NODE", node), Fields.of());
       print(peer, "Registered the peer " + node + " at this node");
-      if (peer.has("warning")) {
-        terminal().warn(peer.text("warning"));
-      }
       return Exit.OK;
     }
   }
@@ -71,13 +72,12 @@ public final class PeersCommand extends NodeCommand {
     @Parameters(paramLabel = "NODE", description = "The peer's id. Drain and stop it first.")
     String node = "";
 
+    @Mixin ConfirmOption confirm = new ConfirmOption();
+
     @Override
     protected Exit run() {
-      Fields peer = api().delete("/peers/" + Api.segment("NODE", node));
+      Fields peer = confirm.send(terminal(), "/peers/" + Api.segment("NODE", node), api()::delete);
       print(peer, "Removed the peer " + node + " at this node. Repeat this at each other node");
-      if (peer.has("warning")) {
-        terminal().warn(peer.text("warning"));
-      }
       return Exit.OK;
     }
   }

@@ -1,5 +1,6 @@
 package io.parley.cli.group;
 
+import io.parley.cli.remote.ConfirmOption;
 import io.parley.cli.remote.EntryName;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.support.CommandException;
@@ -10,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -33,34 +35,26 @@ public abstract class ParkedChange extends ParkedCommand {
 
   @Command(name = "discard", description = "Gives up parked entries. They stay in the log.")
   public static final class Discard extends ParkedChange {
-    @Option(
-        names = {"-y", "--yes"},
-        description = "Do not ask before discarding all.")
-    boolean yes;
+    @Mixin ConfirmOption confirm = new ConfirmOption();
 
     @Override
     protected Exit run() {
       Fields selection = selection();
-      if (all && !yes) {
+      if (all && !confirm.given()) {
         long count = owner().countParked(api().get(path()));
         if (count == 0) {
           // There is nothing to ask about. An empty list is sent in place of "all", so that an
           // entry which is parked just now is not discarded without a question.
           selection = Fields.of("refs", List.of());
         } else {
-          confirm(Units.entries(count) + " of " + name);
+          ConfirmOption.ask(
+              terminal(),
+              "This would discard %s of %s for good.".formatted(Units.entries(count), name));
         }
       }
       Fields result = send("discard", selection);
       print(result, "Discarded " + Units.entries(result.number("count")));
       return Exit.OK;
-    }
-
-    private void confirm(String loss) {
-      if (!terminal().confirm("Discard " + loss + " for good?")) {
-        throw new CommandException(
-            Exit.REFUSED, "nothing was changed; to discard " + loss + ", add --yes");
-      }
     }
   }
 

@@ -2,7 +2,7 @@ package io.parley.cli.sink;
 
 import io.parley.cli.group.ParkedChange;
 import io.parley.cli.group.ParkedCommand;
-import io.parley.cli.remote.ApiException;
+import io.parley.cli.remote.ConfirmOption;
 import io.parley.cli.remote.EntryName;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.support.CommandException;
@@ -11,6 +11,7 @@ import io.parley.cli.support.Json;
 import io.parley.cli.support.Units;
 import java.time.Duration;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -188,21 +189,11 @@ public final class SinksCommand extends SinkList implements ParkedCommand.Owner 
       aliases = "remove",
       description = "Deletes a sink with its cursor and parked entries. Its table stays.")
   static final class Delete extends OneSink {
-    @Option(
-        names = "--force",
-        description = "Needed for a sink with a table, because erasures no longer reach its rows.")
-    boolean force;
+    @Mixin ConfirmOption confirm = new ConfirmOption();
 
     @Override
     protected Exit run() {
-      try {
-        api().delete(path() + (force ? "?force=true" : ""));
-      } catch (ApiException e) {
-        if (e.is("merge-conflict") && !force) {
-          throw new CommandException(e.exit, e.getMessage() + " (see --force)", e);
-        }
-        throw e;
-      }
+      confirm.send(terminal(), path(), api()::delete);
       print(Fields.of("name", name), "Deleted the sink " + name);
       return Exit.OK;
     }

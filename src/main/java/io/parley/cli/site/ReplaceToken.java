@@ -1,11 +1,11 @@
 package io.parley.cli.site;
 
-import io.parley.cli.support.CommandException;
+import io.parley.cli.remote.ConfirmOption;
 import io.parley.cli.support.Exit;
 import java.net.http.HttpRequest;
 import java.util.Set;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 
 /** Gives a site a new token. */
 @Command(
@@ -15,15 +15,12 @@ import picocli.CommandLine.Option;
       "The site loses its access until it has the new token. " + TokenCommand.HELP + "%n"
     })
 final class ReplaceToken extends TokenCommand {
-  @Option(
-      names = {"-y", "--yes"},
-      description = "Do not ask before an enrolled site loses its access.")
-  boolean yes;
+  @Mixin ConfirmOption confirm = new ConfirmOption();
 
   @Override
   protected Exit run() {
-    if (!yes) {
-      confirm();
+    if (!confirm.given()) {
+      ask();
     }
     // The request has no idempotency key. The node cannot repeat a token, so a retry must make
     // another.
@@ -38,16 +35,14 @@ final class ReplaceToken extends TokenCommand {
    * Asks before a working site loses its access, because the user may only want to see the token.
    * An invited or revoked site has no access to lose.
    */
-  private void confirm() {
+  private void ask() {
     String state = api().get(path()).text("state");
     if (Set.of("invited", "revoked").contains(state)) {
       return;
     }
-    String effect =
-        "site %s is %s, and loses its access until it has the new token".formatted(name, state);
-    if (!terminal().confirm("The " + effect + ". Continue?")) {
-      throw new CommandException(
-          Exit.REFUSED, "nothing was changed; the " + effect + ". To continue, add --yes");
-    }
+    ConfirmOption.ask(
+        terminal(),
+        "The site %s is %s, and loses its access until it has the new token."
+            .formatted(name, state));
   }
 }

@@ -1,13 +1,13 @@
 package io.parley.cli.view;
 
 import io.parley.cli.remote.ApiException;
+import io.parley.cli.remote.ConfirmOption;
 import io.parley.cli.remote.DefinitionFile;
 import io.parley.cli.remote.EntryName;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.remote.FormulaException;
 import io.parley.cli.remote.Payloads;
 import io.parley.cli.support.CommandException;
-import io.parley.cli.support.Exit;
 import io.parley.cli.support.Table;
 import java.net.http.HttpRequest;
 import java.nio.file.Path;
@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -53,10 +54,7 @@ final class DefineCommand extends OneView {
           "Leave an existing view as it is, which needs no admin rights. Use this in set-up scripts.")
   boolean ifAbsent;
 
-  @Option(
-      names = {"-y", "--yes"},
-      description = "Do not ask before dropping the definitions that some periods have.")
-  boolean yes;
+  @Mixin ConfirmOption confirm = new ConfirmOption();
 
   @Option(
       names = "--dry-run",
@@ -92,17 +90,10 @@ final class DefineCommand extends OneView {
       trial.texts("dropped").forEach(terminal()::warn);
     } else {
       Optional<Fields> before = api().find(path);
-      boolean asks =
-          !yes
-              && !ifAbsent
-              && terminal().canAsk()
-              && before.filter(one -> one.has("earlier")).isPresent();
-      List<String> accepted = asks ? confirmDrops(text) : List.of();
-      Fields view = define(from == null && !ifAbsent ? path : path + "?" + query, text, before);
+      String target = from == null && !ifAbsent ? path : path + "?" + query;
+      Fields view = confirm.send(terminal(), target, to -> define(to, text, before));
       print(view, outcome(before, view));
-      view.texts("warnings").stream()
-          .filter(one -> !accepted.contains(one))
-          .forEach(terminal()::warn);
+      view.texts("warnings").forEach(terminal()::warn);
     }
   }
 
@@ -113,25 +104,6 @@ final class DefineCommand extends OneView {
     } catch (ApiException e) {
       return before.filter(present -> ifAbsent && e.status == 403).orElseThrow(() -> e);
     }
-  }
-
-  private Fields trial(String text) {
-    Query query = new Query();
-    query.add("dryRun", "true");
-    query.add("from", from);
-    return put(path() + "?" + query, text);
-  }
-
-  /** Returns the warnings that the user has accepted. */
-  private List<String> confirmDrops(String text) {
-    List<String> dropped = trial(text).texts("dropped");
-    dropped.forEach(terminal()::warn);
-    if (!dropped.isEmpty() && !terminal().confirm("Change what these periods bill?")) {
-      throw new CommandException(
-          Exit.REFUSED,
-          "nothing was changed; name the first period to change with --from, or add --yes");
-    }
-    return dropped;
   }
 
   private Fields put(String path, String text) {

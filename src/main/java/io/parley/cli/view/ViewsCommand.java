@@ -1,9 +1,11 @@
 package io.parley.cli.view;
 
+import io.parley.cli.remote.ConfirmOption;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.support.Json;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Lists views, and shows or deletes one. */
@@ -83,19 +85,21 @@ public final class ViewsCommand extends ViewList {
       aliases = "remove",
       description = "Deletes a view on all nodes. Its entries stay in the log.")
   static final class Delete extends OneView {
-    @Option(names = "--dry-run", description = "Delete nothing, and only show the warnings.")
+    @Option(names = "--dry-run", description = "Delete nothing, and only show what would be lost.")
     boolean dryRun;
+
+    @Mixin ConfirmOption confirm = new ConfirmOption();
 
     @Override
     void execute() {
       Fields preview = api().get(path() + "/deletion");
       if (dryRun) {
         print(preview, "Dry run: nothing was deleted");
+        preview.texts("warnings").forEach(terminal()::warn);
       } else {
-        api().delete(path());
+        confirm.send(terminal(), path(), api()::delete);
         print(preview, "Deleted the view " + name);
       }
-      preview.texts("warnings").forEach(terminal()::warn);
     }
   }
 }

@@ -7,6 +7,9 @@ import io.parley.api.log.RetentionWrites;
 import io.parley.api.response.DataWrite;
 import io.parley.app.erasure.http.ErasureWrites;
 import io.parley.node.state.CounterExpiryService;
+import io.parley.replica.CounterCell;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Serves the routes for streams' policies, erasures and the expiry of counters in the in-memory
@@ -49,15 +52,31 @@ final class RetentionRoutes {
 
   static Reply expireCounters(MemoryNode node, Call call) {
     JsonFields fields = JsonFields.parse(call.body(), CounterExpiries.FIELDS);
-    return commit(node, call, expiries(node).put(call.segment(1), fields));
+    return commit(
+        node,
+        call,
+        expiries(node)
+            .put(call.segment(1), fields, QueryFlag.confirmation(call.parameter("confirm"))));
   }
 
   static Reply keepCounters(MemoryNode node, Call call) {
-    return commit(node, call, expiries(node).delete(call.segment(1)));
+    return commit(
+        node,
+        call,
+        expiries(node).delete(call.segment(1), QueryFlag.confirmation(call.parameter("confirm"))));
   }
 
   private static CounterExpiries expiries(MemoryNode node) {
-    return new CounterExpiries(new CounterExpiryService(node.views().definitions()));
+    return new CounterExpiries(
+        new CounterExpiryService(node.views().definitions()),
+        prefix ->
+            node.store().all(CounterCell.KIND).stream()
+                .filter(share -> share.name().startsWith(prefix))
+                .collect(
+                    Collectors.groupingBy(CounterCell::name, TreeMap::new, Collectors.toList()))
+                .values()
+                .stream(),
+        node.time());
   }
 
   private static ErasureWrites erasures(MemoryNode node) {

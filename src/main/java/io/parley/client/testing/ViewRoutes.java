@@ -41,7 +41,8 @@ final class ViewRoutes {
     String name = call.segment(1);
     ViewType type =
         new ViewType(node.views(), node.statements(), EntryFilter.ALL, call.parameter("from"))
-            .ifAbsent(call.parameter("ifAbsent"));
+            .ifAbsent(call.parameter("ifAbsent"))
+            .with(QueryFlag.confirmation(call.parameter("confirm")));
     DryRun.Latest latest = (filter, max) -> LogRoutes.newest(node, filter, max);
     if (QueryFlag.of("dryRun", call.parameter("dryRun"))) {
       return Reply.json(DryRun.of(type, name, call.body(), call.parameter("limit"), latest));
@@ -60,7 +61,10 @@ final class ViewRoutes {
 
   private static Reply delete(MemoryNode node, Call call) {
     Optional<String> unbilled = deletion(node, call).unbilled();
-    commit(node, call, definitions(node).delete(call.segment(1)));
+    ViewType type =
+        new ViewType(node.views(), node.statements(), EntryFilter.ALL)
+            .with(QueryFlag.confirmation(call.parameter("confirm")));
+    commit(node, call, new Definitions(type).delete(call.segment(1)));
     Reply reply = Reply.json(new byte[0]).withStatus(204);
     return unbilled.map(count -> reply.with(ViewDeletion.UNBILLED, count)).orElse(reply);
   }

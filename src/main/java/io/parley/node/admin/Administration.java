@@ -149,35 +149,33 @@ public final class Administration {
     return new PeerView(peer, behind, ahead, duplicate, forks);
   }
 
-  /** A registered peer, and what its return after a removal may undo. */
-  public record Registration(PeerView peer, Optional<String> warning) {}
-
   /**
    * Registers a peer, even one that was removed. Fails with {@link InvalidInputException} for this
    * node's own id, and when there is no room.
    */
-  public CompletionStage<Registration> register(String node) {
+  public CompletionStage<PeerView> register(String node) {
     return writer.control(
         gossip -> {
-          Optional<String> warning = peers.register(gossip, node);
-          return new Registration(find(gossip, node), warning);
+          peers.register(gossip, node);
+          return find(gossip, node);
         });
   }
-
-  /** A removed peer, and why its removal may strand writes. */
-  public record Removal(PeerView peer, Optional<String> warning) {}
 
   /**
    * Removes a peer and frees its slot at once. Its messages are refused until it is registered
    * again.
+   *
+   * @param check is given what the removal may lose, if anything, and refuses it by throwing
    */
-  public CompletionStage<Removal> remove(String node) {
+  public CompletionStage<PeerView> remove(String node, Consumer<List<String>> check) {
     return writer.control(
         gossip -> {
           gossip.checkPeer(node);
-          Optional<String> warning = find(gossip, node).removalWarning();
+          PeerView view = find(gossip, node);
+          check.accept(
+              peers.isOnlyRegistered(gossip, view.peer()) ? List.of() : view.removalLosses());
           peers.remove(gossip, node);
-          return new Removal(find(gossip, node), warning);
+          return find(gossip, node);
         });
   }
 

@@ -4,7 +4,6 @@ import io.parley.gossip.Fork;
 import io.parley.gossip.Peer;
 import io.parley.gossip.Protocol;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
@@ -41,15 +40,26 @@ public record PeerView(Peer peer, long behind, long ahead, boolean duplicate, Li
     return lagKnown() && behind == 0 && ahead == 0 && forks.isEmpty();
   }
 
-  /** Why removing this peer may strand writes. Only a drained peer is known to have no more. */
-  public Optional<String> removalWarning() {
-    boolean drained = peer.report().filter(r -> r.problem().equals(Drain.DRAINED)).isPresent();
-    if (drained || peer.state() == Peer.State.REMOVED) {
-      return Optional.empty();
+  /** What removing this peer may lose. Only one that was drained and stopped has no more writes. */
+  List<String> removalLosses() {
+    if (peer.state() == Peer.State.REMOVED || peer.admission().screened()) {
+      return List.of();
     }
-    return Optional.of(
-        peer.node()
-            + " is not known to be drained, and may hold writes that no other node has. Keep its"
-            + " database; to recover them, register it again, start it and drain it");
+    boolean drained = peer.report().filter(r -> r.problem().equals(Drain.DRAINED)).isPresent();
+    if (drained && ahead == 0) {
+      return peer.member()
+          ? List.of(
+              "%s is drained, but still running. If it takes a write after its removal, that write is lost, and its database cannot return. Stop it first."
+                  .formatted(peer.node()))
+          : List.of();
+    }
+    return List.of(
+        "%s %s, and %s. Writes that only it has would be lost, and its database could then not return. Drain and stop it first, if you can."
+            .formatted(
+                peer.node(),
+                peer.member() ? "is running" : "is not known to be drained",
+                ahead == 0
+                    ? "may have writes that this node lacks"
+                    : "this node lacks at least %d of its writes".formatted(ahead)));
   }
 }

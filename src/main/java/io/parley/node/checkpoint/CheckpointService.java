@@ -303,8 +303,20 @@ public final class CheckpointService {
 
   /** As {@link #changing(Map)}, for a series. An empty value makes it follow the cluster again. */
   public Write<CheckpointPolicy> changing(@Nullable String series, Map<Field, String> fields) {
+    return changing(series, fields, dropped -> {});
+  }
+
+  /** The same, but {@code check} gets the checkpoints that would go at once, and may throw. */
+  public Write<CheckpointPolicy> changing(
+      @Nullable String series, Map<Field, String> fields, Consumer<List<Checkpoint>> check) {
     return new Write<>(
-        batch -> PolicyRegisters.change(batch, series, fields), Field.values().length * CELL_BYTES);
+        batch -> {
+          check.accept(
+              PolicyRegisters.dropped(
+                  batch::register, batch.checkpoints(), batch.now(), series, fields));
+          return PolicyRegisters.change(batch, series, fields);
+        },
+        Field.values().length * CELL_BYTES);
   }
 
   /** Translates the core's refusals into this layer's exceptions. */

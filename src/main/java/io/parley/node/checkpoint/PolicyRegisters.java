@@ -2,13 +2,18 @@ package io.parley.node.checkpoint;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.parley.checkpoint.Checkpoint;
 import io.parley.checkpoint.CheckpointPolicy;
 import io.parley.checkpoint.CheckpointPolicy.Field;
+import io.parley.checkpoint.Retention;
 import io.parley.crdt.InvalidInputException;
+import io.parley.replica.CheckpointCells;
 import io.parley.replica.RegisterCell;
 import io.parley.replica.WriteBatch;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -90,6 +95,48 @@ final class PolicyRegisters {
       }
     }
     return read(batch::register, series);
+  }
+
+  /**
+   * The checkpoints that {@link #change} would let go at once, oldest first. A change of the
+   * cluster's policy also reaches the series that have no limit of their own.
+   */
+  static List<Checkpoint> dropped(
+      Function<String, Optional<RegisterCell>> registers,
+      CheckpointCells cells,
+      long now,
+      @Nullable String series,
+      Map<Field, String> fields) {
+    String retain = fields.get(Field.RETAIN);
+    if (retain == null) {
+      return List.of();
+    }
+    CheckpointPolicy cluster = read(registers, null);
+    int limit =
+        isReset(series, retain) ? cluster.retain() : cluster.with(Field.RETAIN, retain).retain();
+    Map<Integer, List<Checkpoint>> going = new HashMap<>();
+    return Retention.surplus(cells, limit, now).stream()
+        .filter(
+            one ->
+                Objects.equals(one.series(), series)
+                    || (series == null && !hasOwnLimit(registers, one.series())))
+        // Those beyond the present limit go anyway.
+        .filter(
+            one ->
+                !going
+                    .computeIfAbsent(
+                        read(registers, one.series()).retain(),
+                        present -> Retention.surplus(cells, present, now))
+                    .contains(one))
+        .toList();
+  }
+
+  private static boolean hasOwnLimit(
+      Function<String, Optional<RegisterCell>> registers, @Nullable String series) {
+    return registers
+        .apply(register(Field.RETAIN, series))
+        .filter(one -> !one.deleted())
+        .isPresent();
   }
 
   private static boolean isReset(@Nullable String series, String value) {

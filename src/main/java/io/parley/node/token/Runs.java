@@ -6,6 +6,9 @@ import io.parley.node.writer.Operation;
 import io.parley.replica.StoreException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Tells this installation's tokens from those of a copy, which has the same node id and key, and
@@ -31,6 +34,11 @@ final class Runs {
   /** The latest expiry of the links and sessions that this run has issued. Guarded by this. */
   private Instant lastExpiry = Instant.MIN;
 
+  /** The views of this run's links, and whether a record lacks some. Guarded by this. */
+  private final Set<String> views = new TreeSet<>();
+
+  private boolean hasNewViews;
+
   Runs(Tokens.Parts parts, Records records) {
     this.parts = parts;
     this.records = records;
@@ -55,6 +63,12 @@ final class Runs {
     return token;
   }
 
+  /** As {@link #cover(Issued)} for a link. The record names its views for {@link LinkedViews}. */
+  synchronized Issued cover(Issued link, List<String> linked) {
+    hasNewViews |= views.addAll(linked);
+    return cover(link);
+  }
+
   /**
    * Writes a record of this run, unless one already outlasts all of its tokens. A failure is only
    * logged, because staff must be able to sign on while the node accepts no writes. Each sweep
@@ -63,14 +77,18 @@ final class Runs {
   synchronized void publish() {
     try {
       if (lastExpiry.isAfter(parts.clock().instant())
-          && lastExpiry.getEpochSecond() > records.now().runs().getOrDefault(parts.run(), 0L)
+          && (hasNewViews
+              || lastExpiry.getEpochSecond() > records.now().runs().getOrDefault(parts.run(), 0L))
           && parts.writer().status().writable()) {
         // The record is named like the id of a session, although it is no token. The sweep
         // deletes a record whose name is an expired id.
-        TokenId id = TokenId.of(TokenId.Kind.SESSION, lastExpiry.plus(SPARE), parts.run(), "");
-        String json = "{\"run\":" + parts.run() + "}";
+        // One with other views gets another name, so that it replaces none.
+        long number = parts.run() + views.hashCode();
+        TokenId id = TokenId.of(TokenId.Kind.SESSION, lastExpiry.plus(SPARE), number, "");
+        String json = LinkedViews.record(parts.run(), views);
         Operation<?> put = batch -> DefinitionService.record(batch, Records.TOKEN, id.text(), json);
         records.commit(parts.cells().removing(put));
+        hasNewViews = false;
       }
     } catch (ParleyException | StoreException e) {
       LOG.log(System.Logger.Level.DEBUG, "This run will be recorded later", e);

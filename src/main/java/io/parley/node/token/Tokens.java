@@ -112,7 +112,7 @@ public final class Tokens {
       Scope.Display display,
       Duration lifetime) {
     return counted(
-        Kind.LINK, runs.cover(issuer.link(caller, views, keys, sites, display, lifetime)));
+        Kind.LINK, runs.cover(issuer.link(caller, views, keys, sites, display, lifetime), views));
   }
 
   /** Issues a token for a user whom an identity provider has authenticated. It is not stored. */

@@ -26,6 +26,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Reads and lists counters, maxima and registers for the REST API. Safe for any thread; every
@@ -78,6 +80,17 @@ public final class NamedCellReader {
     return shares.stream().noneMatch(CounterCell::live) && !Counters.reserved(name)
         ? Optional.empty()
         : Optional.of(Counters.of(name, shares, state));
+  }
+
+  /** The shares of each counter under a prefix. It reads a page at a time, as they are needed. */
+  public Stream<List<CounterCell>> counterShares(String prefix) {
+    Function<String, NamedPage<List<CounterCell>>> after =
+        name -> cells(CounterCell.KIND, prefix, name, 1000);
+    return Stream.iterate(
+            Optional.of(after.apply("")),
+            Optional::isPresent,
+            page -> page.flatMap(NamedPage::next).map(after))
+        .flatMap(page -> page.orElseThrow().items().stream());
   }
 
   /**

@@ -39,7 +39,7 @@ final class AuditedShop implements AutoCloseable {
     Server node = hq.first();
     if (from == null) {
       // A table cannot follow a change for all periods.
-      node.commit(node.sinks.deleting(Company.SINK, true));
+      node.commit(node.sinks.deleting(Company.SINK));
       day.company.dropTable();
     }
     String json = day.company.definition(1).replace('"', '`').replace(part, replacement);

@@ -229,7 +229,7 @@ class UnheardWritesTest {
     company.tableIsDown = true;
     company.hq.restore(backup);
     Server node = company.hq.first();
-    node.commit(node.sinks.deleting(Company.SINK, true));
+    node.commit(node.sinks.deleting(Company.SINK));
     for (int number = 2; number <= 30; number++) {
       sell(node, "hq", number, "bob");
     }

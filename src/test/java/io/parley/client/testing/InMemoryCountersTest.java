@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.client.Codec;
+import io.parley.client.ConfirmationRequiredException;
 import io.parley.client.Floor;
 import io.parley.client.Parley;
 import io.parley.client.UnavailableException;
@@ -84,8 +85,29 @@ class InMemoryCountersTest {
     east.counter("r\"\\1").add(1);
     cluster.advance(Duration.ofHours(2));
     assertCounters("{r\"\\1=1}");
-    assertTrue(east.counters("r\"\\").removeExpiry());
+    assertThrows(ConfirmationRequiredException.class, east.counters("r\"\\")::removeExpiry);
+    assertTrue(east.counters("r\"\\").confirmed().removeExpiry());
     assertCounters("{}");
+  }
+
+  @Test
+  void onlyARuleThatResetsCountersAtOnceMustBeConfirmed() {
+    east.counter("r1").add(1);
+    east.counter("r2").add(1);
+    east.counter("r3").add(1);
+    cluster.advance(Duration.ofHours(2));
+    west.counter("r2").add(1);
+    east.counters("r3").expireWhenIdle(Duration.ofDays(2));
+    east.counters("r").expireWhenIdle(Duration.ofDays(1));
+    String message =
+        assertThrows(
+                ConfirmationRequiredException.class, () -> east.counters("r").expireWhenIdle(HOUR))
+            .getMessage();
+    assertTrue(
+        message.contains("1 idle counter: \"r1\".") && message.contains("confirmed()"), message);
+    assertCounters("{r1=1, r2=2, r3=1}");
+    east.counters("r").confirmed().expireWhenIdle(HOUR);
+    assertCounters("{r2=2, r3=1}");
   }
 
   @Test

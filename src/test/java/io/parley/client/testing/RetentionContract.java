@@ -320,7 +320,7 @@ public interface RetentionContract extends ClientContract {
     client("n2").counter(name("idle")).add(1);
     awaitReplication();
     assertEquals(Optional.empty(), idle.expiry());
-    idle.expireWhenIdle(Duration.ofSeconds(1));
+    idle.confirmed().expireWhenIdle(Duration.ofSeconds(1));
     try {
       assertEquals(Optional.of(Duration.ofSeconds(1)), idle.expiry());
       advance(Duration.ofSeconds(1));

@@ -2,11 +2,15 @@ package io.parley.client.testing;
 
 import static java.time.temporal.ChronoUnit.MONTHS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.parley.client.Codec;
+import io.parley.client.ConfirmationRequiredException;
 import io.parley.client.View;
 import io.parley.client.ViewTotal;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -140,14 +144,38 @@ class ViewWarningsTest {
   }
 
   @Test
-  void aChangeWarnsOnceOfWhatLinksWillShow() {
+  void showingMoreMustBeConfirmedOnlyIfTheViewHasLinks() {
     add("{'n':1,'cost':2}");
-    assertEquals(List.of(), define("'values':{'n':{'sum':'/n'}}"));
-    String more = "'values':{'n':{'sum':'/n'},'cost':{'sum':'/cost'}}";
-    assertEquals(List.of("links-show-addition"), view.dryRunWarningCodes(definition(more)));
-    assertEquals(List.of(), view.defineIfAbsent(definition(more)).warningCodes());
-    assertEquals(List.of("links-show-addition"), define(more));
-    assertEquals(List.of(), define(more));
+    define("'key':'/n','values':{'n':{'sum':'/n'}}");
+    View other = cluster.client().view("other");
+    other.define(definition("'key':'/n'"));
+    var unused = other.linkForKey("1", Duration.ofHours(1));
+    String values = "'values':{'n':{'sum':'/n'}}";
+    assertEquals(List.of(), define("'key':'/n','fields':{'f':'/n'}," + values));
+    unused = view.linkForKey("1", Duration.ofHours(1));
+    for (String more :
+        List.of(
+            "'key':'/n','fields':{'f':'/cost'}," + values,
+            "'key':'/cost','fields':{'f':'/n'}," + values,
+            "'key':'/n','values':{'cost':{'sum':'/cost'}}")) {
+      assertEquals(List.of("confirmation-required"), view.dryRunWarningCodes(definition(more)));
+      assertEquals(List.of(), view.defineIfAbsent(definition(more)).warningCodes());
+      assertThrows(ConfirmationRequiredException.class, () -> define(more), more);
+    }
+    assertEquals(List.of(), define("'key':'/n'," + values));
+    String cost = "'key':'/n','values':{'cost':{'sum':'/cost'}}";
+    view.confirmed().define(definition(cost));
+    assertEquals(List.of(), define(cost));
+  }
+
+  @Test
+  void leavingEntriesUnbilledMustBeConfirmed() {
+    define("'period':'month'");
+    add("{}");
+    assertThrows(ConfirmationRequiredException.class, () -> define("'zone':'UTC'"));
+    assertThrows(ConfirmationRequiredException.class, view::delete);
+    view.confirmed().delete();
+    assertEquals(Optional.empty(), view.status());
   }
 
   @Test

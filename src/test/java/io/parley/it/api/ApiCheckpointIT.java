@@ -352,6 +352,7 @@ class ApiCheckpointIT extends ApiTest {
         "the mailer keeps two",
         () -> listed("&series=" + mailer),
         List.of(mailer + "-6", mailer + "-5")::equals);
+    assertNull(fault(policyOf(mailer, "{\"retain\":1}"), 409, "confirmation-required"));
 
     assertEquals(
         shop + "-1", api.get("/checkpoints/latest?series=" + shop).is(200).json().getString("id"));

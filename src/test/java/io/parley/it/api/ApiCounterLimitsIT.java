@@ -93,7 +93,8 @@ class ApiCounterLimitsIT extends ApiTest {
     }
     server.client().increment(name, 1);
     server.client().increment(name + ".idle", 5);
-    assertEquals("PT1S", send("PUT", rule, "{'idle':'1s'}").is(200).json().getString("idle"));
+    assertEquals("PT1H", send("PUT", rule, "{'idle':'1h'}").is(200).json().getString("idle"));
+    send("PUT", rule + "?confirm=true", "{'idle':'1s'}").is(200);
     try {
       assertTrue(api.get("/counter-expiries").is(200).text().contains(name));
       String stranger = Tokens.restricted("readNames=other");

@@ -47,7 +47,7 @@ class ApiNodeIT extends ApiTest {
     api.call("PUT", site, bytes("{\"up\":{\"streams\":[\"none\"]}}"), "Content-Type", JSON).is(201);
     String metrics = api.get("/metrics").is(200).text();
     api.call("DELETE", site, null).is(204);
-    api.call("DELETE", sink + "?force=true", null).is(204);
+    api.call("DELETE", sink + "?confirm=true", null).is(204);
     api.call("DELETE", group, null).is(204);
     for (String file : List.of("alerts.yml", "dashboard.json")) {
       Set<String> named =

@@ -31,7 +31,7 @@ class ApiStatementsIT extends ApiTest {
 
   @AfterEach
   void deleteTheView() {
-    api.call("DELETE", view, null);
+    api.call("DELETE", view + "?confirm=true", null);
   }
 
   @Test

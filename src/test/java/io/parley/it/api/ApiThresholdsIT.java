@@ -24,7 +24,7 @@ class ApiThresholdsIT extends ApiTest {
 
   @AfterEach
   void deleteTheView() {
-    api.call("DELETE", view, null);
+    api.call("DELETE", view + "?confirm=true", null);
   }
 
   private Answer put(String path, String json) {

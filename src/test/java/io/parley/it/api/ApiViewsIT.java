@@ -74,7 +74,7 @@ class ApiViewsIT extends ApiTest {
 
   @AfterEach
   void deleteTheView() {
-    api.call("DELETE", view, null);
+    api.call("DELETE", view + "?confirm=true", null);
   }
 
   @Test

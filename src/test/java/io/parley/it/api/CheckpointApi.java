@@ -106,7 +106,11 @@ public final class CheckpointApi {
 
   Answer policy(String change) {
     return api.call(
-        "PATCH", "/checkpoints/policy", ApiTest.bytes(change), "Content-Type", ApiTest.JSON);
+        "PATCH",
+        "/checkpoints/policy?confirm=true",
+        ApiTest.bytes(change),
+        "Content-Type",
+        ApiTest.JSON);
   }
 
   /** Returns reproducible bytes in which all chunks differ. */

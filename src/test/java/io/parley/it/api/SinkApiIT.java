@@ -40,7 +40,7 @@ class SinkApiIT extends ApiTest {
 
   @AfterEach
   void deleteTheSink() {
-    api.call("DELETE", sink + "?force=true", null);
+    api.call("DELETE", sink + "?confirm=true", null);
   }
 
   private Answer send(String method, String path, String body) {
@@ -124,8 +124,8 @@ class SinkApiIT extends ApiTest {
     JsonObject tested = post("/test").is(200).json();
     assertTrue(tested.getBoolean("ok"), tested::toString);
     assertRefused(post("/check"), 400, "invalid-request", "no view");
-    assertRefused(api.call("DELETE", sink, null), 409, "merge-conflict", "later erasures");
-    api.call("DELETE", sink + "?force=true", null).is(204);
+    assertRefused(api.call("DELETE", sink, null), 409, "confirmation-required", "later erasures");
+    api.call("DELETE", sink + "?confirm=true", null).is(204);
     assertEquals(
         List.of("{\"n\":1}", "{\"n\":2}"),
         SinkTargets.column("select \"payload\" from \"%s\" order by \"sequence\"".formatted(id)));
@@ -139,7 +139,7 @@ class SinkApiIT extends ApiTest {
             .formatted(id, SinkTargets.DATA_SOURCE);
     String count = "select count(*) from \"%s\"".formatted(id);
     for (int round = 1; round <= 4; round++) {
-      api.call("DELETE", sink + "?force=true", null);
+      api.call("DELETE", sink + "?confirm=true", null);
       send("PUT", sink, definition).is(201);
       someAtOnce(Collections.nCopies(300, "{}"), this::append);
       await("it has caught up", one -> one.getJsonObject("lag").getInt("entries") == 0);
@@ -166,7 +166,7 @@ class SinkApiIT extends ApiTest {
     JsonObject repaired = post("/check?repair=true").is(200).json();
     assertTrue(repaired.getBoolean("ok") && !repaired.getBoolean("unverified"), repaired::toString);
     assertEquals(0, metric("unverified"));
-    api.call("DELETE", sink + "?force=true", null).is(204);
+    api.call("DELETE", sink + "?confirm=true", null).is(204);
     api.call("DELETE", "/views/" + id, null).is(204);
   }
 
@@ -240,7 +240,7 @@ class SinkApiIT extends ApiTest {
     assertRefused(
         send("PUT", sink, good.replace(id, id + ".b")), 409, "merge-conflict", "cannot change");
     assertRefused(send("POST", sink + "/rewind", "{'start':'soon'}"), 400, invalid, "start");
-    assertRefused(api.call("DELETE", sink + "?force=maybe", null), 400, invalid, "force");
+    assertRefused(api.call("DELETE", sink + "?confirm=maybe", null), 400, invalid, "confirm");
   }
 
   @Test

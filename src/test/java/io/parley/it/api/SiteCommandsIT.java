@@ -92,7 +92,7 @@ class SiteCommandsIT extends ApiTest {
               });
       parley("policy", "--sites", "--quorum", "none").expect(0, "quorum none");
     } finally {
-      api.call("DELETE", view, null).is(204);
+      api.call("DELETE", view + "?confirm=true", null).is(204);
     }
   }
 

@@ -49,7 +49,7 @@ class ClientContractIT extends ClusterTest
     clients.values().forEach(Parley::close);
     // Its logical time would make the states of later tests stale.
     cluster.client(0).call("DELETE", "/checkpoints/" + name("checkpoint"), null, null);
-    cluster.client(0).call("DELETE", "/views/" + name("view"), null, null);
+    cluster.client(0).call("DELETE", "/views/" + name("view") + "?confirm=true", null, null);
   }
 
   @Override

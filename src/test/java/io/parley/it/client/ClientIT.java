@@ -174,7 +174,7 @@ class ClientIT extends ClusterTest {
       assertArrayEquals(state, reader.checkpoints().state(id, id));
       assertEquals("n2", reader.replica().node());
     } finally {
-      cluster.client(0).call("DELETE", "/peers/" + id, null, null);
+      cluster.client(0).call("DELETE", "/peers/" + id + "?confirm=true", null, null);
     }
   }
 

@@ -6,10 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.it.Tier;
+import io.parley.it.api.ApiClient;
 import io.parley.it.server.Server;
 import io.parley.it.support.NodeClient;
 import jakarta.json.JsonObject;
+import java.net.URI;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,8 +40,10 @@ class DrainIT extends ClusterTest {
         eventually("n3 is stale", () -> peer.peer("n3"), p -> p.getString("state").equals("stale"));
     assertFalse(stale.getBoolean("inSync"));
     assertFalse(stale.getBoolean("lagKnown"));
-    assertTrue(call(peer, "DELETE", "/peers/n3").getString("warning").contains("may hold writes"));
-    assertEquals("peer-returns", call(peer, "PUT", "/peers/n3").getString("warningCode"));
+    assertRemovalAsks(peer, "may have writes");
+    call(peer, "DELETE", "/peers/n3?confirm=true");
+    // n2 has not removed it, and passes its writes on, so n1 lets it return.
+    call(peer, "PUT", "/peers/n3");
 
     assertFalse(call(leaving, "PUT", "/drain").getBoolean("safeToStop"));
     assertEquals(503, leaving.health().status());
@@ -56,7 +61,7 @@ class DrainIT extends ClusterTest {
         "n1 knows it",
         () -> call(peer, "GET", "/cluster").toString(),
         nodes -> nodes.contains("its peers have all its data"));
-    assertFalse(call(peer, "DELETE", "/peers/n3").containsKey("warning"));
+    assertRemovalAsks(peer, "drained, but still running");
     eventually(
         "it is audited",
         () -> call(leaving, "GET", "/audit").toString(),
@@ -64,6 +69,43 @@ class DrainIT extends ClusterTest {
 
     assertEquals("serving", call(leaving, "DELETE", "/drain").getString("state"));
     leaving.put("drained", "serving again");
+  }
+
+  @Test
+  void aRemovedNodeIsRefusedUntilTheClusterHasItsWrites() {
+    NodeClient peer = cluster.client(0);
+    NodeClient removed = cluster.client(2);
+    splitFrom("[\"n3\"]");
+    removed.put("unsent", "only at n3");
+    call(peer, "DELETE", "/peers/n3?confirm=true");
+    call(cluster.client(1), "DELETE", "/peers/n3?confirm=true");
+    call(peer, "PUT", "/peers/n3");
+    splitFrom("[]");
+    try {
+      eventually(
+          "n1 refuses it",
+          () -> call(peer, "GET", "/status").toString(),
+          status -> status.contains("that this node never got"));
+      peer.call("PUT", "/peers/n3", null, null).expect(409);
+      eventually("n3 takes no writes", () -> removed.health().status(), status -> status == 503);
+      assertEquals(Optional.empty(), peer.register("unsent"));
+      assertEquals("only at n3", removed.register("unsent").orElseThrow());
+    } finally {
+      byte[] file = api(2).get("/replica/export").is(200).body();
+      api(0).call("POST", "/replica/import", file).is(200);
+      cluster.awaitEqual();
+      eventually("n2 lets it return", () -> call(cluster.client(1), "PUT", "/peers/n3"));
+    }
+    assertEquals("only at n3", peer.register("unsent").orElseThrow());
+  }
+
+  private ApiClient api(int node) {
+    return new ApiClient(URI.create(cluster.server(node).url()).getPort());
+  }
+
+  private static void assertRemovalAsks(NodeClient node, String loss) {
+    JsonObject problem = node.call("DELETE", "/peers/n3", null, null).expect(409).json();
+    assertTrue(problem.getString("loss").contains(loss), problem::toString);
   }
 
   private static void assertRefusesWrites(NodeClient node) {

@@ -59,7 +59,7 @@ class SinksIT extends ClusterTest {
         assertFalse(cluster.on("payara").log().contains("non-XA"), "Payara enlisted the table");
       } finally {
         SinkTargets.receiver().start();
-        SINKS.forEach(sink -> call("DELETE", sink + "?force=true", null));
+        SINKS.forEach(sink -> call("DELETE", sink + "?confirm=true", null));
       }
     }
   }

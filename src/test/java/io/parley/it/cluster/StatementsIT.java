@@ -66,7 +66,7 @@ class StatementsIT extends ClusterTest {
               Admin.file())
           .expect(0);
     } finally {
-      cluster.client(0).call("DELETE", VIEW, null, null).expect(204);
+      cluster.client(0).call("DELETE", VIEW + "?confirm=true", null, null).expect(204);
     }
   }
 
@@ -91,12 +91,12 @@ class StatementsIT extends ClusterTest {
       assertTrue(status.getString("definitionConflict").contains(price), status::toString);
       assertTrue(download(1, view + "/periods/2025-02").contains("has a conflict"));
 
-      put(2, view + "?from=2025-02", priced.formatted(3)).expect(200);
+      put(2, view + "?from=2025-02&confirm=true", priced.formatted(3)).expect(200);
       awaitConflicts(0);
     } finally {
       cluster.heal();
       cluster.awaitEqual();
-      cluster.client(0).call("DELETE", view, null, null);
+      cluster.client(0).call("DELETE", view + "?confirm=true", null, null);
     }
   }
 

@@ -49,7 +49,7 @@ class PageCorrectionsIT extends ApiTest {
 
   @AfterEach
   void deleteTheView() {
-    api.call("DELETE", "/views/" + name, null);
+    api.call("DELETE", "/views/" + name + "?confirm=true", null);
   }
 
   @Test

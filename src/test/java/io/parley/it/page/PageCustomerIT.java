@@ -60,7 +60,7 @@ class PageCustomerIT extends ApiTest {
   void deleteWhatWasDefined() {
     List.of(
             view + "/thresholds/budget",
-            view,
+            view + "?confirm=true",
             "/sites/" + berlin,
             "/sites/" + paris,
             "/users/" + name)

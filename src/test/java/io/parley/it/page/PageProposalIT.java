@@ -37,7 +37,7 @@ class PageProposalIT extends ApiTest {
 
   @AfterEach
   void deleteTheView() {
-    api.call("DELETE", "/views/" + name, null);
+    api.call("DELETE", "/views/" + name + "?confirm=true", null);
   }
 
   @ParameterizedTest

@@ -103,7 +103,7 @@ class PageRetentionIT extends ApiTest {
     page.press(keyed(name), "Edit");
     page.fill(RETENTION, "Entries", "1");
     page.press("Save");
-    page.see(CONFIRMATION, "This drops 2 entries (6 B)");
+    page.see(CONFIRMATION, "This would drop 2 entries with 6 bytes");
     page.press(CONFIRMATION, "Cancel");
     page.find("dialog form:has(.limits):not([aria-busy])");
     assertFalse(stream().containsKey("retention"));

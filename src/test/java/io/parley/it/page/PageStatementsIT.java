@@ -32,7 +32,7 @@ class PageStatementsIT extends ApiTest {
 
   @AfterEach
   void deleteTheView() {
-    api.call("DELETE", "/views/" + name, null);
+    api.call("DELETE", "/views/" + name + "?confirm=true", null);
   }
 
   @Test
@@ -113,13 +113,17 @@ class PageStatementsIT extends ApiTest {
     page.find(".editor [name=zone]").sendKeys(Keys.chord(Keys.CONTROL, "a"), "Europe/Berlin");
     page.press("Save view");
     page.see("dialog", "n * 2");
-    page.press("Drop definitions");
+    page.press("Save anyway");
     page.click(".sections a[href*='show=periods']");
     page.press(MONTH, "Close");
     page.see("dialog", "n * 2");
     page.press("dialog", "Cancel");
     page.press("Delete");
-    page.see("dialog", "1 entry unbilled");
+    page.press("dialog", "Delete");
+    String question = "dialog[aria-label='Delete anyway?']";
+    page.see(question, "1 entry unbilled");
+    page.press(question, "Cancel");
+    page.find("dialog form:not([aria-busy])");
     page.press("dialog", "Cancel");
 
     api.call(
@@ -131,6 +135,8 @@ class PageStatementsIT extends ApiTest {
         .is(200);
     page.browser().get(server.url() + "/parley/#cluster");
     page.see("main", "view \"" + name + "\" bills them");
-    assertEquals("1", api.call("DELETE", view, null).is(204).header("Parley-Unbilled"));
+    api.call("DELETE", view, null).is(409);
+    assertEquals(
+        "1", api.call("DELETE", view + "?confirm=true", null).is(204).header("Parley-Unbilled"));
   }
 }

@@ -66,7 +66,7 @@ class PageViewsIT extends ApiTest {
 
   @AfterEach
   void deleteTheView() {
-    api.call("DELETE", "/views/" + name, null);
+    api.call("DELETE", "/views/" + name + "?confirm=true", null);
   }
 
   @Test

@@ -66,7 +66,7 @@ public final class BareMember implements AutoCloseable {
     transport.close();
     executor.shutdownNow();
     for (Server server : cluster.servers()) {
-      server.client().call("DELETE", "/peers/" + node, null, null).expect(200);
+      server.client().call("DELETE", "/peers/" + node + "?confirm=true", null, null).expect(200);
     }
   }
 }

@@ -190,7 +190,7 @@ class LinkScopeIT extends ApiTest {
 
   @AfterEach
   void deleteTheView() {
-    List.of("/thresholds/" + OTHER, "/thresholds/all", "")
+    List.of("/thresholds/" + OTHER, "/thresholds/all", "?confirm=true")
         .forEach(part -> api.call("DELETE", view + part, null));
   }
 

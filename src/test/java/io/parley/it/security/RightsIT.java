@@ -229,7 +229,7 @@ class RightsIT extends ApiTest {
       call(wildcard, "GET", "/streams/" + stream, null).is(403);
       call(null, "POST", "/streams/" + stream + "/entries", "{}").is(403);
     } finally {
-      call(null, "DELETE", view, null);
+      call(null, "DELETE", view + "?confirm=true", null);
     }
   }
 
@@ -318,7 +318,7 @@ class RightsIT extends ApiTest {
         assertTrue(text.contains(id) && !text.contains(hidden), path);
       }
     } finally {
-      call(null, "DELETE", view, null);
+      call(null, "DELETE", view + "?confirm=true", null);
       call(null, "DELETE", other, null);
     }
   }

@@ -40,7 +40,7 @@ class ReleasedBillingApiIT extends ApiTest {
       checkedTable(shapes);
       stoppedWebhook(shapes);
     } finally {
-      shapes.call("DELETE", "/sinks/@?force=true", null, null);
+      shapes.call("DELETE", "/sinks/@?confirm=true", null, null);
       shapes.call("DELETE", "/sinks/@.hook", null, null);
       shapes.call("DELETE", "/views/@", null, null);
     }

@@ -96,7 +96,7 @@ class ReleasedCommandsIT extends ApiTest {
       json("views formula @.b twice=n*2 --label Twice");
       json("views formula @.b twice --delete");
     } finally {
-      run("views delete @.b");
+      run("views delete @.b --yes");
     }
     json("append @.b --undo ./rows.csv");
     run("append @.c ./rows.csv");

@@ -23,6 +23,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -496,7 +497,12 @@ class CheckpointSchedulerTest {
     assertEquals(Optional.of("shop2"), n1.checkpoints.states().increment("shop3", "till").since());
     assertTrue(n1.checkpoints.verify("shop2").toCompletableFuture().join().valid());
 
-    n1.commit(service.changing("shop", Map.of(Field.RETAIN, "")));
+    List<Checkpoint> dropped = new ArrayList<>();
+    n1.commit(service.changing(null, Map.of(Field.RETAIN, "1"), dropped::addAll));
+    n1.commit(service.changing("shop", Map.of(Field.RETAIN, "2"), dropped::addAll));
+    assertEquals(List.of(), dropped, "the cluster's limit does not reach a series with its own");
+    n1.commit(service.changing("shop", Map.of(Field.RETAIN, ""), dropped::addAll));
+    assertEquals(List.of("shop2"), dropped.stream().map(Checkpoint::id).toList());
     assertEquals(1, service.retain("shop"));
     nodes.settle();
     assertEquals(List.of("mailer3", "shop3"), all(n1).stream().map(Checkpoint::id).toList());

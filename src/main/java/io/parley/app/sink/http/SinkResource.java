@@ -10,6 +10,7 @@ import io.parley.api.group.GroupResponse;
 import io.parley.api.group.GroupWrites;
 import io.parley.api.http.QueryFlag;
 import io.parley.api.http.RequestBody;
+import io.parley.api.problem.Confirmation;
 import io.parley.api.response.AsyncResponses;
 import io.parley.api.response.DataWrite;
 import io.parley.api.response.DataWrites;
@@ -92,12 +93,12 @@ public class SinkResource {
   @Path("{sink}")
   public void delete(
       @PathParam("sink") String sink,
-      @QueryParam("force") @Nullable String force,
+      @QueryParam("confirm") @Nullable String confirm,
       InputStream body,
       @Context HttpHeaders headers,
       @Context UriInfo uri) {
     RequestBody.none(body, headers);
-    SinkType type = new SinkType(sinks.get(), caller(), sink, QueryFlag.of("force", force));
+    SinkType type = new SinkType(sinks.get(), caller(), sink, QueryFlag.confirmation(confirm));
     writes.respond(new Definitions(type).delete(sink), uri, none -> Response.noContent().build());
   }
 
@@ -247,7 +248,7 @@ public class SinkResource {
 
   /** The sinks as the caller may see them: only the named one, or all if the name is null. */
   private SinkType type(@Nullable String only) {
-    return new SinkType(sinks.get(), caller(), only, false);
+    return new SinkType(sinks.get(), caller(), only, Confirmation.NONE);
   }
 
   private Caller caller() {

@@ -6,6 +6,7 @@ import io.parley.access.Role;
 import io.parley.api.definition.DefinitionType;
 import io.parley.api.definition.Definitions;
 import io.parley.api.group.GroupRights;
+import io.parley.api.problem.Confirmation;
 import io.parley.app.sink.SinkDefinition;
 import io.parley.app.sink.service.SinkStatus;
 import io.parley.app.sink.service.Sinks;
@@ -20,9 +21,9 @@ import org.jspecify.annotations.Nullable;
  * caller may not see.
  *
  * @param only the sink that the request is about, so that no other's lag is counted; null for all
- * @param force confirms that erasures will no longer reach the table of a deleted sink
+ * @param confirmation accepts that erasures will no longer reach the table of a deleted sink
  */
-record SinkType(Sinks sinks, Caller caller, @Nullable String only, boolean force)
+record SinkType(Sinks sinks, Caller caller, @Nullable String only, Confirmation confirmation)
     implements DefinitionType {
 
   /** Lag and errors derive from all its streams, so a caller must be able to read them all. */
@@ -59,6 +60,6 @@ record SinkType(Sinks sinks, Caller caller, @Nullable String only, boolean force
 
   @Override
   public Write<Definition> deleting(String name) {
-    return sinks.deleting(name, force);
+    return confirmation.guard(sinks.deleting(name), () -> sinks.deletionLosses(name));
   }
 }

@@ -133,14 +133,8 @@ record SinkWrites(Sinks.Parts parts, Targets targets, Supplier<Map<String, Sink>
     parts.groups().putting(group, null, any -> {}, any -> options).operation().stage(batch);
   }
 
-  Write<Definition> deleting(String name, boolean force) {
+  Write<Definition> deleting(String name) {
     Sink sink = sinks.get().get(name);
-    if (!force && sink != null && sink.setup().mayHaveTable()) {
-      throw new MergeConflictException(
-          "sink \"%s\": its table stays, and later erasures will not reach it.%s Force the deletion, and then drop the table or erase its rows yourself"
-              .formatted(
-                  name, sink.owesErasures() ? " It may still have rows of erased entries." : ""));
-    }
     SinkDefinition definition = sink == null ? null : sink.setup().definition();
     Write<Definition> delete = parts.views().definitions().deleting(Sinks.KIND, name);
     return new Write<>(

@@ -196,13 +196,21 @@ public final class Sinks {
     return new SinkWrites(parts, targets, this::refresh).putting(name, json);
   }
 
-  /**
-   * Deletes a sink with its cursor and parked entries. Its table stays.
-   *
-   * @param force confirms that erasures will no longer reach its table
-   */
-  public Write<Definition> deleting(String name, boolean force) {
-    return new SinkWrites(parts, targets, this::refresh).deleting(name, force);
+  /** Deletes a sink with its cursor and parked entries. Its table stays. */
+  public Write<Definition> deleting(String name) {
+    return new SinkWrites(parts, targets, this::refresh).deleting(name);
+  }
+
+  /** The harm that deleting a sink does, in sentences. */
+  public List<String> deletionLosses(String name) {
+    Sink sink = refresh().get(name);
+    if (sink == null || !sink.setup().mayHaveTable()) {
+      return List.of();
+    }
+    return List.of(
+        "The table of sink \"%s\" would stay, and later erasures would not reach it.%s You must then drop the table, or erase its rows yourself."
+            .formatted(
+                name, sink.owesErasures() ? " It may still have rows of erased entries." : ""));
   }
 
   /** Pauses all sinks of a restored copy. */

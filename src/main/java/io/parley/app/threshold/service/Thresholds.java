@@ -43,9 +43,7 @@ public final class Thresholds {
   private static final int MAX = 10_000;
 
   private static final Warning DELETED =
-      new Warning(
-          "deletion-takes-thresholds",
-          "its thresholds are deleted too, so set them again if you define the view again");
+      new Warning("confirmation-required", "The view's thresholds would be deleted too.");
 
   /**
    * What thresholds need of the node.

@@ -64,7 +64,7 @@ public final class DryRun {
               "rules: this view keeps rules 1, which read no JSON in texts, no * and no NULL. Add \"rules\":4 to change that, from an open period on if the view has statements"));
     }
     warnings.addAll(FormulaWarnings.of(view));
-    warnings.addAll(ChangeWarnings.ofAdditions(change, view));
+    change.otherLosses(view).forEach(loss -> warnings.add(ViewLosses.warning(loss)));
     JsonObjectBuilder notes = WarningJson.add(Json.object(), warnings);
     if (!dropped.isEmpty()) {
       notes

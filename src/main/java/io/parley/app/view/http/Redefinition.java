@@ -1,5 +1,6 @@
 package io.parley.app.view.http;
 
+import io.parley.api.problem.Confirmation;
 import io.parley.api.problem.RequestException;
 import io.parley.app.view.ClosedBounds;
 import io.parley.app.view.DroppedVersion;
@@ -155,11 +156,19 @@ final class Redefinition {
         .toList();
   }
 
+  /** What else than {@link #dropped} the {@link #next} definition would lose. */
+  List<String> otherLosses(ViewDefinition next) {
+    return new ViewLosses(views, statements, name).besidesDropped(this, next);
+  }
+
   /** The write that stores the definition. */
-  Write<DefinitionService.Stored> write() {
+  Write<DefinitionService.Stored> write(Confirmation confirmation) {
     ViewDefinition next = next();
     statements.requireDefinable(name, next);
-    Write<DefinitionService.Stored> write = views.defining(name, next);
+    Write<DefinitionService.Stored> write =
+        confirmation.guard(
+            views.defining(name, next),
+            () -> new ViewLosses(views, statements, name).of(this, next));
     return from == null ? write : unlessOvertaken(next, write);
   }
 
@@ -192,7 +201,7 @@ final class Redefinition {
           new DefinitionService.Stored(stored.get().stored(), false);
       return new Write<>(batch -> unchanged, 0);
     }
-    Write<DefinitionService.Stored> write = write();
+    Write<DefinitionService.Stored> write = write(Confirmation.NONE);
     return new Write<>(
         batch ->
             DefinitionService.present(batch, Views.KIND, name)

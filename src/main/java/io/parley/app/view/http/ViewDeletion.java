@@ -6,7 +6,6 @@ import io.parley.api.text.WarningJson;
 import io.parley.app.view.service.BilledPeriods;
 import io.parley.app.view.service.Views;
 import io.parley.replica.EntryFilter;
-import io.parley.text.internal.Warning;
 import jakarta.json.JsonObjectBuilder;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,9 +21,6 @@ public record ViewDeletion(Views views, BilledPeriods statements, String name) {
   /** The header in the response to a deletion. */
   public static final String UNBILLED = "Parley-Unbilled";
 
-  private static final String RETENTION =
-      ". Retention no longer waits for a statement, unless you define the view again";
-
   /** The value of the header {@link #UNBILLED}, if deleting the view leaves entries unbilled. */
   public Optional<String> unbilled() {
     return periods()
@@ -33,31 +29,38 @@ public record ViewDeletion(Views views, BilledPeriods statements, String name) {
         .filter(count -> !count.equals("0"));
   }
 
-  /** The warnings. It refuses an unknown view as the deletion does. */
+  /** The losses as warnings. It refuses an unknown view as the deletion does. */
   public JsonObjectBuilder preview() {
     Definitions.find(Views.KIND, new ViewType(views, statements, EntryFilter.ALL).visible(), name);
-    List<Warning> warnings = new ArrayList<>(views.deletedWith(name));
+    return WarningJson.addAlways(
+        Json.object().add("name", name), losses().stream().map(ViewLosses::warning).toList());
+  }
+
+  /** What the deletion loses, in sentences. */
+  List<String> losses() {
+    List<String> losses = new ArrayList<>(unbilledLosses());
+    views.deletedWith(name).forEach(one -> losses.add(one.message()));
+    return losses;
+  }
+
+  /** What is lost if no statement follows. */
+  List<String> unbilledLosses() {
     SortedMap<String, Long> periods = periods().orElse(null);
     if (periods == null) {
-      warnings.add(
-          new Warning(
-              "deletion-unchecked",
-              "the view cannot be read now, so deleting it may leave entries unbilled"
-                  + RETENTION));
-    } else if (!periods.isEmpty()) {
-      long count = sum(periods);
-      warnings.add(
-          new Warning(
-              "deletion-leaves-unbilled",
-              String.format(
-                  Locale.ROOT,
-                  "deleting the view leaves %,d %s unbilled, from %s on%s",
-                  count,
-                  count == 1 ? "entry" : "entries",
-                  periods.firstKey(),
-                  RETENTION)));
+      return List.of(
+          "The view cannot be read now, so it may have unbilled entries, which retention would no longer keep.");
     }
-    return WarningJson.addAlways(Json.object().add("name", name), warnings);
+    if (periods.isEmpty()) {
+      return List.of();
+    }
+    long count = sum(periods);
+    return List.of(
+        String.format(
+            Locale.ROOT,
+            "This would leave %,d %s unbilled, from %s on. Retention would no longer wait for a statement.",
+            count,
+            count == 1 ? "entry" : "entries",
+            periods.firstKey()));
   }
 
   /** The unbilled entries of each period; empty if the view cannot tell. */

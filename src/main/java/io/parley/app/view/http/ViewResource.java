@@ -82,6 +82,7 @@ public class ViewResource {
       @QueryParam("limit") @Nullable String limit,
       @QueryParam("from") @Nullable String from,
       @QueryParam("ifAbsent") @Nullable String ifAbsent,
+      @QueryParam("confirm") @Nullable String confirm,
       InputStream body,
       @Context HttpHeaders headers,
       @Context UriInfo uri,
@@ -94,7 +95,7 @@ public class ViewResource {
     if (limit != null) {
       throw RequestException.invalid("limit: got one, want it only with dryRun=true");
     }
-    ViewType type = type(request, from).ifAbsent(ifAbsent);
+    ViewType type = type(request, from).ifAbsent(ifAbsent).with(QueryFlag.confirmation(confirm));
     Definitions definitions = new Definitions(type);
     DataWrite<?> write = definitions.put(view, json);
     // This must precede the write, because it compares with the present definition. The type keeps
@@ -126,6 +127,7 @@ public class ViewResource {
   @Path("{view}")
   public void delete(
       @PathParam("view") String view,
+      @QueryParam("confirm") @Nullable String confirm,
       InputStream body,
       @Context HttpHeaders headers,
       @Context UriInfo uri,
@@ -134,7 +136,7 @@ public class ViewResource {
     // Count them now, because the view's rows are gone after the deletion.
     String unbilled = new ViewDeletion(views.get(), statements.get(), view).unbilled().orElse(null);
     writes.respond(
-        definitions(request).delete(view),
+        new Definitions(type(request, null).with(QueryFlag.confirmation(confirm))).delete(view),
         uri,
         none -> Response.noContent().header(ViewDeletion.UNBILLED, unbilled).build());
   }

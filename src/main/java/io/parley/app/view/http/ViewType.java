@@ -5,6 +5,7 @@ import io.parley.api.definition.DefinitionType;
 import io.parley.api.definition.Definitions;
 import io.parley.api.http.QueryFlag;
 import io.parley.api.http.TextBody;
+import io.parley.api.problem.Confirmation;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
 import io.parley.api.text.Quoted;
@@ -35,6 +36,7 @@ public final class ViewType implements DefinitionType {
   private final ViewAccess access;
   private final @Nullable String from;
   private final boolean ifAbsent;
+  private final Confirmation confirmation;
 
   /** The warnings that {@link #examine} has found, for the status in this request's response. */
   private volatile List<Warning> ofChange = List.of();
@@ -51,7 +53,7 @@ public final class ViewType implements DefinitionType {
    */
   public ViewType(
       Views views, BilledPeriods statements, EntryFilter rights, @Nullable String from) {
-    this(views, statements, rights, from, null, false);
+    this(views, statements, rights, from, null, false, Confirmation.NONE);
   }
 
   private ViewType(
@@ -60,7 +62,9 @@ public final class ViewType implements DefinitionType {
       EntryFilter rights,
       @Nullable String from,
       @Nullable Scope scope,
-      boolean ifAbsent) {
+      boolean ifAbsent,
+      Confirmation confirmation) {
+    this.confirmation = confirmation;
     this.ifAbsent = ifAbsent;
     this.from = from;
     this.views = views;
@@ -70,7 +74,7 @@ public final class ViewType implements DefinitionType {
 
   /** The views as a link sees them. The scope is null for any other caller. */
   public ViewType within(@Nullable Scope link) {
-    return new ViewType(views, statements, access.rights(), from, link, ifAbsent);
+    return new ViewType(views, statements, access.rights(), from, link, ifAbsent, confirmation);
   }
 
   /**
@@ -78,7 +82,18 @@ public final class ViewType implements DefinitionType {
    */
   public ViewType ifAbsent(@Nullable String flag) {
     return new ViewType(
-        views, statements, access.rights(), from, access.scope(), QueryFlag.of("ifAbsent", flag));
+        views,
+        statements,
+        access.rights(),
+        from,
+        access.scope(),
+        QueryFlag.of("ifAbsent", flag),
+        confirmation);
+  }
+
+  /** Applies the query parameter with which a put or a deletion accepts its losses. */
+  public ViewType with(Confirmation given) {
+    return new ViewType(views, statements, access.rights(), from, access.scope(), ifAbsent, given);
   }
 
   /** Refuses to issue a link to a view unless the caller may read all of the view's streams. */
@@ -159,7 +174,7 @@ public final class ViewType implements DefinitionType {
   public Write<DefinitionService.Stored> putting(
       String name, String json, @Nullable String period) {
     if (!ifAbsent) {
-      return caughtUp(() -> change(name, json, period).write());
+      return caughtUp(() -> change(name, json, period).write(confirmation));
     }
     if (period != null) {
       throw RequestException.invalid("ifAbsent: got it together with from, want only one of them");
@@ -188,7 +203,8 @@ public final class ViewType implements DefinitionType {
 
   @Override
   public Write<Definition> deleting(String name) {
-    return views.deleting(name);
+    return confirmation.guard(
+        views.deleting(name), new ViewDeletion(views, statements, name)::losses);
   }
 
   private List<VisibleView> shown() {

@@ -328,7 +328,7 @@ class CorrectedTablesTest {
     @Test
     void aNewPriceReachesManyRowsAndParksOneThatIsRefused() {
       database.sql("ALTER TABLE `t` ADD CONSTRAINT picky CHECK (`n` <> 130)");
-      a.node.write(a.sinks.deleting("raw", true));
+      a.node.write(a.sinks.deleting("raw"));
       a.node.append("sales", "k", "refused", sale(2, 13));
       for (int i = 0; i < 1100; i++) {
         a.node.append("sales", "k", "id" + i, sale(2, 1));
@@ -372,7 +372,7 @@ class CorrectedTablesTest {
           database.sql("SELECT `n`, `top`, invoiced FROM `t` ORDER BY 1"));
       assertEquals(List.of(), a.sinks.warnings());
 
-      a.node.write(a.sinks.deleting("dwh", true));
+      a.node.write(a.sinks.deleting("dwh"));
       a.put("dwh", "{'view':'v','sql':{'dataSource':'jdbc/dwh','table':'t'}}");
       a.node.append("sales", "k", "next", sale(2, 5));
       assertViewsTable(2, 3, 4, 20, 50, 70);

@@ -112,7 +112,7 @@ class ExpiredRowsTest {
         run();
         a.limit(RetentionLimits.NONE, RetentionLimits.NONE);
 
-        a.node.write(a.sinks.deleting("dwh", true));
+        a.node.write(a.sinks.deleting("dwh"));
         Entry again = a.node.append("use", "ann", "1", "{'n':1}");
         a.node.write(
             retention.erasing(retention.targets().target(EntryRef.of(again)), "asked", null));
@@ -174,7 +174,7 @@ class ExpiredRowsTest {
     }
 
     private void defineAgain(String sink) {
-      a.node.write(a.sinks.deleting("dwh", true));
+      a.node.write(a.sinks.deleting("dwh"));
       a.put("dwh", sink);
       a.restart();
       run();

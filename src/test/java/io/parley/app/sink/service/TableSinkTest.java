@@ -300,7 +300,7 @@ class TableSinkTest {
       a.node.define("v", VIEW.replace("/m", "/other"));
       run(3);
       assertEquals(SinkStatus.State.FAILING, a.sinks.status(SINK).state());
-      a.node.write(a.sinks.deleting(SINK, true));
+      a.node.write(a.sinks.deleting(SINK));
       a.put(SINK, ROWS);
       run(3);
       assertTrue(error().contains("has rows of another definition"), error());
@@ -363,14 +363,13 @@ class TableSinkTest {
       assertEquals(List.of("1", "2"), payloads());
 
       assertFalse(refusedDeletion().contains("erased entries"));
-      a.node.write(a.sinks.deleting(SINK, true));
+      a.node.write(a.sinks.deleting(SINK));
       a.put("other", ENTRIES);
       assertTrue(a.sinks.test("other").join().message().contains("Use that name"));
     }
 
     private String refusedDeletion() {
-      return assertThrows(MergeConflictException.class, () -> a.sinks.deleting(SINK, false))
-          .getMessage();
+      return a.sinks.deletionLosses(SINK).get(0);
     }
 
     @Test

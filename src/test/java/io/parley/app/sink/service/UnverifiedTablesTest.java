@@ -192,7 +192,7 @@ class UnverifiedTablesTest {
     restore(dump);
     run(6);
     assertDoubts("table-overrun");
-    a.node.write(a.sinks.deleting(SINK, true));
+    a.node.write(a.sinks.deleting(SINK));
     a.put(SINK, "{'view':'v','sql':{'dataSource':'jdbc/dwh','table':'t'}}");
     run(6);
     assertOnlyAcceptingSettles("table-overrun");

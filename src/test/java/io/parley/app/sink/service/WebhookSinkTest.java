@@ -320,7 +320,7 @@ class WebhookSinkTest {
     assertTrue(receiver.requests.get(0).body().startsWith("["));
     assertThrows(
         MergeConflictException.class, () -> a.put(SINK, definition("").replace("use", "more")));
-    a.node.write(a.sinks.deleting(SINK, false));
+    a.node.write(a.sinks.deleting(SINK));
     assertEquals(List.of(), a.node.data.groups().all());
     assertEquals(List.of(), a.node.views.definitions().all());
   }

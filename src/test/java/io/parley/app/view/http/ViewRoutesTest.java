@@ -433,7 +433,7 @@ class ViewRoutesTest {
                   throw new IllegalStateException("The archive is unavailable");
                 });
     ViewDeletion deletion = new ViewDeletion(views, failing, "bill");
-    assertEquals("[\"deletion-unchecked\"]", "" + deletion.preview().build().get("warningCodes"));
+    assertTrue(deletion.losses().get(0).contains("cannot be read now"));
     assertEquals(Optional.of("unknown"), deletion.unbilled());
   }
 

@@ -1,0 +1,73 @@
+package io.parley.app.view.http;
+
+import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.service.BilledPeriods;
+import io.parley.app.view.service.Views;
+import io.parley.node.token.LinkedViews;
+import io.parley.text.internal.Warning;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** The harm that a new definition of a view does, in sentences. It needs a confirmation. */
+@NullMarked
+record ViewLosses(Views views, BilledPeriods statements, String name) {
+  /** How a dry run shows a loss. */
+  static Warning warning(String loss) {
+    return new Warning("confirmation-required", loss);
+  }
+
+  /** All losses of a change. */
+  List<String> of(Redefinition change, ViewDefinition next) {
+    List<String> losses = new ArrayList<>();
+    change.dropped(next).forEach(one -> losses.add("T" + one.substring(1) + "."));
+    if (!losses.isEmpty()) {
+      losses.add("To keep what those periods bill, change the view from a later period on.");
+    }
+    losses.addAll(besidesDropped(change, next));
+    return losses;
+  }
+
+  /** The losses other than {@link Redefinition#dropped}, which a dry run lists separately. */
+  List<String> besidesDropped(Redefinition change, ViewDefinition next) {
+    List<String> losses = new ArrayList<>();
+    ViewDefinition before = change.present().orElse(null);
+    if (before == null) {
+      return losses;
+    }
+    if (before.json().containsKey("period") && !next.json().containsKey("period")) {
+      losses.addAll(new ViewDeletion(views, statements, name).unbilledLosses());
+    }
+    List<String> shown = newlyShown(before.json(), next.json());
+    if (!shown.isEmpty() && LinkedViews.contains(views.definitions(), name)) {
+      losses.add(
+          "Customer links to this view would also show %s. Keep what customers must not see in a view without links."
+              .formatted(String.join(" and ", shown)));
+    }
+    return losses;
+  }
+
+  /** A value that is only computed anew, as with a new price, shows nothing more. */
+  private static List<String> newlyShown(JsonObject before, JsonObject next) {
+    JsonObject fields = member(before, "fields");
+    return Stream.of(
+            member(next, "values").keySet().stream()
+                .filter(value -> !member(before, "values").containsKey(value))
+                .map(value -> "the value " + value),
+            member(next, "fields").entrySet().stream()
+                .filter(field -> !field.getValue().equals(fields.get(field.getKey())))
+                .map(field -> "the field " + field.getKey()),
+            Stream.of("the entries that the new key selects")
+                .filter(text -> !Objects.equals(before.get("key"), next.get("key"))))
+        .flatMap(texts -> texts)
+        .toList();
+  }
+
+  private static JsonObject member(JsonObject definition, String member) {
+    return definition.getOrDefault(member, JsonValue.EMPTY_JSON_OBJECT).asJsonObject();
+  }
+}
