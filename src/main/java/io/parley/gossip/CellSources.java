@@ -33,11 +33,6 @@ final class CellSources {
       WriteBatch batch)
       throws RefusedException {
     raiseTimestampLimit(from, deltas, batch);
-    for (Delta delta : deltas) {
-      if (cluster.starts != null && !skipped.contains(delta.origin())) {
-        cluster.starts.check(delta, batch);
-      }
-    }
     long[] before = new long[deltas.size()];
     Arrays.setAll(before, i -> batch.version(deltas.get(i).origin()));
     WriteBatch.Applied applied = batch.apply(deltas, skipped, limit);

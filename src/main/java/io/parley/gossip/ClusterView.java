@@ -2,11 +2,13 @@ package io.parley.gossip;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.replica.Replica;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
@@ -41,9 +43,6 @@ final class ClusterView {
    */
   @Nullable CutChecks cutChecks;
 
-  /** Null without a {@link ForkResolver}. */
-  @Nullable LoneStarts starts;
-
   /**
    * For each log, damaged entries that a peer has already cut. {@link Repairs} adds them, and the
    * cleaner takes them to cut the log here too.
@@ -68,6 +67,7 @@ final class ClusterView {
   final RoundTrips trips;
   final PeerDigests digests;
   final LossRecovery recovery;
+  final OriginGuard guard;
   private final List<Consumer<String>> resets = new ArrayList<>();
   private final Supplier<GossipSettings> settings;
   private OptionalLong firstRound = OptionalLong.empty();
@@ -76,12 +76,13 @@ final class ClusterView {
   private boolean informed;
 
   /**
-   * @param maxAhead as for {@link Clocks}
-   * @param key as for {@link RoundTrips}
+   * @param random seeded by the caller
    */
-  ClusterView(long maxAhead, long key, Supplier<GossipSettings> settings) {
+  ClusterView(Replica replica, Random random, Supplier<GossipSettings> settings) {
+    long maxAhead = replica.maxAhead();
+    this.guard = new OriginGuard(replica, peers, random);
     this.settings = settings;
-    this.trips = new RoundTrips(key);
+    this.trips = new RoundTrips(random.nextLong());
     this.digests = new PeerDigests(trips);
     this.recovery = new LossRecovery(trips);
     this.clocks = new Clocks(maxAhead);
@@ -116,6 +117,7 @@ final class ClusterView {
   /** Forgets a peer that was removed, or evicted from {@link Peers}. */
   private void forget(String node) {
     changed(node);
+    guard.giveUp();
     faults.forget(node);
     clocks.forget(node);
     trust.forget(node);
@@ -139,6 +141,7 @@ final class ClusterView {
   void round(long round, ClockReading reading, int staleRounds) {
     firstRound = OptionalLong.of(firstRound.orElse(reading.elapsed()));
     informed |= reading.elapsed() - firstRound.getAsLong() >= ALONE_MICROS;
+    guard.round(reading.elapsed());
     clocks.time(reading);
     clocks.round(round, staleRounds);
     timestamps.advance(reading);

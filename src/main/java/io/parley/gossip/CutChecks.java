@@ -19,11 +19,10 @@ import org.jspecify.annotations.Nullable;
  * entries, and have written other entries from there on, which n2 got. The last 20 here would then
  * be lost unnoticed, because n2 has no entries left to compare.
  *
- * <p>Such a fork begins where a node writes after a start without having heard from all its peers.
- * Each such <b>lone start</b> leaves a mark with its time and its place in the log ({@link
- * LoneStarts}). So the two nodes compare a hash of the marks that precede the last entry here. In
- * the example, only n2 has the mark at entry 80. The hashes differ, and this node reports a fork
- * instead of following the cut.
+ * <p>Such a fork begins at a start. Each start that continues an origin leaves a mark with its time
+ * and its place in the log ({@link StartMarking}). So the two nodes compare a hash of the marks
+ * that precede the last entry here. In the example, only n2 has the mark at entry 80. The hashes
+ * differ, and this node reports a fork instead of following the cut.
  *
  * <p>The question has no message of its own. It is a repair request for the last entry here. For an
  * entry that is cut, {@link RepairResponder} sends the cut and the hash of the marks.

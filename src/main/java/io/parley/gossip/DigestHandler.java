@@ -176,6 +176,9 @@ final class DigestHandler {
     forks.confirm(from, batch.current(), ours, message.digest());
     acks.onDigest(from, theirs);
     cluster.reported(from, message.exchange(), theirs, replica.state().version());
+    if (cluster.guard.wantsAnswers() && message.exchange() == joining.exchange()) {
+      turn.afterCommit(() -> cluster.guard.answered(from, message.report()));
+    }
     if (!joining.done()) {
       // Wait for the commit, so that any new incarnation has begun by then.
       turn.afterCommit(() -> joining.answered(from, message.exchange(), peers.members()));

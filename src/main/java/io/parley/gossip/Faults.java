@@ -67,9 +67,6 @@ final class Faults {
   /** For each peer, the last version at which it had exactly this node's own history. */
   private final Map<String, EntryRef> confirmed = new TreeMap<>();
 
-  /** The peers whose digest this process has compared with its own history. */
-  private final Set<String> compared = new TreeSet<>();
-
   private @Nullable ForkResolution resolving;
 
   /** Records what a peer's digest says about a {@link #doubted} origin, for {@link ForkSides}. */
@@ -79,17 +76,6 @@ final class Faults {
 
   Optional<Digest.Summary> summary(String peer, Origin origin) {
     return Optional.ofNullable(summaries.getOrDefault(origin, Map.of()).get(peer));
-  }
-
-  void compared(String peer) {
-    compared.add(peer);
-  }
-
-  /**
-   * Whether a digest of each of these peers has arrived since the start; see {@link LoneStarts}.
-   */
-  boolean hasCompared(Collection<String> peers) {
-    return compared.containsAll(peers);
   }
 
   /** Records that a peer had exactly this node's history of its own origin at this version. */
@@ -304,7 +290,6 @@ final class Faults {
   /** Forgets a peer that was removed. */
   void forget(String peer) {
     confirmed.remove(peer);
-    compared.remove(peer);
     restarted(peer);
   }
 

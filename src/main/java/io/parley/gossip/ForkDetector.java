@@ -23,6 +23,7 @@ final class ForkDetector {
   private final Turn turn;
   private final Faults faults;
   private final Trust trust;
+  private final OriginGuard guard;
 
   ForkDetector(ClusterView cluster, Incarnations incarnations, Outgoing outgoing, Turn turn) {
     this.incarnations = incarnations;
@@ -30,6 +31,7 @@ final class ForkDetector {
     this.turn = turn;
     this.faults = cluster.faults;
     this.trust = cluster.trust;
+    this.guard = cluster.guard;
   }
 
   /**
@@ -104,7 +106,6 @@ final class ForkDetector {
    * version.
    */
   void confirm(String from, Origin own, Digest ours, Digest theirs) {
-    faults.compared(from);
     Digest.Summary here = ours.summaries().get(own);
     if (here != null && here.equals(theirs.summaries().get(own))) {
       faults.confirms(from, own, here.version());
@@ -126,6 +127,8 @@ final class ForkDetector {
   }
 
   private void startIncarnation(String peer, WriteBatch batch) {
+    // This holds even if the peer has used up its budget.
+    guard.giveUp();
     if (trust.mayStartIncarnation(peer, turn.elapsed())) {
       incarnations.start(batch);
     } else {

@@ -145,8 +145,7 @@ public final class ForkResolver {
     this.decision =
         new ForkDecision(
             replica, records, gossip, committer, clock, hasEvidence, sides, compared, removal);
-    gossip.turns().keep(baselines);
-    gossip.cluster().starts = new LoneStarts(replica, gossip, baselines);
+    gossip.turns().keep(baselines, new StartMarking(replica));
     follow(ForkResolution.unfinished(records).orElse(null));
   }
 

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -50,7 +51,8 @@ import java.util.function.UnaryOperator;
  *       LossRecovery} decides when to ask for the missing cells.
  *   <li>A page ends inside a commit. It is held until the rest arrives ({@link PageRun}, I13).
  *   <li>A restored database would issue versions again. So a starting node asks its peers first
- *       ({@link Joining}), and begins a new incarnation if they have more of its own (I7).
+ *       ({@link Joining}), and begins a new incarnation unless all of them vouch for its database
+ *       ({@link OriginGuard}, I7).
  *   <li>Two nodes hold different cells under one version. This <b>fork</b> is reported, and an
  *       administrator resolves it ({@link ForkResolver}).
  *   <li>A clock is wrong. Its node uses the majority's time ({@link Clocks}), and cells from too
@@ -83,8 +85,9 @@ public final class Gossip {
     this.settings = settings;
     Turn turn = new Turn();
     Incarnations incarnations = new Incarnations(random);
-    this.joining = new Joining(random.nextLong());
-    this.cluster = new ClusterView(replica.maxAhead(), random.nextLong(), () -> this.settings);
+    long exchange = random.nextLong();
+    this.cluster = new ClusterView(replica, random, () -> this.settings);
+    this.joining = new Joining(exchange, cluster.guard::holdsJoining);
 
     this.outgoing =
         new Outgoing(replica, transport, cluster, sendPause, settings.maxMessageBytes());
@@ -111,6 +114,22 @@ public final class Gossip {
   /** Whether this node may take writes, which it may once it has joined (I7). */
   public boolean writable() {
     return joining.done() && !cluster.peers.isShutOut();
+  }
+
+  /**
+   * For Parley's other packages. Makes a server that starts wait for its peers and their reports,
+   * so that it can continue its origin (I7). Call it before the first turn.
+   *
+   * @param standsAlone whether a database without peers is current: it is no copy, and no other
+   *     node is configured
+   */
+  public void guardOrigin(BooleanSupplier standsAlone) {
+    cluster.guard.serve(standsAlone);
+  }
+
+  /** As {@link GossipStatus#awaitsPeers}. */
+  public boolean awaitsPeers() {
+    return cluster.guard.holdsBackground();
   }
 
   /**
@@ -196,6 +215,7 @@ public final class Gossip {
    */
   public void peerUp(String node, String address) {
     roster.up(node, address, rounds.number());
+    askAnew();
   }
 
   /**
@@ -204,11 +224,20 @@ public final class Gossip {
    */
   public void peerIncompatible(String node, String address, int protocol) {
     roster.incompatible(node, address, protocol, rounds.number());
+    cluster.guard.stopWaiting();
   }
 
   /** Records that a node has left the transport. */
   public void peerDown(String node) {
     roster.down(node, rounds.number());
+    askAnew();
+  }
+
+  private void askAnew() {
+    if (cluster.guard.wantsAnswers()) {
+      cluster.guard.discardAnswers();
+      joining.askAnew();
+    }
   }
 
   /** Restores an unregistered peer that was a member before this node started. */
@@ -272,7 +301,10 @@ public final class Gossip {
    */
   public void receive(Message message, WriteBatch batch) {
     if (!duplicate) {
+      // A peer's versions are compared with those of the stored origin.
+      cluster.guard.uncover(batch);
       incoming.receive(message, batch);
+      cluster.guard.cover(batch);
     }
   }
 
@@ -340,6 +372,10 @@ public final class Gossip {
 
   TurnCycle turns() {
     return turns;
+  }
+
+  OriginGuard guard() {
+    return cluster.guard;
   }
 
   ClusterView cluster() {

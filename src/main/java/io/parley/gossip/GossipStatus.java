@@ -21,6 +21,8 @@ import java.util.Set;
  *     peer is not a member, because it may have lost its database
  * @param importing whether a file is partly imported
  * @param paused whether this node's rounds and pushes are off
+ * @param awaitsPeers whether work that nobody has asked for should put off its writes. The node has
+ *     started before a peer, and a write would begin a new incarnation
  */
 public record GossipStatus(
     boolean writable,
@@ -32,7 +34,34 @@ public record GossipStatus(
     ClockStatus clock,
     VersionVector stable,
     boolean importing,
-    boolean paused) {
+    boolean paused,
+    boolean awaitsPeers) {
+  /** The status of a node that awaits no peers. */
+  public GossipStatus(
+      boolean writable,
+      GossipStatistics statistics,
+      List<Peer> peers,
+      List<Incompatible> incompatible,
+      Map<String, List<Fork>> forks,
+      Set<Origin> contradicted,
+      ClockStatus clock,
+      VersionVector stable,
+      boolean importing,
+      boolean paused) {
+    this(
+        writable,
+        statistics,
+        peers,
+        incompatible,
+        forks,
+        contradicted,
+        clock,
+        stable,
+        importing,
+        paused,
+        false);
+  }
+
   /** The status of a node that is not paused. */
   public GossipStatus(
       boolean writable,

@@ -4,11 +4,12 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 
 /**
  * Decides when a node that has just started may take writes: once every member has said what it
  * knows about this node, or there are no members (I7). Until then its database may be older than
- * what it once sent out.
+ * what it once sent out. It also waits for absent peers while {@link OriginGuard} asks it to.
  */
 final class Joining {
   /**
@@ -20,6 +21,7 @@ final class Joining {
   /** After this long, one answer is enough: a frozen member must not keep a node from working. */
   private static final long TIMEOUT_MICROS = 20_000_000;
 
+  private final BooleanSupplier held;
   private long exchange;
   private final Set<String> answered = new TreeSet<>();
 
@@ -34,8 +36,10 @@ final class Joining {
 
   /**
    * @param exchange marks this start's questions, so that no answer to an earlier start counts
+   * @param held whether to go on waiting, although the members have answered
    */
-  Joining(long exchange) {
+  Joining(long exchange, BooleanSupplier held) {
+    this.held = held;
     this.exchange = exchange;
   }
 
@@ -46,6 +50,11 @@ final class Joining {
     began = OptionalLong.empty();
     alone = OptionalLong.empty();
     done = false;
+  }
+
+  /** Makes the answers to the questions so far count no more when they arrive. */
+  void askAnew() {
+    exchange++;
   }
 
   long exchange() {
@@ -79,11 +88,12 @@ final class Joining {
   }
 
   private void decide(List<String> members) {
-    done =
+    boolean heard =
         members.isEmpty()
             ? since(alone, ALONE_MICROS)
             : answered.containsAll(members)
                 || (since(began, TIMEOUT_MICROS) && !answered.isEmpty());
+    done = heard && !held.getAsBoolean();
   }
 
   private boolean since(OptionalLong moment, long micros) {

@@ -67,8 +67,7 @@ public sealed interface RepairMessage extends Message {
   /**
    * Copies of all named cells that the sender has in a range of versions. An empty range with a
    * {@link Delta#start} says that the requested entries are cut. In that case, {@code has} holds
-   * the requested sequence plus one, and {@code hash} covers the origin's lone starts before that
-   * entry.
+   * the requested sequence plus one, and {@code hash} covers the origin's starts before that entry.
    *
    * @param has the sender's versions of recently written origins, which replaced the other cells
    * @param hash of all named cells of that origin at the sender

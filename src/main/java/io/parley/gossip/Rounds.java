@@ -82,6 +82,10 @@ final class Rounds {
       incoming.probes.send(reading, round, quiet);
       return;
     }
+    for (String node : cluster.guard.unanswered()) {
+      cluster.trips.repeats(joining.exchange());
+      outgoing.digest(node, joining.exchange(), reading, Want.NOTHING, Answer.ALWAYS);
+    }
     // A new member may hold writes before its first message arrives.
     Set<String> holders = new TreeSet<>(peers.expected());
     holders.addAll(peers.members());

@@ -42,7 +42,8 @@ final class StatusReader {
         clock(),
         cluster.stability.stable(),
         cluster.isImporting(),
-        cluster.isPaused());
+        cluster.isPaused(),
+        gossip.awaitsPeers());
   }
 
   /** As {@link Gossip#contradicted}. */

@@ -41,6 +41,8 @@ final class TurnCycle {
   /** Null without a {@link ForkResolver}. */
   private @Nullable CounterBaselines baselines;
 
+  private @Nullable StartMarking starts;
+
   TurnCycle(
       Replica replica,
       Random random,
@@ -77,31 +79,26 @@ final class TurnCycle {
     // Committer has just read the clocks. The limit follows them before the batch takes it over.
     cluster.timestamps.advance(reading);
     batch.acceptUpTo(cluster.timestamps.get());
-    // The batch's origin must be settled before LoneStarts looks at it, and before any local write.
+    // The batch's origin must be settled before any local write.
     incarnations.begin(batch);
     if (incarnationDue) {
       incarnationDue = false;
       incarnations.start(batch);
     }
-    if (cluster.starts != null) {
-      cluster.starts.begin(batch);
-    }
+    cluster.guard.cover(batch);
   }
 
-  /** Adds gossip's own writes to a batch. They come last, because a message may end the origin. */
+  /** Settles the origin of a batch that has all its messages and writes. */
   void staged(WriteBatch batch) {
-    if (cluster.starts != null && !duplicate.getAsBoolean()) {
-      cluster.starts.remindFirstPeer(batch);
-    }
+    cluster.guard.uncover(batch);
   }
 
   /** Adds to a batch with local writes the records that a later resolution of a fork would need. */
   void committing(WriteBatch batch) {
     Origin own = batch.current();
-    if (baselines != null
-        && cluster.starts != null
-        && batch.version(own) > replica.state().version(own)) {
-      cluster.starts.mark(batch);
+    cluster.guard.committing(batch);
+    if (baselines != null && starts != null && batch.version(own) > replica.state().version(own)) {
+      starts.mark(batch);
       baselines.attach(batch, () -> cluster.faults.confirmed(cluster.peers.expected(), own));
     }
   }
@@ -153,8 +150,9 @@ final class TurnCycle {
     lastReading = reading;
   }
 
-  /** Makes each later commit update these baselines. */
-  void keep(CounterBaselines kept) {
+  /** Makes each later commit update these baselines, and mark the start if that is due. */
+  void keep(CounterBaselines kept, StartMarking marking) {
+    starts = marking;
     baselines = kept;
   }
 

@@ -23,6 +23,7 @@ import io.parley.node.writer.WriterObserver;
 import io.parley.persistence.JpaRepairStore;
 import io.parley.persistence.JpaStore;
 import io.parley.persistence.LocalRecords;
+import io.parley.persistence.h2.StartStamp;
 import io.parley.persistence.head.JpaHeadStore;
 import io.parley.replica.RepairStore;
 import io.parley.replica.Replica;
@@ -83,6 +84,16 @@ final class NodeCore {
             new Random(entropy.nextLong()),
             Administration.stored(settings.gossip(), changed));
     peers.restore(gossip);
+    // A restored PostgreSQL database has already lost its origin; see PostgresRestores.
+    boolean sameFiles =
+        database
+            .file()
+            .map(
+                file ->
+                    StartStamp.renew(file, replica.inherited(), store.reads(), database.notes()))
+            .orElse(true);
+    boolean knowsPeers = !gossip.peers().isEmpty();
+    gossip.guardOrigin(() -> sameFiles && (knowsPeers || transport.configuredNodes() <= 1));
     this.committer = new Committer(replica, gossip);
     this.writer =
         new Writer(

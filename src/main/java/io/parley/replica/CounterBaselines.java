@@ -184,14 +184,6 @@ public final class CounterBaselines {
     batch.write(stamp -> StartCell.of(stamp, mark));
   }
 
-  /**
-   * For Parley's other packages. Whether this database has written under the origin, and has not
-   * given that side up since.
-   */
-  public boolean wasWrittenHere(Origin origin) {
-    return starts(origin).isPresent();
-  }
-
   /** Deletes all that is kept for an origin. */
   public static void forget(Origin origin, WriteBatch batch) {
     batch.attach(new LocalRecord(prefix(origin), null));

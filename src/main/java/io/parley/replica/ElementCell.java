@@ -15,10 +15,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A version vector says what a write has seen. It can do so only for writes that each replace
  * the one before, and that is not true of all writes of one origin. A caller may name an old
- * version, so that a later value of the same node must stay. And after a fork, both sides use the
- * same versions. So each origin writes in <b>lanes</b>, and the vector has a component for each
- * origin and lane. A write takes another lane if its usual one has a cell that it does not replace,
- * and after each lone start, at which the node has not heard from all the peers that it knows.
+ * version, so that a later value of the same node must stay. So each origin writes in <b>lanes</b>,
+ * and the vector has a component for each origin and lane. A write takes another lane if its usual
+ * one has a cell that it does not replace.
  *
  * <p>Source: Preguiça et al., "Dotted Version Vectors: Logical Clocks for Optimistic Replication",
  * 2010. Here the dot is the stamp's version.

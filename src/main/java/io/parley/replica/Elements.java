@@ -81,14 +81,6 @@ public final class Elements {
     return false;
   }
 
-  /**
-   * For Parley's other packages. Says that the batch has the first writes after a lone start. The
-   * mark of that start, which later batches go by, is not written yet.
-   */
-  public static void afterLoneStart(WriteBatch batch) {
-    batch.local().takeNewLanes();
-  }
-
   /** The next write of an element. */
   private static final class Successor {
     private final WriteBatch batch;

@@ -177,7 +177,7 @@ public final class ForkComparison {
    * seem unshared.
    */
   public boolean classify() {
-    narrowByLoneStarts();
+    narrowByStarts();
     if (!log.scan(this::mayBeCutThere) || !findLastEntry()) {
       return false;
     }
@@ -190,7 +190,7 @@ public final class ForkComparison {
   }
 
   /** If only one side has a start's {@code StartMark}, they differ at the first write after it. */
-  private void narrowByLoneStarts() {
+  private void narrowByStarts() {
     point.differsAt(removals.afterStart());
     replica.removals().starts().of(origin).stream()
         .filter(mark -> !named.isShared(mark.version()))

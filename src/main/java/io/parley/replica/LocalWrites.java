@@ -23,9 +23,6 @@ final class LocalWrites {
   private final RandomGenerator random;
   private Origin origin;
 
-  /** See {@link #firstLane(WriteSet)}; -1 until it is needed. */
-  private long firstLane = -1;
-
   /** Whether the batch has a local cell. Its origin must then no longer change. */
   private boolean wrote;
 
@@ -89,35 +86,12 @@ final class LocalWrites {
   }
 
   /**
-   * The first lane that this node's {@link ElementCell}s may use: the timestamp that identifies the
-   * origin's latest lone start, or 0 if it has had none. At a <b>lone start</b>, a node begins to
-   * write without having heard from all its peers ({@link StartMark}), and so may begin a fork.
-   *
-   * <p>A write of a set or map counts as having seen all lower versions of its lane. Suppose that
-   * n1 adds a member at version 12, is restored to version 10, and writes that member at version
-   * 13. In the same lane, 13 would replace 12 without having seen it. A lane is only a number, and
-   * the timestamp of the start is one that the other side of the fork is unlikely to use.
-   *
-   * <p>An ordinary start keeps the lanes, or a key that is written after each restart would grow
-   * for ever. If it begins a fork all the same, that is reported, but a key that both sides have
-   * changed may keep only one side's value.
+   * The first lane that this node's {@link ElementCell}s may use. It is 0, unless the origin has a
+   * stored {@linkplain StartMark#isLone lone start}. Its cells then stay in the lanes that they
+   * took there, which begin at the start's timestamp.
    */
   long firstLane(WriteSet writeSet) {
-    if (firstLane < 0) {
-      firstLane =
-          writeSet.removals().starts().lastLoneStart(origin).map(StartMark::start).orElse(0L);
-    }
-    return firstLane;
-  }
-
-  /**
-   * Moves to unused lanes, for the first batch after a lone start. That start's {@link StartMark}
-   * is written only at the end of the batch, so {@link #firstLane(WriteSet)} would find the
-   * previous one. The new one will be identified by the timestamp of the batch's first write, which
-   * is the next.
-   */
-  void takeNewLanes() {
-    firstLane = nextTimestamp();
+    return writeSet.removals().starts().lastLoneStart(origin).map(StartMark::start).orElse(0L);
   }
 
   /** The stamp of the next write. */

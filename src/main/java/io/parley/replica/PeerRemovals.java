@@ -71,7 +71,7 @@ final class PeerRemovals {
   }
 
   /**
-   * The first version after a lone start ({@link StartMark}) that only the peer has; {@code
+   * The first version after a start ({@link StartMark}) that only the peer has; {@code
    * Long.MAX_VALUE} if there is none. The histories differ at that version, or earlier.
    */
   long afterStart() {

@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An in-memory view of the committed cells that say why entries lose their bodies: retention
- * policies, expiries, archivings and erasures. It also has the marks of lone starts. It is loaded
- * when first needed, and follows each commit. Only the writer may use it, and a reload of the
- * replica replaces it.
+ * policies, expiries, archivings and erasures. It also has the marks of starts. It is loaded when
+ * first needed, and follows each commit. Only the writer may use it, and a reload of the replica
+ * replaces it.
  */
 public final class Removals {
 

@@ -24,6 +24,7 @@ public final class Replica {
   private final RandomGenerator random;
   private HybridClock clock;
   private final long maxAhead;
+  private final Optional<Origin> inherited;
   private ReplicaState state;
   private CounterCache counters;
   private Removals removals;
@@ -35,7 +36,13 @@ public final class Replica {
    */
   private final Map<Origin, Long> truncated = new HashMap<>();
 
-  private Replica(Store store, ReplicaState state, Duration maxAhead, RandomGenerator random) {
+  private Replica(
+      Store store,
+      ReplicaState state,
+      Optional<Origin> inherited,
+      Duration maxAhead,
+      RandomGenerator random) {
+    this.inherited = inherited;
     this.store = store;
     this.counters = new CounterCache(store);
     this.removals = new Removals(store);
@@ -56,12 +63,10 @@ public final class Replica {
   public static Replica open(
       String node, Store store, long incarnation, Duration maxAhead, RandomGenerator random) {
     Store.Contents contents = store.load();
-    Origin current =
-        contents
-            .current()
-            .filter(o -> o.node().equals(node) && hasRoom(o, contents))
-            .orElse(new Origin(node, incarnation));
-    return new Replica(store, restored(current, contents), maxAhead, random);
+    Optional<Origin> inherited =
+        contents.current().filter(o -> o.node().equals(node) && hasRoom(o, contents));
+    Origin current = inherited.orElse(new Origin(node, incarnation));
+    return new Replica(store, restored(current, contents), inherited, maxAhead, random);
   }
 
   /** Whether at least half of all versions are left. They must last until the next start. */
@@ -131,6 +136,14 @@ public final class Replica {
               return (stored == null ? 0 : stored.version())
                   < truncated.getOrDefault(known.origin(), known.version());
             });
+  }
+
+  /**
+   * For Parley's other packages. The origin that the store had when it was opened, under which an
+   * earlier process may have written. Empty if {@link #open} began a new incarnation.
+   */
+  public Optional<Origin> inherited() {
+    return inherited;
   }
 
   /** The committed state. */

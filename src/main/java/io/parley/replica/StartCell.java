@@ -12,18 +12,12 @@ import java.util.stream.Stream;
  * mark has a name of its own and stays. Its reminders share another name, and the latest of them
  * stays.
  *
- * <p>For example, n1 is backed up at version 10. On Monday it adds to a counter up to version 12,
- * and n2 gets that. On Tuesday n1 is restored, and makes a <b>lone start</b>: it writes before it
- * has heard from its peers, and so uses versions 11 and 12 again. n2 asks only for the versions
- * after 12. The logs are equal, so Tuesday's share of the counter would silently replace Monday's.
- * {@link #misfit} prevents that in one of two ways:
- *
- * <ul>
- *   <li>If the start's mark has a version above 12, n2 gets it. It says that the origin was at
- *       version 10 on Tuesday, but n2 has a version 12 from Monday.
- *   <li>Otherwise n2 never gets the mark. But n1 adds a <b>reminder</b> to its next changes of
- *       counters, which names the mark and its version. n2 has that version, and no such mark.
- * </ul>
+ * <p>For example, n1 is cloned at version 10. On Monday it adds to a counter up to version 12, and
+ * n2 gets that. On Tuesday the clone continues the origin, and so uses versions 11 and 12 again.
+ * The logs are equal, so Tuesday's share of the counter would silently replace Monday's. {@link
+ * #misfit} prevents that if n2 gets a mark that contradicts what it has. Tuesday's says that the
+ * origin was at version 10 then, but n2 has a version 12 from Monday. A later mark or reminder
+ * names Tuesday's, which n2 lacks although it has that version.
  */
 record StartCell(Stamp stamp, String name, StartMark mark) implements NamedCell {
   static final CellKind<StartCell> KIND =
@@ -54,11 +48,6 @@ record StartCell(Stamp stamp, String name, StartMark mark) implements NamedCell 
         @Override
         void onlyThere(StartCell theirs, PeerRemovals removals) {
           removals.started(theirs.mark);
-        }
-
-        @Override
-        public boolean marksStarts() {
-          return true;
         }
 
         @Override
@@ -128,8 +117,8 @@ record StartCell(Stamp stamp, String name, StartMark mark) implements NamedCell 
   }
 
   /**
-   * Whether this cell names another lone start as the previous one than this node knows. That
-   * proves nothing until this node has reached the version of the named mark.
+   * Whether this cell names another start as the previous one than this node knows. That proves
+   * nothing until this node has reached the version of the named mark.
    *
    * @param lastStartHere the {@link StartMark#start} of the origin's last mark here; 0 if none
    */

@@ -133,6 +133,10 @@ public final class Cleaner {
     if (!gossip.writable() || gossip.restamping()) {
       return false;
     }
+    if (gossip.awaitsPeers()) {
+      // As during a drain, the jobs that write no cell go on.
+      batch.refuseWrites(new IllegalStateException("the cleaner waits for this node's peers"));
+    }
     RetentionPeers peers = gossip.retention();
     Step step =
         new Step(

@@ -7,9 +7,11 @@ import io.parley.replica.ReplicaState;
 import io.parley.replica.StoreException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 
 /** Injects the faults that the scenario allows, and repairs them later. */
 final class Chaos {
@@ -27,8 +29,11 @@ final class Chaos {
   private final Random random;
   private final Map<String, StoreFault> faults = new HashMap<>();
   private final Map<String, Copy> copies = new HashMap<>();
+
+  /** The origins of the older disks that were put back. */
+  private final Set<Origin> setBack = new HashSet<>();
+
   private SimulatedNode restored;
-  private Origin restoredOrigin;
   private boolean over;
 
   Chaos(SimulatedWorld world) {
@@ -92,26 +97,36 @@ final class Chaos {
     copies.put(node.id(), new Copy(node.store().copy(), node.durable(), node.lacks()));
     if (world.scenario().lostDisks() && random.nextBoolean()) {
       later(1_000, () -> failOver(node));
+    } else if (world.scenario().lostDisks() && !world.hasStreams()) {
+      later(2_000, () -> loseDisk(node, copies.get(node.id()), false));
     }
   }
 
-  /** When a node returns with an older disk, the others must be up to tell it that it is behind. */
+  /** Whether faults pause, as they do in worlds with streams until an older disk has joined. */
   boolean calm() {
     return restored != null;
   }
 
   /**
-   * Called before a node accepts its first write. From now on, a node with an older disk may
-   * reissue versions that nobody remembers.
+   * Called before each turn's writes. A node with an older disk may issue versions again only if no
+   * disk has them. The history refuses any other version that is issued twice, which is a fork.
+   *
+   * @param origin under which the turn writes
    */
-  void takesWrites(SimulatedNode node) {
+  void takesWrites(SimulatedNode node, Origin origin) {
     if (node == restored) {
       restored = null;
-      VersionVector left = VersionVector.empty();
-      for (SimulatedNode any : world.nodes()) {
-        left = left.merge(any.vector());
-      }
-      world.forget(restoredOrigin, left.get(restoredOrigin));
+    }
+    Origin stored = node.state().current();
+    if (setBack.contains(stored) && !origin.equals(stored)) {
+      world.count("an older disk left its origin");
+    }
+    if (setBack.contains(origin) && world.history().size(origin) > node.vector().get(origin)) {
+      world.count("an older disk continued its origin");
+      long left = world.nodes().stream().mapToLong(any -> any.vector().get(origin)).max().orElse(0);
+      world.forget(origin, left);
+      // No node can know of these copies, so restoring one would fork.
+      copies.values().removeIf(copy -> copy.holds().version(origin) > left);
     }
   }
 
@@ -142,6 +157,10 @@ final class Chaos {
         }
       }
     }
+    mendLater();
+  }
+
+  private void mendLater() {
     world.membership().linksChanged();
     later(
         6_000,
@@ -149,6 +168,17 @@ final class Chaos {
           world.network().mend(id -> true);
           world.membership().linksChanged();
         });
+  }
+
+  /** Lets a node start before most of its peers can be reached. */
+  private void cutOff(SimulatedNode node) {
+    for (SimulatedNode other : world.nodes()) {
+      if (other != node && random.nextInt(4) > 0) {
+        world.network().cut(node.id(), other.id());
+        world.network().cut(other.id(), node.id());
+      }
+    }
+    mendLater();
   }
 
   // ---- processes ----
@@ -226,7 +256,7 @@ final class Chaos {
 
   private void failOver(SimulatedNode node) {
     Copy standby = copies.get(node.id());
-    if (!calm() && isAhead(node, standby)) {
+    if (!calm() && standby != null && isAhead(node, standby)) {
       loseDisk(node, standby, true);
     }
   }
@@ -241,16 +271,12 @@ final class Chaos {
       return;
     }
     VersionVector left = copy == null ? VersionVector.empty() : copy.holds().version();
-    VersionVector there = VersionVector.empty();
     for (SimulatedNode other : world.nodes()) {
       if (other != node) {
         left = left.merge(other.vector());
-        there = other.up() ? there.merge(other.vector()) : there;
       }
     }
-    // An older disk is noticed only through peers, and an upgrade splits the node from some.
-    if (!losable(node, copy, left, there)
-        || (copy != null && !keepsRunning && world.isUpgrading())) {
+    if (!losable(node, copy, left)) {
       return;
     }
     VersionVector remains = left;
@@ -260,7 +286,10 @@ final class Chaos {
     }
     node.die();
     world.membership().died(node);
-    world.lose(envelope -> speaksOfWhatIsLost(envelope, copy != null, remains));
+    if (copy != null) {
+      setBack.add(copy.holds().current());
+    }
+    world.lose(envelope -> speaksOfWhatIsLost(envelope, !setBack.isEmpty(), remains));
     world.onlyLeft(left);
     if (copy == null) {
       world.count("disks lost");
@@ -268,12 +297,15 @@ final class Chaos {
       later(2_000, () -> startAgain(node));
     } else {
       world.count("disks set back");
-      restoredOrigin = copy.holds().current();
       node.disk(copy.store().copy(), copy.holds(), copy.lacks());
-      restored = node;
-      world.nodes().forEach(this::mend);
-      world.network().mend(id -> true);
-      world.membership().linksChanged();
+      if (world.hasStreams()) {
+        restored = node;
+        world.nodes().forEach(this::mend);
+        world.network().mend(id -> true);
+        world.membership().linksChanged();
+      } else if (random.nextBoolean()) {
+        cutOff(node);
+      }
       later(2_000, () -> startAgain(node));
     }
   }
@@ -303,21 +335,15 @@ final class Chaos {
 
   /**
    * Returns whether the disk may be lost. It must not hold the only pages of an unfinished
-   * exchange, or a register could vanish. A rollback also needs a reachable node that knows the
-   * later versions.
+   * exchange, or a register could vanish.
    */
-  private boolean losable(SimulatedNode node, Copy copy, VersionVector left, VersionVector there) {
+  private boolean losable(SimulatedNode node, Copy copy, VersionVector left) {
     for (SimulatedNode other : world.nodes()) {
       if (other != node && !left.covers(other.lacks())) {
         return false;
       }
     }
-    if (copy == null) {
-      return true;
-    }
-    Origin current = copy.holds().current();
-    return left.covers(copy.lacks())
-        && Math.max(copy.holds().version(current), there.get(current)) >= left.get(current);
+    return copy == null || left.covers(copy.lacks());
   }
 
   /**

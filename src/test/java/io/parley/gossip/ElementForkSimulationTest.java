@@ -6,9 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.parley.Seeds;
 import io.parley.crdt.Origin;
 import io.parley.gossip.ForkWorld.Node;
+import io.parley.replica.CounterBaselines;
 import io.parley.replica.ElementCell;
 import io.parley.replica.Elements;
+import io.parley.replica.OriginState;
 import io.parley.replica.WriteBatch;
+import io.parley.replica.internal.StartMark;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +66,7 @@ class ElementForkSimulationTest {
 
       world.isolate(forked, spread ? third : forked);
       forked.restart(backup);
+      forked.write(batch -> markLoneStart(forked, batch));
       List<Node> givenUp = spread ? List.of(forked, third) : List.of(forked);
       for (int restarts = random.nextInt(3); restarts > 0; restarts--) {
         side("given up", givenUp, givenUp);
@@ -86,6 +90,15 @@ class ElementForkSimulationTest {
 
       side("resolved", world.nodes, world.nodes);
       world.nodes.forEach(this::check);
+    }
+
+    /** Stored data can have such a mark, after which the origin writes in new lanes. */
+    private static void markLoneStart(Node node, WriteBatch batch) {
+      OriginState own = node.state().of(batch.current());
+      CounterBaselines.mark(
+          batch,
+          new StartMark(
+              0, batch.nextTimestamp() - 1, own.version(), own.log().size(), 0, 0, false));
     }
 
     /** The entry tells the sides apart, even if all their values are removed. */

@@ -67,7 +67,6 @@ class ForkSimulationTest {
     ofKept.readAt(keeper);
     world.isolate(forked, spread ? third : forked);
     forked.restart(backup);
-    int entriesBefore = entries.size();
     for (int restarts = random.nextInt(4); restarts > 0; restarts--) {
       write(forked, random.nextInt(10));
       forked.restart(forked.disk);
@@ -75,7 +74,6 @@ class ForkSimulationTest {
     // Some sides need several commits to be written again.
     writeSide(forked, seed % 50 == 1 ? 12_000 : 1 + random.nextInt(60));
     world.awaitEqual(spread ? List.of(forked, third) : world.nodes.subList(1, 4));
-    boolean noEntries = entries.size() == entriesBefore;
     Consumer ofGivenUp = new Consumer();
     Consumer changing = new Consumer();
     ofGivenUp.readAt(spread ? third : forked);
@@ -92,7 +90,7 @@ class ForkSimulationTest {
     ForkResolution done = forked.resolve(request);
     if (spread) {
       ofGivenUp.readAt(third);
-      assertEquals(0, third.resolve(new Request(origin, forked.id, noEntries, Map.of())).entries());
+      assertEquals(0, third.resolve(new Request(origin, forked.id, false, Map.of())).entries());
     }
     world.faulty = false;
     world.awaitEqual(world.nodes);
@@ -105,14 +103,6 @@ class ForkSimulationTest {
 
   /** Without an entry, one side could pass for the beginning of the other. */
   private void writeSide(Node node, int count) {
-    if (count < 1000 && world.random.nextInt(3) == 0) {
-      for (int i = 0; i < count; i++) {
-        String name = "name" + world.random.nextInt(4);
-        node.write(batch -> batch.increment(name, 1));
-        counters.merge(name, 1L, Long::sum);
-      }
-      return;
-    }
     write(node, count / 2);
     node.write(this::append);
     write(node, count / 2);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.parley.crdt.Origin;
 import io.parley.gossip.ForkResolver.Next;
 import io.parley.local.MemoryStore;
+import io.parley.merkle.Hash;
 import io.parley.node.DataServices;
 import io.parley.node.config.Settings;
 import io.parley.node.state.FeedService;
@@ -49,7 +50,20 @@ final class ForkWorld {
   /** Whether the cleaners run. */
   boolean cleaning;
 
+  private final boolean guarded;
+
+  /** A world whose nodes take every database for current, so that a restored one forks. */
   ForkWorld(long seed, int size) {
+    this(seed, size, false);
+  }
+
+  /** A world whose nodes want evidence for their databases, as servers do. */
+  static ForkWorld guarded(long seed, int size) {
+    return new ForkWorld(seed, size, true);
+  }
+
+  private ForkWorld(long seed, int size, boolean guarded) {
+    this.guarded = guarded;
     random = new Random(new SplittableRandom(seed).nextLong());
     for (int i = 0; i < size; i++) {
       nodes.add(new Node("n" + i));
@@ -69,6 +83,10 @@ final class ForkWorld {
     /** Whether its disk lists the other nodes as peers. It takes effect at the next start. */
     boolean knowsPeers = true;
 
+    /** As for {@link Gossip#guardOrigin}. */
+    boolean standsAlone = true;
+
+    private boolean up;
     private Committer committer;
     private Cleaner cleaner;
     private boolean isolated;
@@ -87,6 +105,14 @@ final class ForkWorld {
           });
       Replica replica = Replica.open(id, disk.store, random.nextLong(), Replicas.MAX_AHEAD, random);
       gossip = new Gossip(replica, this, random, GossipSettings.DEFAULT);
+      if (guarded) {
+        gossip.guardOrigin(() -> standsAlone);
+        gossip.report(
+            new NodeReport("", 0, "", 0, 0, Hash.sha256(new byte[0]), 0, others().size()));
+      } else {
+        gossip.guard().accept();
+      }
+      up = true;
       committer = new Committer(replica, gossip);
       resolver =
           new ForkResolver(
@@ -125,8 +151,18 @@ final class ForkWorld {
               });
     }
 
+    /** Stops the process until the next {@link #crash}. */
+    void stop() {
+      up = false;
+      others().forEach(other -> other.link(this));
+    }
+
+    boolean isUp() {
+      return up;
+    }
+
     private void link(Node other) {
-      if (isolated == other.isolated) {
+      if (other.up && isolated == other.isolated) {
         gossip.peerUp(other.id, "");
       } else {
         gossip.peerDown(other.id);
@@ -274,6 +310,9 @@ final class ForkWorld {
   void tick() {
     elapsed += 500_000;
     for (Node node : nodes) {
+      if (!node.up) {
+        continue;
+      }
       node.gossip.round(clock());
       node.resolver.tick();
       if (cleaning) {
@@ -287,7 +326,7 @@ final class ForkWorld {
       }
       Sent next = sent.remove(i);
       Node to = next.to();
-      if (to.isolated == next.from().isolated) {
+      if (to.up && to.isolated == next.from().isolated) {
         to.survive(() -> to.write(batch -> to.gossip.receive(next.message(), batch)));
       }
     }

@@ -45,6 +45,8 @@ class GossipSimulationTest {
                     "confirmed",
                     "PageRequest",
                     "upgrades",
+                    "an older disk left its origin",
+                    "an older disk continued its origin",
                     "written beside another protocol"))
             .flatMap(List::stream)
             .toList());

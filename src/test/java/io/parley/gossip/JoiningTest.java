@@ -11,7 +11,7 @@ class JoiningTest {
 
   private static final long SECOND = 1_000_000;
 
-  private final Joining joining = new Joining(7);
+  private final Joining joining = new Joining(7, () -> false);
 
   @Test
   void i7ANodeHasJoinedWhenEveryMemberHasAnswered() {

@@ -105,7 +105,7 @@ class RedactedUsersTest {
     for (Node node : world.nodes) {
       long marksOfStarts =
           CellKinds.ALL.stream()
-              .filter(kind -> CellKinds.traits(kind).marksStarts())
+              .filter(kind -> kind.type().getSimpleName().equals("StartCell"))
               .flatMap(kind -> node.disk.store.all(kind).stream())
               .mapToLong(cell -> cell.usage().bytes())
               .sum();

@@ -71,18 +71,6 @@ class RestartedElementsTest {
     assertRestartsAddNoLanes();
   }
 
-  /** No counter changes here, so the lone start never gets its last reminder. */
-  @Test
-  void onlyALoneStartAddsALane() {
-    put("hot", "value", 2);
-    world.isolate(node);
-    node.restart(node.disk);
-    put("hot", "value", 2);
-    assertEquals(2, cells(node, "hot").get(0).seen().size());
-    world.isolate();
-    assertRestartsAddNoLanes();
-  }
-
   @ParameterizedTest
   @CsvSource({"20, 5", "5, 20", "5, 4", "5, 3", "1, 1"})
   void theForkOfACopyWithoutPeersIsReported(int kept, int givenUp) {

@@ -28,6 +28,10 @@ import java.util.function.Predicate;
 final class SimulatedNode implements Transport {
 
   private static final long LINGER_MICROS = 100_000;
+
+  /** Shorter than a server's, so that nodes write without their peers within a run. */
+  private static final long PATIENCE_MICROS = 1_000_000;
+
   static final Duration MAX_AHEAD = Duration.ofSeconds(60);
   private static final int TURN_MESSAGES = 32;
 
@@ -193,8 +197,9 @@ final class SimulatedNode implements Transport {
 
       gossip.peerUp(TakenOverNode.ID, "virtual");
     }
-    if (world.hasStreams()) {
-      // Stability covers only the peers that a node knows.
+    gossip.guard().waitFor(PATIENCE_MICROS, 2 * PATIENCE_MICROS);
+    if (world.hasStreams() || durable != null) {
+      // Stability covers only the peers that a node knows, and a disk lists its node's peers.
       world.nodes().stream().filter(one -> one != this).forEach(one -> gossip.remember(one.id));
     }
     up = true;
@@ -325,7 +330,7 @@ final class SimulatedNode implements Transport {
         if (world.scenario().manyOrigins() && world.random().nextInt(4) == 0) {
           batch.startIncarnation(world.random().nextLong());
         }
-        world.chaos().takesWrites(this);
+        world.chaos().takesWrites(this, batch.current());
         if (maintenance != null) {
           waiting.add(maintenance);
           maintenance = null;
@@ -399,10 +404,9 @@ final class SimulatedNode implements Transport {
   private boolean commit(WriteBatch batch, List<Envelope> taken, List<History.Write> writes) {
     long commits = store.commits();
     ReplicaState before = durable;
-    ReplicaState result = batch.result();
     boolean answered = false;
     try {
-      committing = () -> committed(before, result, taken, writes);
+      committing = () -> committed(before, batch.result(), taken, writes);
       committer.commit(batch);
       answered = true;
     } catch (StoreException e) {

@@ -222,11 +222,6 @@ final class SimulatedWorld {
         && node(envelope.from()).isUpgraded() != node(envelope.to()).isUpgraded();
   }
 
-  /** Whether some nodes are upgraded and others are not. */
-  boolean isUpgrading() {
-    return nodes.stream().map(SimulatedNode::isUpgraded).distinct().count() > 1;
-  }
-
   /** Drops matching messages in flight. */
   void lose(Predicate<Envelope> wanted) {
     events.removeIf(event -> event.envelope() != null && wanted.test(event.envelope()));

@@ -53,7 +53,7 @@ final class EmbeddedNode implements AutoCloseable, Plugin {
             "parley.hazelcast.members", "",
             "parley.admin-password-file", Secrets.file(folder.resolve("password")).toString(),
             "parley.tlog.key-file", folder.resolve("key").toString(),
-            "parley.archive.url", Files.createDirectory(folder.resolve("archive")).toString());
+            "parley.archive.url", Files.createDirectories(folder.resolve("archive")).toString());
     pool = Database.pool(Address.h2(folder));
     factory = LocalTransactions.open(pool);
     long began = System.nanoTime();

@@ -77,6 +77,9 @@ final class CheckpointScheduler {
     submitter.run();
     last.saw(
         Checkpoints.lastAutomatic(writer.state().checkpoints()), clock.time(), clock.elapsed());
+    if (writer.status().awaitsPeers()) {
+      return;
+    }
     CheckpointPolicy policy = checkpoints.policy();
     int rank = rank(writer.status(), writer.state());
     open(policy, rank);

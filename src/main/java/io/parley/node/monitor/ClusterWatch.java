@@ -76,7 +76,7 @@ final class ClusterWatch {
           Kind.INCARNATION,
           own.node(),
           own.node()
-              + " started a new incarnation: peers have writes that are missing from its database");
+              + " started a new incarnation: its database lacks writes, or its peers could not confirm that it has all");
       current = own;
     }
     others.forEach(this::peer);

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Both events begin a new incarnation, and any peer may be the only one that has those
  * decrements. So each incarnation must catch up with all registered peers once. That is recorded,
- * so that a node which merely restarts during a network partition goes on accepting floors.
+ * so that a node which continues its origin after a restart accepts floors at once.
  */
 public final class FloorGuard {
   private static final String RECORD = "caught-up";
@@ -50,7 +50,7 @@ public final class FloorGuard {
     Optional<String> awaited = awaited(batch);
     if (awaited.isPresent()) {
       throw new ReplicationException(
-          "This node is new or was restored, and cannot check atLeast until it has caught up with %s. Try again later, or remove a peer that is gone for good"
+          "This node is new, was restored or has started without a peer, and cannot check atLeast until it has caught up with %s. Try again later, or remove a peer that is gone for good"
               .formatted(awaited.get()));
     }
   }

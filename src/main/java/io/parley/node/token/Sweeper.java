@@ -59,7 +59,7 @@ final class Sweeper {
   synchronized void sweep(Instant surelyPassed) {
     Set<TokenId> before = suspects;
     suspects = orphans(owner -> owner.node().equals(parts.node()));
-    if (!parts.writer().status().writable()) {
+    if (!parts.writer().status().writable() || parts.writer().status().awaitsPeers()) {
       return;
     }
     // A token is revoked only if two sweeps in a row suspect it, because a users file can be

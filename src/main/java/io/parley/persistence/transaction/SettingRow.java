@@ -57,6 +57,9 @@ public class SettingRow {
   /** The series of backups that this database was restored from. */
   public static final String BACKUP_PARENT = "backup.parent";
 
+  /** The {@code StartStamp}. */
+  public static final String START = "file.start";
+
   /** The {@link PostgresLease}. */
   static final String LEASE = "node.lease";
 
@@ -88,6 +91,7 @@ public class SettingRow {
           BACKUP_DAMAGE,
           BACKUP_SINCE,
           BACKUP_PARENT,
+          START,
           LEASE,
           ANCHOR,
           IDENTITY,

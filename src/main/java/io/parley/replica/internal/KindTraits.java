@@ -43,11 +43,6 @@ public interface KindTraits<C> {
     return null;
   }
 
-  /** Whether the cells hold {@link StartMark}s. */
-  default boolean marksStarts() {
-    return false;
-  }
-
   /** Whether a cell says that earlier writes were given up, so that watchers must start over. */
   default boolean withdrawsWrites(C cell) {
     return false;

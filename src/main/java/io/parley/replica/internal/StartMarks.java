@@ -16,12 +16,10 @@ import java.util.TreeMap;
  */
 public final class StartMarks {
   private final Map<Origin, NavigableMap<Long, StartMark>> marks = new HashMap<>();
-  private final Map<Origin, StartMark> latest = new HashMap<>();
   private final Map<Origin, StartMark> lastLone = new HashMap<>();
 
   /** Takes a committed mark or reminder. */
   public void add(Origin origin, StartMark mark) {
-    latest.merge(origin, mark, StartMarks::later);
     if (mark.isLone()) {
       lastLone.merge(origin, mark, StartMarks::later);
     }
@@ -38,11 +36,6 @@ public final class StartMarks {
   public List<StartMark> of(Origin origin) {
     NavigableMap<Long, StartMark> its = marks.get(origin);
     return its == null ? List.of() : List.copyOf(its.values());
-  }
-
-  /** An origin's last mark or reminder. */
-  public Optional<StartMark> latest(Origin origin) {
-    return Optional.ofNullable(latest.get(origin));
   }
 
   /** The mark of an origin's last start, whether lone or ordinary. */

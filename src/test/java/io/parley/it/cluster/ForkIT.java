@@ -3,6 +3,7 @@ package io.parley.it.cluster;
 import static io.parley.it.support.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.it.Tier;
@@ -23,7 +24,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A backup that starts alone forks its history, and one call brings both sides together. */
+/** A restored copy does not fork. Two copies that both write can, and one call joins the sides. */
 @Tag(Tier.FULL)
 class ForkIT extends ClusterTest {
   /** Each has two entries, an increment and a register. */
@@ -41,16 +42,27 @@ class ForkIT extends ClusterTest {
     String origin = node.origin();
     int before = node.entries().size();
     String common = end(node);
+    cluster.without(server).forEach(Server::stop);
+    String givenUpRoot = write(node, "copied", 1);
+    String givenUp = end(node);
+    Path unsent = server.data().resolveSibling("unsent");
+    server.copyDatabase(unsent);
+
+    // No peer has those writes, so they all take the backup for current.
+    server.stop();
+    server.restoreDatabase(backup);
+    cluster.without(server).forEach(Server::start);
+    server.start();
     String keptRoot = write(node, "kept", 1000);
+    assertEquals(origin, node.origin());
     cluster.awaitEqual();
     cluster.servers().forEach(each -> SignedHeads.awaitAll(each.client()));
 
-    cluster.servers().forEach(Server::stop);
-    server.restoreDatabase(backup);
+    server.stop();
+    server.restoreDatabase(unsent);
+    // Two peers that contradict the node would keep it from getting ready.
+    cluster.without(server).forEach(Server::stop);
     server.start();
-    assertEquals(origin, node.origin());
-    String givenUpRoot = write(node, "copied", 1);
-    String givenUp = end(node);
     cluster.without(server).forEach(Server::start);
     eventually(
         "the fork is reported", () -> assertTrue(node.problems().contains("/replica/forks")));
@@ -79,6 +91,33 @@ class ForkIT extends ClusterTest {
     String evidence = get(node, "/tlog/evidence").toString();
     assertTrue(evidence.contains(keptRoot) && evidence.contains(givenUpRoot), evidence);
     eventually("the audit", () -> assertTrue(get(node, "/audit").toString().contains(resolution)));
+  }
+
+  @Test
+  void aCopyThatStartsBeforeItsPeersLosesNothing() throws Exception {
+    Server server = cluster.server(1);
+    NodeClient node = server.client();
+    Path copy = server.data().resolveSibling("snapshot");
+    node.increment("snapshot", 100);
+    cluster.awaitEqual();
+    server.copyDatabase(copy);
+    String origin = node.origin();
+    for (int i = 0; i < 9; i++) {
+      node.increment("snapshot", 1);
+    }
+    cluster.awaitEqual();
+
+    cluster.servers().forEach(Server::stop);
+    server.restoreSnapshot(copy);
+    server.start();
+    node.increment("snapshot", 1000);
+    assertNotEquals(origin, node.origin());
+    cluster.without(server).forEach(Server::start);
+    cluster.awaitEqual();
+    for (Server each : cluster.servers()) {
+      assertEquals(1109, each.client().counter("snapshot"));
+      assertEquals(List.of(), get(each.client(), "/replica/forks").getJsonArray("items"));
+    }
   }
 
   private static String end(NodeClient node) {

@@ -198,7 +198,7 @@ class SitesIT {
     assertEquals(1500, lag(paris));
 
     berlin.server().kill();
-    berlin.server().restoreDatabase(backup);
+    berlin.server().restoreSnapshot(backup);
     berlin.server().start();
     assertEquals(List.of(), withKey(berlin.node(), "after-the-backup"));
     berlin.till().sell("after-the-restore", 200);

@@ -301,6 +301,20 @@ public final class Server {
     copy(from, data());
   }
 
+  /**
+   * As {@link #restoreDatabase}, but the node cannot tell, as with a snapshot of its disk. It must
+   * not have started since the copy was made.
+   */
+  public void restoreSnapshot(Path from) throws IOException {
+    Files.deleteIfExists(from.resolve("parley.start"));
+    try (var files = Files.list(data())) {
+      for (Path file : files.filter(one -> !one.endsWith("parley.start")).toList()) {
+        delete(file);
+      }
+    }
+    copy(from, data());
+  }
+
   private static void copy(Path from, Path to) throws IOException {
     Files.createDirectories(to);
     try (var files = Files.list(from)) {

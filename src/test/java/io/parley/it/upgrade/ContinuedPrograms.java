@@ -2,7 +2,6 @@ package io.parley.it.upgrade;
 
 import static io.parley.it.support.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.parley.cli.Run;
 import io.parley.client.Outbox;
@@ -10,6 +9,7 @@ import io.parley.client.Parley;
 import io.parley.it.server.Server;
 import io.parley.it.support.Admin;
 import io.parley.it.support.FeedConsumer;
+import io.parley.it.support.LogEntry;
 import io.parley.it.support.NodeClient;
 import io.parley.it.support.SignedHeads;
 import io.parley.released.SavedFiles;
@@ -93,12 +93,19 @@ record ContinuedPrograms(Server server, SavedFiles saved) {
                 saved.policyWithoutWitnesses(),
                 "--state",
                 saved.auditState())
-            .expect(0, "grew from", "unchanged", "2 of 2 logs verified");
-    assertFalse(audit.out().contains("read from"), audit.out());
+            .expect(0, "grew from", "unchanged", "3 of 3 logs verified");
+    // Only the log of the node's new incarnation is new to the auditor.
+    assertEquals(
+        1, audit.out().lines().filter(line -> line.contains("read from")).count(), audit.out());
+    String recorded =
+        node.entries().stream()
+            .map(LogEntry::origin)
+            .filter(one -> one.startsWith("n1~"))
+            .findFirst()
+            .orElseThrow();
     Policy policy = Policy.parse(Files.readString(saved.policyWithoutWitnesses()));
     assertEquals(
-        "customer-1",
-        SignedHeads.verify(node, node.origin(), SampleStreams.ARCHIVED, policy).key());
+        "customer-1", SignedHeads.verify(node, recorded, SampleStreams.ARCHIVED, policy).key());
   }
 
   /** The release made the first two statements, and today's node the third. */

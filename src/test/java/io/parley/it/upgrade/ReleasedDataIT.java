@@ -357,14 +357,9 @@ class ReleasedDataIT {
     long visits = node.counter("visits");
     JsonObject appended = node.append("{}");
     node.increment("visits", 1);
-    assertEquals(
-        before.stream()
-                .filter(e -> e.origin().equals(appended.getString("origin")))
-                .mapToLong(LogEntry::sequence)
-                .max()
-                .orElseThrow()
-            + 1,
-        appended.getInt("sequence"));
+    // The node's peer is away, so it writes as a new incarnation.
+    assertTrue(before.stream().noneMatch(e -> e.origin().equals(appended.getString("origin"))));
+    assertEquals(0, appended.getInt("sequence"));
     assertEquals(before, node.entries().subList(0, before.size()));
     assertEquals(visits + 1, node.counter("visits"));
     assertEquals(JsonValue.EMPTY_JSON_ARRAY, node.verify().get("mismatches"));

@@ -175,7 +175,7 @@ class ReleasedLinkIT {
     sales.assertEachArrivesOnce(6, 1);
     servers.shop.kill();
     sales.publish(2);
-    servers.shop.restoreDatabase(backup);
+    servers.shop.restoreSnapshot(backup);
     servers.shop.start();
     sales.sell(7, 8);
     sales.resume();

@@ -56,6 +56,10 @@ class ReleasedNodesIT {
 
   private Cluster cluster;
   private UpgradeLoad load;
+
+  /** An entry that the released WAR wrote. Its node begins a new incarnation during the split. */
+  private String releasedEntry;
+
   private int steps;
 
   @Test
@@ -68,6 +72,7 @@ class ReleasedNodesIT {
                 new Server("n2", withAccounts("payara"), containers).withWar(released),
                 new Server("n3", withAccounts("wildfly"), containers).withWar(released)));
     useEveryNode();
+    releasedEntry = "/log/entries/" + cluster.client(0).origin() + "/0";
     UpgradeBilling billing = new UpgradeBilling(cluster);
     billing.billAtEveryNode();
     load = new UpgradeLoad(cluster);
@@ -94,12 +99,10 @@ class ReleasedNodesIT {
   }
 
   private void upgrade(Server server) {
-    String origin = server.client().origin();
     server.stop();
     load.throttle();
     server.withWar(Deployments.WAR).start();
     load.resume();
-    assertEquals(origin, server.client().origin(), "the incarnation of " + server);
   }
 
   /** The first nodes are upgraded, and the others are not. */
@@ -191,18 +194,14 @@ class ReleasedNodesIT {
     useClusterUser();
     settleConflictOfUser();
     useGroup();
-    eraseFirst(cluster.client(0)).expect(200);
+    cluster
+        .client(0)
+        .call("DELETE", releasedEntry + "/payload?reason=asked", null, null)
+        .expect(200);
     cluster.awaitEqual();
-    String erased = "/log/entries/" + cluster.client(0).origin() + "/0";
     cluster
         .servers()
-        .forEach(server -> server.client().call("GET", erased, null, null).expect(410));
-  }
-
-  /** The released WAR wrote this entry. */
-  private static NodeClient.Answer eraseFirst(NodeClient node) {
-    return node.call(
-        "DELETE", "/log/entries/" + node.origin() + "/0/payload?reason=asked", null, null);
+        .forEach(server -> server.client().call("GET", releasedEntry, null, null).expect(410));
   }
 
   /** A node with a users file would ignore the cluster's users. */

@@ -105,11 +105,15 @@ class FloorGuardTest {
   }
 
   @Test
-  void aNodeThatRestartsInASplitGoesOnChecking() {
+  void aNodeThatRestartsInASplitMayBeACopyAndWaitsForItsPeers() {
     tick();
     othersAway(true);
     assertEquals(1, sell());
     restartFirstNode("n2", "n3");
+    assertRefused(ReplicationException.class, "caught up with n2, n3");
+    othersAway(false);
+    tick();
+    othersAway(true);
     assertEquals(0, sell());
     assertRefused(BelowFloorException.class, "is 0 at this node");
   }
@@ -140,7 +144,6 @@ class FloorGuardTest {
   void theRecordInARestoredDatabaseDoesNotCountForItsNewIncarnation() {
     tick();
     nodes.node("n3").away(true);
-    restartFirstNode("n2", "n3");
     assertEquals(1, sell());
     nodes
         .node("n1")

@@ -164,7 +164,11 @@ public final class Sinks {
    * time. Without sinks it costs no query.
    */
   public void supervise() {
-    refresh().values().forEach(Sink::supervise);
+    var all = refresh().values();
+    // Taking a lease is a write.
+    if (!parts.writer().status().awaitsPeers()) {
+      all.forEach(Sink::supervise);
+    }
     checks.advance(sinks.values());
   }
 

@@ -156,7 +156,7 @@ final class TraceRecords {
   /** Returns false if the changes must wait, as during a drain or an import. */
   private boolean commit(String prefix, TraceReplica.Outgoing changes) {
     GossipStatus status = writer.status();
-    if (!status.writable() || status.importing()) {
+    if (!status.writable() || status.importing() || status.awaitsPeers()) {
       return false;
     }
     try {
