@@ -225,8 +225,6 @@ spec:
             - {name: PARLEY_HTTP_PUBLIC_URL, value: "https://hq.example.org/parley"} # CHANGE
             # Any pod in this range that the network policy admits can claim another caller's address, so keep it small.
             - {name: PARLEY_HTTP_PROXIES, value: 10.244.0.0/16} # CHANGE: the range of the controller's pods
-            # Customers must not get old totals from a node that has just returned.
-            - {name: PARLEY_READY_CAUGHT_UP, value: "true"}
             - {name: PARLEY_BACKUP_FOLDER, value: /backups}
             - {name: PARLEY_BACKUP_CONTINUOUS, value: "true"}
             - {name: PARLEY_ERASURE_DEADLINE, value: 2d}

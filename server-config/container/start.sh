@@ -24,7 +24,6 @@ kept() {
 
 export PARLEY_NODE_ID="${PARLEY_NODE_ID:-$(hostname)}"
 export PARLEY_HAZELCAST_BIND="${PARLEY_HAZELCAST_BIND:-$(hostname -i | cut -d ' ' -f 1)}"
-export PARLEY_READY_CAUGHT_UP="${PARLEY_READY_CAUGHT_UP:-true}"
 export PARLEY_DB_URL="${PARLEY_DB_URL:-jdbc:h2:file:$PWD/data/parley;WRITE_DELAY=2147483647;DB_CLOSE_ON_EXIT=FALSE}"
 export PARLEY_DB_USER="${PARLEY_DB_USER:-parley}"
 if [ -z "${PARLEY_DB_PASSWORD:-}" ]; then

@@ -183,7 +183,6 @@ final class RunningNode implements AutoCloseable {
             new StoredClusterEvents(factory, database.notes()),
             clock,
             executor,
-            settings.get(Settings.READY_CAUGHT_UP),
             this::unread,
             this::problems,
             this::warnings,

@@ -86,9 +86,6 @@ final class Layout {
       throws IOException {
     Map<String, String> shared = new HashMap<>(given);
     shared.putIfAbsent("parley.db.sync-alone", "true");
-    if (System.getenv("PARLEY_READY_CAUGHT_UP") == null) {
-      shared.putIfAbsent("parley.ready.caught-up", "true");
-    }
     shared.putIfAbsent(
         "parley.hazelcast.members",
         IntStream.range(first, first + size)

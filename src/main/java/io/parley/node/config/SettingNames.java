@@ -65,7 +65,7 @@ final class SettingNames {
       String hint =
           Spelling.nearest(first, first.startsWith("PARLEY_") ? knownVariables : known)
               .map(name -> "; did you mean " + name + "?")
-              .orElse("");
+              .orElse("; remove those that an upgrade has made needless");
       throw new IllegalArgumentException(
           "settings: got " + unknown + ", want only those in settings.md" + hint);
     }

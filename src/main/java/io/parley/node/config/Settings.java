@@ -43,16 +43,6 @@ public final class Settings {
               + " node in parley.hazelcast.members. The installers, the container images and the"
               + " local cluster set it. To choose for yourself, set parley.db.sync.");
 
-  /** Whether readiness waits for what the node has missed. */
-  public static final Setting<Boolean> READY_CAUGHT_UP =
-      Setting.flag(
-          "parley.ready.caught-up",
-          false,
-          "If true, a starting node reports that it is ready only once it has fetched the"
-              + " data that its live peers had when it started. If false, it is ready at once, and"
-              + " its status warns while it catches up. parley-server, the local cluster, the"
-              + " systemd units and the container images set it to true.");
-
   /** Every setting. */
   public static final List<Setting<?>> ALL =
       Stream.of(
@@ -60,7 +50,7 @@ public final class Settings {
               ProtocolSettings.ALL,
               QueueSettings.ALL,
               LimitSettings.ALL,
-              List.<Setting<?>>of(DB_SYNC, DB_SYNC_ALONE, READY_CAUGHT_UP),
+              List.<Setting<?>>of(DB_SYNC, DB_SYNC_ALONE),
               MemberCredentials.ALL,
               HttpsSettings.ALL,
               SigningSettings.ALL,

@@ -49,7 +49,6 @@ public final class NodeMonitor {
   private final ClusterWatch watch;
   private final PeerWatch peers = new PeerWatch();
   private final CatchUp catchUp;
-  private final boolean awaitsCatchUp;
   private final Supplier<List<String>> componentProblems;
   private final Supplier<List<Warning>> componentWarnings;
   private final Supplier<List<String>> damage;
@@ -66,7 +65,6 @@ public final class NodeMonitor {
    * Starts monitoring.
    *
    * @param executor runs the checks
-   * @param awaitsCatchUp whether the node is not ready while it fetches what it has missed
    * @param unread counts the writes up to a version that the applications have yet to read
    */
   public NodeMonitor(
@@ -76,7 +74,6 @@ public final class NodeMonitor {
       StoredClusterEvents events,
       NodeClock clock,
       Executor executor,
-      boolean awaitsCatchUp,
       ToLongFunction<VersionVector> unread,
       Supplier<List<String>> componentProblems,
       Supplier<List<Warning>> componentWarnings,
@@ -87,7 +84,6 @@ public final class NodeMonitor {
     this.damage = damage;
     this.componentProblems = componentProblems;
     this.componentWarnings = componentWarnings;
-    this.awaitsCatchUp = awaitsCatchUp;
     this.writer = writer;
     this.transport = transport;
     this.database = database;
@@ -187,10 +183,7 @@ public final class NodeMonitor {
   /** What keeps this node from being ready, in sentences. */
   public List<String> problems() {
     List<String> problems = ReadinessProblems.of(writer, transport, database, clock);
-    catchingUp()
-        .waiting()
-        .filter(text -> awaitsCatchUp)
-        .ifPresent(text -> problems.add("replica: " + text));
+    catchingUp().waiting().ifPresent(text -> problems.add("replica: " + text));
     problems.addAll(componentProblems.get());
     return problems;
   }
@@ -200,11 +193,8 @@ public final class NodeMonitor {
     List<Warning> warnings = ReadinessProblems.warnings(writer.status(), transport);
     warnings.addAll(RemovedMembers.warnings(writer.status().peers()));
 
-    CatchUp.State now = catchingUp();
-    now.waiting()
-        .filter(text -> !awaitsCatchUp)
-        .ifPresent(text -> warnings.add(new Warning("node-catching-up", "replica: " + text)));
-    now.lag()
+    catchingUp()
+        .lag()
         .filter(one -> !one.starting())
         .ifPresent(one -> warnings.add(new Warning("node-far-behind", "replica: " + one.text())));
     warnings.addAll(componentWarnings.get());
