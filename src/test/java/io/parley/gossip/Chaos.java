@@ -125,8 +125,6 @@ final class Chaos {
       world.count("an older disk continued its origin");
       long left = world.nodes().stream().mapToLong(any -> any.vector().get(origin)).max().orElse(0);
       world.forget(origin, left);
-      // No node can know of these copies, so restoring one would fork.
-      copies.values().removeIf(copy -> copy.holds().version(origin) > left);
     }
   }
 
@@ -280,15 +278,19 @@ final class Chaos {
       return;
     }
     VersionVector remains = left;
+    if (copy != null && !keepsRunning) {
+      setBack.add(copy.holds().current());
+    }
+    // No node can know of versions that only a copy has, so restoring that copy would fork.
+    for (Origin origin : setBack) {
+      copies.values().removeIf(one -> one.holds().version(origin) > remains.get(origin));
+    }
     if (keepsRunning) {
       loseCommits(node, copy, left);
       return;
     }
     node.die();
     world.membership().died(node);
-    if (copy != null) {
-      setBack.add(copy.holds().current());
-    }
     world.lose(envelope -> speaksOfWhatIsLost(envelope, !setBack.isEmpty(), remains));
     world.onlyLeft(left);
     if (copy == null) {

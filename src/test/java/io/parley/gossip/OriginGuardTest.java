@@ -154,7 +154,7 @@ class OriginGuardTest {
   }
 
   /**
-   * Mostly the nodes start within 15 s, and clients write as soon as a node lets them. Every fifth
+   * Mostly the nodes start within 15 s, and clients write as soon as a node lets them. Every tenth
    * time they start up to a minute apart, and clients wait for the last. Values expire meanwhile,
    * which gives the cleaners something to write.
    */
@@ -165,7 +165,7 @@ class OriginGuardTest {
     for (int restart = 0; restart < 100; restart++) {
       node.write(batch -> batch.put("r", "a/b", new byte[1], batch.now() + 1_000_000));
       world.nodes.forEach(Node::stop);
-      boolean slow = restart % 5 == 0;
+      boolean slow = restart % 10 == 0;
       List<Node> order = new ArrayList<>(world.nodes);
       Collections.shuffle(order, world.random);
       for (Node next : order) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.crdt.Origin;
+import io.parley.it.Tier;
 import io.parley.persistence.admin.StoredPeers;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,11 +15,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which origin a whole node writes under after a restart. */
 @NullMarked
+@Tag(Tier.FULL)
 class RestartedNodeTest {
   private static Origin write(EmbeddedNode node) {
     return node.node.writer.submit(batch -> batch.delete("r").origin(), 0).join();

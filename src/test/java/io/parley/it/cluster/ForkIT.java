@@ -112,7 +112,10 @@ class ForkIT extends ClusterTest {
     server.start();
     node.increment("snapshot", 1000);
     assertNotEquals(origin, node.origin());
-    cluster.without(server).forEach(Server::start);
+    for (Server peer : cluster.without(server)) {
+      peer.start();
+      assertEquals(1109, peer.client().counter("snapshot"), "as soon as it is ready");
+    }
     cluster.awaitEqual();
     for (Server each : cluster.servers()) {
       assertEquals(1109, each.client().counter("snapshot"));
