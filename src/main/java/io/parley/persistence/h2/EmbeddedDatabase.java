@@ -25,9 +25,10 @@ import org.jspecify.annotations.Nullable;
  * @param delayed whether H2 writes commits to the file only on request, instead of at once
  * @param source gives out connections
  * @param health receives what is wrong with it
+ * @param syncs runs all that may sync the file
  */
 public record EmbeddedDatabase(
-    Path file, boolean delayed, DataSource source, DatabaseHealth health) {
+    Path file, boolean delayed, DataSource source, DatabaseHealth health, FileSyncs syncs) {
   private static final System.Logger LOG = System.getLogger(EmbeddedDatabase.class.getName());
 
   /** The write delay, in milliseconds, at which H2 never writes by itself. */
@@ -64,9 +65,17 @@ public record EmbeddedDatabase(
         int delay = row.getInt(2);
         Optional<EmbeddedDatabase> found =
             file(path, delay, health)
-                .map(file -> new EmbeddedDatabase(file, delayed(delay), dataSource, health));
+                .map(
+                    file ->
+                        new EmbeddedDatabase(
+                            file,
+                            delayed(delay),
+                            dataSource,
+                            health,
+                            new FileSyncs(file, beside(file, "unsynced"), dataSource, health)));
         if (found.isPresent()) {
           found.get().prepare();
+          found.get().syncs.repair(connection);
           BackupMark.adopt(connection, found.get());
         }
         return found;
@@ -121,6 +130,7 @@ public record EmbeddedDatabase(
           H2Registry.restore(connection, health);
           StaleChunks.drop(connection, health);
           forbidReuseOfResults(connection);
+          syncs.protect(connection);
         });
   }
 
@@ -148,11 +158,15 @@ public record EmbeddedDatabase(
   }
 
   void apply(H2Workaround workaround) {
-    withConnection(connection -> workaround.apply(connection, health));
+    syncs.run(() -> withConnection(connection -> workaround.apply(connection, health)));
   }
 
   /** As {@link H2Internals#sync}. Returns false if this release of H2 does not allow it. */
   boolean sync() {
+    return syncs.call(this::trySync);
+  }
+
+  private boolean trySync() {
     try (Connection connection = source.getConnection()) {
       H2Internals.of(connection).sync();
       return true;
@@ -190,6 +204,22 @@ public record EmbeddedDatabase(
     }
   }
 
+  /**
+   * Forces each folder on the file's path to disk. Any of them may be new, and a power cut would
+   * then lose it with all its files.
+   */
+  void forceFolders() {
+    for (Path path = file.toAbsolutePath(); path.getParent() != null; path = path.getParent()) {
+      try {
+        RedoFiles.forceFolder(path);
+      } catch (IOException e) {
+        // A folder that this user cannot read, or on a read-only file system, has no new entry of
+        // ours. A broken disk fails the next write.
+        LOG.log(Level.DEBUG, "Cannot force the folder of " + path, e);
+      }
+    }
+  }
+
   /** The size of its file and its redo log. A file that does not exist counts as empty. */
   long bytes() {
     return Stream.of(file, redo(), RedoFiles.older(redo()))
@@ -208,6 +238,10 @@ public record EmbeddedDatabase(
 
   /** The file with the database's name and another extension. */
   Path beside(String extension) {
+    return beside(file, extension);
+  }
+
+  private static Path beside(Path file, String extension) {
     String name = file.getFileName().toString();
     return file.resolveSibling(name.substring(0, name.length() - "mv.db".length()) + extension);
   }

@@ -99,6 +99,9 @@ public final class H2Transactions implements Transactions {
     this.nanos = nanos;
     this.tokens = new TokenFile(database);
     tokens.check(transactions);
+    if (forced) {
+      database.forceFolders();
+    }
   }
 
   /** Whether a redo log is needed: H2 delays its writes, or an earlier run left a log. */
@@ -269,16 +272,16 @@ public final class H2Transactions implements Transactions {
    */
   void store(Consumer<EntityManager> check, boolean onDisk) {
     requireRoom();
-    exclusively(
-        () ->
-            transactions.run(
-                em -> {
-                  check.accept(em);
-                  // Give H2 something to store. With no new change, the checkpoint would return
-                  // without waiting for a write of the file that is under way.
-                  WriteToken.write(em, WriteToken.next());
-                  em.createNativeQuery(onDisk ? "checkpoint sync" : "checkpoint").executeUpdate();
-                }));
+    Consumer<EntityManager> checkpoint =
+        em -> {
+          check.accept(em);
+          // Give H2 something to store. With no new change, the checkpoint would return without
+          // waiting for a write of the file that is under way.
+          WriteToken.write(em, WriteToken.next());
+          em.createNativeQuery(onDisk ? "checkpoint sync" : "checkpoint").executeUpdate();
+        };
+    Runnable work = () -> transactions.run(checkpoint);
+    exclusively(onDisk ? () -> database.syncs().run(work) : work);
   }
 
   /**
@@ -295,8 +298,9 @@ public final class H2Transactions implements Transactions {
         });
   }
 
+  /** Whether {@link #requireRoom()} would pass. */
   boolean hasRoom() {
-    return hasRoom(RESERVED_BYTES);
+    return !database.syncs().hasFailed() && hasRoom(RESERVED_BYTES);
   }
 
   private boolean hasRoom(long bytes) {
@@ -304,12 +308,13 @@ public final class H2Transactions implements Transactions {
     return free.getAsLong() >= bytes || database.file().toFile().getTotalSpace() == 0;
   }
 
-  /** Fails while the disk is nearly full. */
+  /** Fails while the disk is nearly full, and for good after a failed sync. */
   void requireRoom() {
     requireRoom(RESERVED_BYTES);
   }
 
   void requireRoom(long bytes) {
+    database.syncs().requireNoFailure();
     if (!hasRoom(bytes)) {
       throw new StoreException(
           FullDisk.BELOW_RESERVE
@@ -331,6 +336,10 @@ public final class H2Transactions implements Transactions {
         commits.flush(transactions);
       }
       work.run();
+    } catch (RuntimeException e) {
+      // H2 also syncs by itself, as before it shortens its file.
+      database.syncs().notice(e);
+      throw e;
     } finally {
       writing.unlock();
     }
