@@ -32,9 +32,9 @@ class ForcedWritesTest {
   @Test
   void aCommitIsForcedToDiskOnceIfTheSettingAsksForIt() throws IOException {
     try (Database database = Database.h2(folder)) {
-      // The record, and then its frame.
-      assertEquals(List.of(WRITE, WRITE), accesses(database.store()));
-      assertEquals(List.of(WRITE, WRITE, FORCE), accesses(database.forcingStore()));
+      // The record, its frame, and its number in the header.
+      assertEquals(List.of(WRITE, WRITE, WRITE), accesses(database.store()));
+      assertEquals(List.of(WRITE, WRITE, WRITE, FORCE), accesses(database.forcingStore()));
     }
   }
 

@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -106,9 +107,13 @@ class H2LossTest {
   @Test
   void aDamagedLogIsReportedAndKeptAndEndsTheIncarnationForGood() throws IOException {
     Origin origin = write();
+    long before = Files.size(log());
+    append(1);
+    int lastRecordBytes = (int) (Files.size(log()) - before);
     kill();
     byte[] damaged = Files.readAllBytes(log());
-    damaged[damaged.length - 100] ^= 1;
+    // In the last record but one.
+    damaged[damaged.length - 100 - lastRecordBytes] ^= 1;
     Files.write(log(), damaged);
     assertNotEquals(origin, open());
     assertEquals(20, replica.state().entries());
@@ -118,6 +123,20 @@ class H2LossTest {
     assertNotEquals(origin, open());
     try (var kept = Files.newDirectoryStream(folder, "parley.redo.damaged-*")) {
       assertArrayEquals(damaged, Files.readAllBytes(kept.iterator().next()));
+    }
+  }
+
+  @Test
+  void aTornLastRecordIsNoLossAndLeavesNothingBehind() throws IOException {
+    Origin origin = write();
+    kill();
+    byte[] torn = Files.readAllBytes(log());
+    Arrays.fill(torn, torn.length - 100, torn.length, (byte) 0);
+    Files.write(log(), torn);
+    assertNotEquals(origin, open(), "its numbers are not used again");
+    assertWhole(20);
+    try (var kept = Files.newDirectoryStream(folder, "*.damaged-*")) {
+      assertFalse(kept.iterator().hasNext(), "such a file would hold up erasures");
     }
   }
 

@@ -78,6 +78,9 @@ final class RedoCipher {
 
   /** The record; empty if it is damaged, or was not encrypted with this number. */
   Optional<byte[]> decrypt(long number, byte[] encrypted) {
+    if (encrypted.length < TAG_BYTES) {
+      return Optional.empty();
+    }
     try {
       return Optional.of(begin(Cipher.DECRYPT_MODE, number).doFinal(encrypted));
     } catch (AEADBadTagException e) {

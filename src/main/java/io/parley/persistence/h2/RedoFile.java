@@ -18,7 +18,9 @@ import java.util.Set;
  *
  * <p>An end mark follows the last record. An append first writes the record and a new mark behind
  * the old mark, and then replaces the old mark with the record's frame. So a kill at any moment
- * leaves whole records and a mark, and anything else is damage.
+ * leaves whole records and a mark. A power cut can leave any sectors of the last append, which is
+ * then <b>torn</b>. Anything else is damage. A file that has lost its end looks torn too, so the
+ * header notes how far the appends have come.
  *
  * <p>All methods but {@link #force} are for one thread at a time.
  */
@@ -26,7 +28,7 @@ final class RedoFile implements AutoCloseable {
   /** "Parley2\n". */
   static final long FORM = 0x5061726c6579320aL;
 
-  /** The format, and the cipher's salt and proof. */
+  /** The format, and the cipher's salt and proof. The number of a recent append follows. */
   static final int HEADER_BYTES = 40;
 
   /**
@@ -42,9 +44,10 @@ final class RedoFile implements AutoCloseable {
   static final int CONTINUED = 0xda5a5a5a;
 
   /** Keeps each frame within one page and sector, so that it is written whole or not at all. */
-  private static final int ALIGNMENT = 16;
+  static final int ALIGNMENT = 16;
 
-  private static final int FIRST_FRAME = HEADER_BYTES + padding(HEADER_BYTES);
+  static final int FIRST_FRAME = HEADER_BYTES + Long.BYTES;
+
   private static final int PAGE_BYTES = 4096;
 
   /** A preallocated file doubles when it is full, but grows by at least and at most these bytes. */
@@ -63,6 +66,9 @@ final class RedoFile implements AutoCloseable {
 
   /** The position of the end mark, which the next append replaces with a frame. */
   private long mark = FIRST_FRAME;
+
+  /** The position of the record whose number the header has. */
+  private long noted;
 
   private RedoFile(FileChannel channel, RedoCipher cipher, boolean preallocated) {
     this.preallocated = preallocated;
@@ -150,6 +156,11 @@ final class RedoFile implements AutoCloseable {
     cipher.encrypt(number, record, body.array(), 0);
     write(body.position(padded).put(frame(END, number + 1)).flip(), mark + FRAME_BYTES);
     write(frame(length, number), mark);
+    // The note is free while the header's page is written anyway. Later it slows a sync by a third.
+    if (mark < PAGE_BYTES || mark - noted >= PAGE_BYTES) {
+      write(ByteBuffer.allocate(Long.BYTES).putLong(number).flip(), HEADER_BYTES);
+      noted = mark;
+    }
     mark += body.limit();
   }
 

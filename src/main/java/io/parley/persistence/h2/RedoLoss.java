@@ -48,8 +48,8 @@ final class RedoLoss {
           "the node did not stop cleanly, its machine has restarted or changed since, and"
               + " parley.db.sync was off");
     } else if (replay.torn()) {
-      // Most likely a kill during a write, which loses nothing. But it could be a truncation, so
-      // end the incarnation without reporting a loss.
+      // Most likely the power failed during a write, which loses nothing. But the record might have
+      // been whole once and have reached peers, so end the incarnation without reporting a loss.
       SettingRow.delete(em, SettingRow.CURRENT_ORIGIN);
     }
   }

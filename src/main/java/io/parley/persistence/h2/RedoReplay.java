@@ -6,6 +6,7 @@ import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,9 @@ final class RedoReplay {
 
   /** Larger than any commit. A greater length means a corrupt record. */
   private static final int MAX_RECORD_BYTES = 256 << 20;
+
+  /** More than the records of a file, and so few numbers that encrypted bytes hardly hit one. */
+  private static final long MAX_RECORDS = 1 << 24;
 
   private final byte[] secret;
   private final Consumer<byte[]> reader;
@@ -58,7 +62,7 @@ final class RedoReplay {
     return ended;
   }
 
-  /** Whether a file of the earlier format ends within a record, after a kill or a truncation. */
+  /** Whether the last append is incomplete, as after a power cut. It was then not acknowledged. */
   boolean torn() {
     return torn;
   }
@@ -82,29 +86,67 @@ final class RedoReplay {
         readMarked(path, in, cipher);
       }
     } catch (EOFException e) {
-      damaged(path, "is cut off after commit " + last);
+      cutOff(path);
     }
   }
 
   private void readMarked(Path path, DataInputStream in, RedoCipher cipher) throws IOException {
-    in.skipNBytes(RedoFile.padding(RedoFile.HEADER_BYTES));
-    while (true) {
-      int length = in.readInt();
-      long number = in.readLong();
-      if (length == RedoFile.END || length == RedoFile.CONTINUED) {
-        ended = length == RedoFile.END;
-        checkGap(path, number);
-        return;
+    long noted = in.readLong();
+    long at = RedoFile.FIRST_FRAME;
+    // The number that the frame at this position should have. It is unknown for the first.
+    long next = last + 1;
+    try {
+      while (true) {
+        int length = in.readInt();
+        long number = in.readLong();
+        if (length == RedoFile.END || length == RedoFile.CONTINUED) {
+          ended = length == RedoFile.END;
+          checkGap(path, number);
+          return;
+        }
+        Optional<byte[]> record = Optional.empty();
+        if (isValid(length)) {
+          next = at == RedoFile.FIRST_FRAME ? Math.min(next, number) : next;
+          record = cipher.decrypt(number, in.readNBytes(length));
+        }
+        if (record.isEmpty() && noted <= next && !isFollowed(path, at, next)) {
+          torn = true;
+          return;
+        }
+        if (!checkLength(path, length)) {
+          return;
+        }
+        accept(path, number, record);
+        int padding = RedoFile.padding(RedoFile.FRAME_BYTES + length);
+        at += RedoFile.FRAME_BYTES + length + padding;
+        next++;
+        in.skipNBytes(padding);
       }
-      if (!checkLength(path, length)) {
-        return;
+    } catch (EOFException e) {
+      if (noted <= next) {
+        torn = true;
+      } else {
+        cutOff(path);
       }
-      byte[] encrypted = in.readNBytes(length);
-      if (encrypted.length < length) {
-        throw new EOFException();
+    }
+  }
+
+  /**
+   * Whether another append has followed that of a bad record, which therefore was complete. Its
+   * length cannot be trusted, so this looks at every place where a frame can be. The record's own
+   * append has left an end mark with the next number, and only a later one leaves a higher number.
+   */
+  private static boolean isFollowed(Path path, long at, long number) throws IOException {
+    try (InputStream in = new BufferedInputStream(Files.newInputStream(path))) {
+      in.skipNBytes(Math.min(Files.size(path), at + RedoFile.ALIGNMENT));
+      byte[] frame = new byte[RedoFile.ALIGNMENT];
+      while (in.readNBytes(frame, 0, frame.length) >= RedoFile.FRAME_BYTES) {
+        long found = ByteBuffer.wrap(frame).getLong(Integer.BYTES);
+        if (found > number + 1 && found < number + MAX_RECORDS) {
+          return true;
+        }
       }
-      accept(path, number, cipher.decrypt(number, encrypted));
-      in.skipNBytes(RedoFile.padding(RedoFile.FRAME_BYTES + length));
+      return false;
     }
   }
 
@@ -140,11 +182,15 @@ final class RedoReplay {
   private static boolean holdsWholeRecord(byte[] rest, long number, RedoCipher cipher) {
     byte[] next = ByteBuffer.allocate(Long.BYTES).putLong(number + 1).array();
     return new String(rest, ISO_8859_1).contains(new String(next, ISO_8859_1))
-        || (rest.length >= RedoCipher.TAG_BYTES && cipher.decrypt(number, rest).isPresent());
+        || cipher.decrypt(number, rest).isPresent();
+  }
+
+  private static boolean isValid(int length) {
+    return length >= RedoCipher.TAG_BYTES && length <= MAX_RECORD_BYTES;
   }
 
   private boolean checkLength(Path path, int length) {
-    boolean valid = length >= RedoCipher.TAG_BYTES && length <= MAX_RECORD_BYTES;
+    boolean valid = isValid(length);
     if (!valid) {
       damagedRecord(path);
     }
@@ -169,6 +215,10 @@ final class RedoReplay {
           "follows commit %d, but the database ends with %d: it is an older copy, or a file is missing"
               .formatted(number - 1, last));
     }
+  }
+
+  private void cutOff(Path path) {
+    damaged(path, "is cut off after commit " + last);
   }
 
   private void damagedRecord(Path path) {

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class RedoReplayTest {
   private static final byte[] SECRET = {1};
+  private static final int SECTOR = 512;
 
   @TempDir private Path folder;
   private Path path;
@@ -78,18 +79,58 @@ class RedoReplayTest {
     for (int bit = 0; bit < 8 * whole.length; bit++) {
       byte[] flipped = whole.clone();
       flipped[bit / 8] ^= (byte) (1 << (bit % 8));
-      int expected = replay(flipped).damage().isPresent() ? read.size() : 3;
+      RedoReplay replay = replay(flipped);
+      int expected =
+          replay.damage().isPresent() ? read.size() : replay.torn() ? Math.max(2, read.size()) : 3;
       assertEquals(List.of(1, 2, 3).subList(0, expected), read, "bit " + bit);
     }
   }
 
   @Test
-  void everyTruncationAndZeroedTailIsDamage() throws IOException {
+  void everyTruncationAndZeroedTailIsDamageUnlessItHitsOnlyTheLastAppend() throws IOException {
+    int lastFrame = (int) Files.size(path) - RedoFile.FRAME_BYTES;
+    files.append(4, new byte[4]);
     byte[] whole = Files.readAllBytes(path);
     for (int length = 0; length <= whole.length - RedoFile.FRAME_BYTES; length++) {
       byte[] cut = Arrays.copyOf(whole, length);
-      assertTrue(replay(cut).damage().isPresent(), "cut at " + length);
-      assertTrue(replay(Arrays.copyOf(cut, 4096)).damage().isPresent(), "zeros from " + length);
+      // Zeros from the header's note on look like a first append of an earlier release.
+      boolean noteKept = length < RedoFile.HEADER_BYTES - 4 || length >= RedoFile.FIRST_FRAME;
+      for (byte[] content : noteKept ? List.of(cut, Arrays.copyOf(cut, 4096)) : List.of(cut)) {
+        RedoReplay replay = replay(content);
+        boolean damaged = replay.damage().isPresent();
+        assertTrue(
+            damaged ? length < lastFrame : replay.torn() && read.size() >= 3, "at " + length);
+      }
+    }
+  }
+
+  @Test
+  void theLossOfTheEndOfALongFileIsDamage() throws IOException {
+    for (int number = 4; number < 200; number++) {
+      files.append(number, new byte[200]);
+    }
+    byte[] whole = Files.readAllBytes(path);
+    assertTrue(replay(Arrays.copyOf(whole, whole.length - 5000)).damage().isPresent());
+  }
+
+  /** Each sector that the append has changed is on the disk or not, in every combination. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 292, 1500})
+  void aPowerCutDuringAnAppendIsNoDamage(int length) throws IOException {
+    byte[] before = Files.readAllBytes(path);
+    files.append(4, new byte[length]);
+    byte[] after = Files.readAllBytes(path);
+    int sectors = (after.length + SECTOR - 1) / SECTOR;
+    for (int written = 0; written < 1 << sectors; written++) {
+      byte[] content = Arrays.copyOf(before, sectors * SECTOR);
+      for (int at = 0; at < after.length; at++) {
+        content[at] = (written >> (at / SECTOR) & 1) == 1 ? after[at] : content[at];
+      }
+      // The file's size may be older too.
+      for (int size : List.of(before.length, content.length)) {
+        assertEquals(Optional.empty(), replay(Arrays.copyOf(content, size)).damage());
+        assertEquals(List.of(1, 2, 3, length).subList(0, Math.max(3, read.size())), read);
+      }
     }
   }
 
