@@ -3,18 +3,26 @@ package io.parley.node;
 import io.parley.concurrent.SerialTask;
 import io.parley.node.admin.ClusterUsers;
 import io.parley.node.admin.PeerRegistry;
+import io.parley.node.state.EventLog;
 import io.parley.persistence.JpaStore;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Schedules a node's small periodic tasks: storing the peers, reloading the users, flushing the
- * audit trail, maintaining the database, and expiring uploads and idempotency keys. Thread-safe.
+ * Schedules a node's small periodic tasks: storing the peers and the time, reloading the users,
+ * flushing the audit trail, maintaining the database, and expiring uploads and idempotency keys.
+ * Thread-safe.
  */
 final class Housekeeping {
+  private static final System.Logger LOG = System.getLogger(Housekeeping.class.getName());
+
   /** How often expired idempotency keys are deleted. A beat is one tick, so one second. */
   private static final long FORGET_EVERY_BEATS = 60;
+
+  private static final long SAVE_CLOCK_EVERY_BEATS = 60;
 
   private static final long STORE_PEERS_EVERY_BEATS = 5;
 
@@ -24,7 +32,7 @@ final class Housekeeping {
   private final RunningNode node;
   private final JpaStore store;
   private final PeerRegistry peers;
-  private final KeyExpiry keys;
+  private final SerialTask savingClock;
   private final SerialTask reloadingUsers;
   private final SerialTask auditing;
   private final SerialTask maintaining;
@@ -41,7 +49,12 @@ final class Housekeeping {
     this.node = node;
     this.store = database.store();
     this.peers = peers;
-    this.keys = new KeyExpiry(node.clock, store.answers().newest());
+    StoredClock clock = new StoredClock(node.clock, database.rows());
+    clock.resume(node.writer.state());
+    // Readiness reports an unavailable store.
+    this.savingClock =
+        new SerialTask(
+            executor, clock::save, e -> LOG.log(Level.DEBUG, "The time will be stored again", e));
     this.reloadingUsers = new SerialTask(executor, users::reload);
     this.auditing = new SerialTask(executor, node.audit::flush);
     this.maintaining = new SerialTask(executor, database::relieve);
@@ -56,8 +69,11 @@ final class Housekeeping {
       node.writer.tell(peers::store);
     }
     if (beat % FORGET_EVERY_BEATS == 0) {
-      long before = keys.before();
+      long before = node.clock.surelyPassed() - TimeUnit.MICROSECONDS.convert(EventLog.REMEMBERED);
       node.writer.tell(gossip -> forget(before));
+    }
+    if (beat % SAVE_CLOCK_EVERY_BEATS == 1) {
+      savingClock.ask();
     }
     if (beat % RELOAD_USERS_EVERY_BEATS == 0) {
       reloadingUsers.ask();
@@ -80,5 +96,6 @@ final class Housekeeping {
   void stop(Duration deadline) {
     reloadingUsers.stop(deadline);
     indexing.stop(deadline);
+    savingClock.stop(deadline);
   }
 }

@@ -7,7 +7,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /**
  * Finds, counts and deletes the stored responses to writes that had an idempotency key. A retry
@@ -64,17 +63,6 @@ public final class IdempotentAnswers implements StoredKeys {
               "the number of answers", em -> em.createQuery(query, Long.class).getSingleResult());
     }
     return count;
-  }
-
-  /** When the latest answer was stored, in microseconds; empty if there is none. */
-  public OptionalLong newest() {
-    String query = "select max(a.created) from IdempotentAnswerRow a";
-    return reads.read(
-        "the newest answer",
-        em -> {
-          Long created = em.createQuery(query, Long.class).getSingleResult();
-          return created == null ? OptionalLong.empty() : OptionalLong.of(created);
-        });
   }
 
   void resetCount() {

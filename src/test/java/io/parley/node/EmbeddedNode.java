@@ -46,6 +46,11 @@ final class EmbeddedNode implements AutoCloseable, Plugin {
   }
 
   EmbeddedNode(Path folder, Map<String, String> settings) throws IOException {
+    this(folder, settings, Duration.ZERO);
+  }
+
+  /** Starts with its clock ahead of that of the other constructors. */
+  EmbeddedNode(Path folder, Map<String, String> settings, Duration ahead) throws IOException {
     Map<String, String> given =
         Map.of(
             "parley.hazelcast.bind", "127.0.0.1",
@@ -58,7 +63,7 @@ final class EmbeddedNode implements AutoCloseable, Plugin {
     factory = LocalTransactions.open(pool);
     long began = System.nanoTime();
     LongSupplier elapsed = () -> (System.nanoTime() - began) / 1000 + skipped.get();
-    long start = EventTime.micros(Instant.parse("2027-01-01T06:00:00Z"));
+    long start = EventTime.micros(Instant.parse("2027-01-01T06:00:00Z").plus(ahead));
     node =
         new RunningNode(
             Settings.read(

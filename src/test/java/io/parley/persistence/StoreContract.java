@@ -52,7 +52,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
@@ -593,9 +592,7 @@ abstract class StoreContract {
   @Test
   void anAnswerIsKeptWithItsBatchUntilItIsTooOld() {
     var write = changes(A, List.of(state(A, 1)), List.of(entry(A, 1, 0, 1)), List.of(), List.of());
-    assertEquals(OptionalLong.empty(), store.answers().newest());
     store.write(write, List.of(answer("old", 10), answer("older", 5), answer("new", 20)));
-    assertEquals(OptionalLong.of(20), store.answers().newest());
     assertEquals(Optional.of(answer("old", 10)), store.answers().find("old"));
     assertEquals(9, store.answers().find("old").orElseThrow().last());
 

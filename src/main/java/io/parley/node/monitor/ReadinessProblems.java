@@ -165,7 +165,7 @@ public final class ReadinessProblems {
                         + apart(micros)
                         + " its clock now; other nodes skip its writes until that time has"
                         + " come. To end the wait, see Correcting timestamps in the guide to operations."
-                        + " If the clock was ahead, entries with an age limit may have expired early"));
+                        + " If the clock was ahead for over a day, entries with an age limit may have expired early"));
     return problems;
   }
 

@@ -17,6 +17,9 @@ public final class NodeClock {
 
   private static final long DAY = TimeUnit.DAYS.toMicros(1);
 
+  /** A pause of up to this length is an ordinary restart, and counts at once. */
+  private static final long RESTART = TimeUnit.MINUTES.toMicros(5);
+
   /**
    * The lowest {@link NodeClock#base} of the current day and of the previous day. These are periods
    * of elapsed time, not calendar days. Together they always cover at least the last 24 hours.
@@ -35,6 +38,21 @@ public final class NodeClock {
     }
   }
 
+  /**
+   * What the next process needs to continue {@link #surelyPassed}, in microseconds.
+   *
+   * @param time the node's time when this was taken
+   * @param age how much of the current day of {@link Earliest} had elapsed
+   * @param todayLag how far that day's earliest clock setting was behind the time
+   * @param yesterdayLag the same for the previous day
+   */
+  public record Memory(long time, long age, long todayLag, long yesterdayLag) {
+    /** Of a clock that has not jumped lately. */
+    public static Memory at(long time) {
+      return new Memory(time, 0, 0, 0);
+    }
+  }
+
   private final LongSupplier wall;
   private final LongSupplier elapsed;
 
@@ -42,6 +60,12 @@ public final class NodeClock {
   private volatile long base;
 
   private volatile Earliest earliest;
+
+  /**
+   * The base that an earlier process was sure of. Until the current day ends, a clock that is
+   * behind it adds no doubt.
+   */
+  private long floor = Long.MIN_VALUE;
 
   /**
    * @param wall microseconds since the epoch
@@ -85,10 +109,37 @@ public final class NodeClock {
    * The current time by the earliest clock setting that this node used in the last day. Anything a
    * day old by this time really is that old, even if the clock was wrong for a while. For example,
    * if the clock jumps a year ahead, this time ignores the jump for at least a day. A clock that is
-   * corrected within that day thus makes nothing look old.
+   * corrected within that day thus makes nothing look old. The same holds for a jump between two
+   * processes; see {@link #resume}.
    */
   public long surelyPassed() {
-    return earliest.base() + elapsed.getAsLong();
+    return Math.min(base, earliest.base()) + elapsed.getAsLong();
+  }
+
+  /** What {@link #resume} takes. */
+  public synchronized Memory memory() {
+    long now = elapsed.getAsLong();
+    return new Memory(
+        base + now, now - earliest.since(), base - earliest.today(), base - earliest.yesterday());
+  }
+
+  /**
+   * Continues {@link #surelyPassed} from an earlier process. A node cannot tell downtime from a
+   * clock that is ahead, so downtime counts only once the node has run for a day. That day may span
+   * several processes: further restarts neither end the doubt, nor prolong it for ever.
+   */
+  public synchronized void resume(Memory memory) {
+    long now = elapsed.getAsLong();
+    long pause = base + now - memory.time();
+    long then = pause >= 0 && pause <= RESTART ? base : base - pause;
+    boolean wasSure =
+        Math.max(Math.abs(memory.todayLag()), Math.abs(memory.yesterdayLag())) <= RESTART;
+    earliest =
+        wasSure
+            ? new Earliest(now, Math.max(base, then), then)
+            : new Earliest(
+                now - memory.age(), then - memory.todayLag(), then - memory.yesterdayLag());
+    floor = earliest.base();
   }
 
   /** The same as {@link #time}, to the microsecond. */
@@ -105,9 +156,12 @@ public final class NodeClock {
    * @param time microseconds since the epoch: the wall clock's time, or the one that most live
    *     nodes agree on
    */
-  void goBy(ClockReading reading, long time) {
+  synchronized void goBy(ClockReading reading, long time) {
     base = time - reading.elapsed();
-    earliest = earliest.with(reading.elapsed(), base);
+    if (reading.elapsed() - earliest.since() >= DAY) {
+      floor = Long.MIN_VALUE;
+    }
+    earliest = earliest.with(reading.elapsed(), Math.max(base, floor));
   }
 
   /** Says why a time cannot be used as a timestamp; empty if it can. */

@@ -33,6 +33,9 @@ public class SettingRow {
   /** Present from the start of a {@code RedoLog} to its clean end. */
   public static final String REDO_OPEN = "redo.open";
 
+  /** The time that the node last went by, and how sure it was of it. */
+  public static final String CLOCK = "clock.last";
+
   /** How often the end of a log was removed or moved. */
   public static final String REWRITES = "log.rewrites";
 
@@ -83,6 +86,7 @@ public class SettingRow {
           SIDE_COMMITS,
           STORED,
           REDO_OPEN,
+          CLOCK,
           REWRITES,
           RESTORED,
           RESTORING,
