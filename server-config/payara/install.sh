@@ -124,8 +124,6 @@ pool=resources.jdbc-connection-pool.parley.property
         sed -n 's/protocol\.http-listener-1\.http\./protocol.https.http./p' "$here"/dedicated/4?-http*.asadmin
     fi
     [ "$ipv4_only" = true ] || echo "delete-jvm-options -Djava.net.preferIPv4Stack=true"
-    # A node without peers syncs each write to disk, unless PARLEY_DB_SYNC says otherwise.
-    echo "create-jvm-options -Dparley.db.sync-alone=true"
     # The heap starts at its maximum. A node's needs are known, and a growing heap finds out too late that memory is short.
     echo "delete-jvm-options -Xmx512m"
     echo "create-jvm-options -Xmx$heap"

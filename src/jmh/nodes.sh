@@ -33,8 +33,8 @@ start_cluster() { # checkout goal folder log offset options…
   local folder=$3 log=$4 offset=$5 command i
   : > "$log"
   mvn -B -f "$1/pom.xml" -Prun "$2" -Dcluster.directory="$folder" -Dparley.run.http.port=$((18080 + offset)) \
-    -Dparley.run.management.port=$((19990 + offset)) -Dparley.run.port.step=1 -Dparley.run.hazelcast.port=$((15701 + offset)) "${@:6}" \
-    -Dparley.db.sync-alone=false > "$log" 2>&1 < /dev/null &
+    -Dparley.run.management.port=$((19990 + offset)) -Dparley.run.port.step=1 -Dparley.run.hazelcast.port=$((15701 + offset)) \
+    -Dparley.db.sync=false "${@:6}" > "$log" 2>&1 < /dev/null &
   command=$!
   started+=("$command")
   for ((i = 0; ; i++)); do

@@ -78,8 +78,8 @@ public final class ServerNode implements AutoCloseable {
                 "-XX:+UseSerialGC",
                 "-D" + NODES + "=" + nodes,
                 "-Dparley.run.deadline=" + START_TIMEOUT,
-                // One node is measured with the same durability as three.
-                "-Dparley.db.sync-alone=false",
+                // The baselines do not sync either.
+                "-Dparley.db.sync=false",
                 "-Dparley.run.port.step=1",
                 "-Dparley.run.http.port=" + port,
                 "-Dparley.run.management.port=" + (port + nodes),

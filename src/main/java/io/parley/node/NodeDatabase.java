@@ -58,20 +58,18 @@ record NodeDatabase(
       UserTransaction transaction,
       Settings settings) {
     Transactions plain = new JtaTransactions(factory, transaction);
-    NodeDatabase database = open(dataSource, factory, plain, settings.get(Settings.DB_SYNC));
-    database.warnIfAloneAndUnsynced(settings);
-    return database;
+    return open(dataSource, factory, plain, settings.get(Settings.DB_SYNC));
   }
 
   /**
-   * @param forced whether H2 must sync a write to disk before the write is answered
+   * @param forced whether a write must be synced to disk before it is answered
    */
   static NodeDatabase open(
       DataSource dataSource, EntityManagerFactory factory, Transactions plain, boolean forced) {
     DatabaseHealth health = new DatabaseHealth();
     Optional<PostgresDatabase> postgres = PostgresDatabase.of(dataSource);
     if (postgres.isPresent()) {
-      postgres.get().check(health);
+      postgres.get().check(health, forced);
       PostgresLease lease = new PostgresLease(dataSource, health, System::nanoTime);
       // The lease is taken before the migration, so that the schema does not change under another
       // running node. A fresh database has no table for the lease yet, and gets it only afterwards.
@@ -81,7 +79,7 @@ record NodeDatabase(
       Migration.run(dataSource);
       lease.acquire();
       PostgresDatabase.tune(plain, health);
-      Transactions guarded = lease.guard(plain);
+      Transactions guarded = lease.guard(forced ? PostgresDatabase.synchronous(plain) : plain);
       PostgresRestores restores = PostgresRestores.check(plain, guarded, health);
       return of(factory, guarded, health, Optional.of(lease), Optional.of(restores));
     }
@@ -106,21 +104,6 @@ record NodeDatabase(
     Transactions beside = new ReportedTransactions(counted, failure::failedBeside);
     Wipe wipe = new Wipe(store.reads(), store.origins(), transactions);
     return new NodeDatabase(factory, store, beside, transactions, failure, lease, restores, wipe);
-  }
-
-  /** A lone node has no peer that could return its last writes after a power cut. */
-  void warnIfAloneAndUnsynced(Settings settings) {
-    boolean postgres = lease.isPresent();
-    boolean syncs =
-        postgres ? PostgresDatabase.syncs(store.reads()) : settings.get(Settings.DB_SYNC);
-    if (!syncs && settings.hazelcast().isAlone()) {
-      String text =
-          "this node started without peers and does not sync each write to disk, so a power cut"
-              + " can lose acknowledged writes. Set %s, and restart it";
-      String remedy =
-          postgres ? "PostgreSQL's fsync and synchronous_commit to on" : "parley.db.sync=true";
-      store.health().warn("sync", text.formatted(remedy));
-    }
   }
 
   /**

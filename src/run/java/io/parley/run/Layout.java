@@ -85,7 +85,6 @@ final class Layout {
   private List<NodeSpec> cluster(Path home, int first, int size, Map<String, String> given)
       throws IOException {
     Map<String, String> shared = new HashMap<>(given);
-    shared.putIfAbsent("parley.db.sync-alone", "true");
     shared.putIfAbsent(
         "parley.hazelcast.members",
         IntStream.range(first, first + size)

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
@@ -33,7 +34,8 @@ public final class Secrets {
       Files.writeString(
           path,
           prefix + Base64.getEncoder().encodeToString(random) + "\n",
-          StandardCharsets.US_ASCII);
+          StandardCharsets.US_ASCII,
+          StandardOpenOption.SYNC);
     }
     return path.toAbsolutePath();
   }

@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.parley.node.config.Settings;
 import io.parley.node.monitor.DiskUsage;
 import io.parley.persistence.Address;
 import io.parley.persistence.Database;
 import io.parley.persistence.LocalTransactions;
+import io.parley.persistence.transaction.DatabaseHealth;
+import io.parley.persistence.transaction.PostgresDatabase;
+import io.parley.persistence.transaction.Statements;
 import io.parley.postgres.PostgresServer;
 import io.parley.postgres.SharedPostgres;
 import io.parley.segment.SegmentIndex;
@@ -17,7 +19,6 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.concurrent.Executors;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which databases a node starts on. */
@@ -47,7 +49,7 @@ class NodeDatabaseTest {
     opened.add(0, pool);
     var factory = LocalTransactions.open(pool);
     opened.add(0, factory);
-    return NodeDatabase.open(pool, factory, new LocalTransactions(factory), false);
+    return NodeDatabase.open(pool, factory, new LocalTransactions(factory), true);
   }
 
   private static Address address(String name) {
@@ -135,29 +137,31 @@ class NodeDatabaseTest {
     assertTrue(after.database().orElseThrow() > before.database().orElseThrow(), after::toString);
   }
 
-  @Test
-  void aLoneNodeOnH2WarnsUnlessItSyncs(@TempDir Path folder) {
-    NodeDatabase database = open(Address.h2(folder));
-    assertEquals("", warnings(database, Map.of("parley.db.sync", "true")));
-    assertEquals("", warnings(database, Map.of("parley.hazelcast.members", "127.0.0.1:5702")));
-    assertTrue(warnings(database, Map.of()).contains("parley.db.sync=true"));
-    assertEquals(List.of(), database.problems());
-    database.close();
-  }
-
-  @Test
-  void aLoneNodeOnPostgresWarnsUnlessItSyncs() throws SQLException {
+  @ParameterizedTest
+  @CsvSource({"off, on", "local, local", "remote_apply, remote_apply"})
+  void postgresWaitsForTheDiskWhateverItsSetting(String set, String used) throws SQLException {
     String name = SharedPostgres.server().createDatabase();
-    NodeDatabase synced = open(address(name));
-    assertEquals("", warnings(synced, Map.of()));
-    synced.close();
-    SharedPostgres.server().execute("alter database " + name + " set synchronous_commit = off");
-    assertTrue(warnings(open(address(name)), Map.of()).contains("synchronous_commit"));
+    SharedPostgres.server().execute("alter database " + name + " set synchronous_commit = " + set);
+    NodeDatabase database = open(address(name));
+    database.store().load();
+    List<String> seen = new ArrayList<>();
+    database
+        .beside()
+        .run(
+            em ->
+                seen.addAll(
+                    Statements.query(em, "show synchronous_commit", row -> row.getString(1))));
+    assertEquals(List.of(used), seen);
+    assertEquals(List.of(), database.warnings());
   }
 
-  private static String warnings(NodeDatabase database, Map<String, String> settings) {
-    database.warnIfAloneAndUnsynced(
-        Settings.read(name -> Optional.ofNullable(settings.get(name)), "host"));
-    return String.join("; ", database.warnings());
+  @Test
+  void postgresWithoutFsyncIsRefusedUnlessTheUserHasChosenThat() {
+    var server = new PostgresDatabase("shop", "UTF8", false, false, /* fsync= */ false, true);
+    server.check(new DatabaseHealth(), false);
+    String message =
+        assertThrows(IllegalStateException.class, () -> server.check(new DatabaseHealth(), true))
+            .getMessage();
+    assertTrue(message.contains("Turn fsync on"), message);
   }
 }

@@ -114,10 +114,9 @@ class LayoutTest {
   }
 
   @Test
-  void aShopSyncsUnlessTheUserSaysOtherwise() throws IOException {
+  void everyNodeSyncsUnlessTheUserSaysOtherwise() throws IOException {
     assertEquals(
-        List.of(false, false, true),
-        syncs(Map.of("parley.run.nodes", "2", "parley.run.sites", "1")));
+        List.of(true, true, true), syncs(Map.of("parley.run.nodes", "2", "parley.run.sites", "1")));
     assertEquals(
         List.of(false, false), syncs(Map.of("parley.db.sync", "false", "parley.run.sites", "1")));
   }

@@ -26,22 +26,10 @@ public final class Settings {
   public static final Setting<Boolean> DB_SYNC =
       Setting.flag(
           "parley.db.sync",
-          false,
-          "If true, a node on H2 acknowledges a write only after syncing it to disk, so"
-              + " that the write survives a power failure. PostgreSQL syncs writes by itself."
-              + " parley-server sets it to true by default.");
-
-  /**
-   * Lets installers change the default of {@link #DB_SYNC}. If they set that setting itself, their
-   * choice could override the user's.
-   */
-  private static final Setting<Boolean> DB_SYNC_ALONE =
-      Setting.flag(
-          "parley.db.sync-alone",
-          false,
-          "If true, parley.db.sync defaults to true on a node that starts with no other"
-              + " node in parley.hazelcast.members. The installers, the container images and the"
-              + " local cluster set it. To choose for yourself, set parley.db.sync.");
+          true,
+          "If true, a node acknowledges a write only after syncing it to disk. If false, a power"
+              + " cut can lose the writes of the last seconds, and PostgreSQL's own settings"
+              + " apply.");
 
   /** Every setting. */
   public static final List<Setting<?>> ALL =
@@ -50,7 +38,7 @@ public final class Settings {
               ProtocolSettings.ALL,
               QueueSettings.ALL,
               LimitSettings.ALL,
-              List.<Setting<?>>of(DB_SYNC, DB_SYNC_ALONE),
+              List.<Setting<?>>of(DB_SYNC),
               MemberCredentials.ALL,
               HttpsSettings.ALL,
               SigningSettings.ALL,
@@ -111,9 +99,6 @@ public final class Settings {
     }
     if (settings.get(MemberSettings.NODE_ID).isEmpty()) {
       values.put(MemberSettings.NODE_ID, MemberSettings.NODE_ID.value(hostName));
-    }
-    if (settings.get(DB_SYNC_ALONE) && source.apply(DB_SYNC.name()).isEmpty()) {
-      values.put(DB_SYNC, settings.hazelcast().isAlone());
     }
     return new Settings(values);
   }

@@ -1,10 +1,13 @@
 package io.parley.persistence.transaction;
 
+import jakarta.persistence.EntityManager;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Consumer;
 import javax.sql.DataSource;
 
 /**
@@ -12,13 +15,14 @@ import javax.sql.DataSource;
  * static methods hold the other statements that are specific to PostgreSQL: forcing commits to
  * disk, measuring the tables, and tuning autovacuum.
  *
+ * @param fsync whether the server ever syncs its files
  * @param fresh whether Parley's tables are yet to be created
  */
 public record PostgresDatabase(
-    String name, String encoding, boolean standby, boolean readOnly, boolean fresh) {
+    String name, String encoding, boolean standby, boolean readOnly, boolean fsync, boolean fresh) {
   private static final String ASK =
       "select current_database(), current_setting('server_encoding'), pg_is_in_recovery(),"
-          + " current_setting('transaction_read_only') = 'on',"
+          + " current_setting('transaction_read_only') = 'on', current_setting('fsync') = 'on',"
           + " to_regclass(quote_ident(current_schema()) || '.parley_setting') is null";
 
   /** Makes the current transaction, and only that, wait for the disk. */
@@ -83,7 +87,8 @@ public record PostgresDatabase(
                 row.getString(2),
                 row.getBoolean(3),
                 row.getBoolean(4),
-                row.getBoolean(5)));
+                row.getBoolean(5),
+                row.getBoolean(6)));
       }
     } catch (SQLException e) {
       throw new IllegalStateException("The database does not answer: " + e.getMessage(), e);
@@ -102,13 +107,27 @@ public record PostgresDatabase(
         });
   }
 
-  /** Whether a commit waits for the disk. */
-  public static boolean syncs(Reads reads) {
-    String sql =
-        "select 'off' not in (current_setting('fsync'), current_setting('synchronous_commit'))";
-    return reads
-        .withoutFlush()
-        .read("its settings", em -> Statements.query(em, sql, row -> row.getBoolean(1)).get(0));
+  /**
+   * Transactions that wait for the disk, even if {@code synchronous_commit} is off. Each one asks,
+   * because a reload or a failover can change that setting, and a pool's sessions can differ.
+   */
+  public static Transactions synchronous(Transactions transactions) {
+    return new Transactions() {
+      @Override
+      public void run(Consumer<EntityManager> work) {
+        run(TIMEOUT, work);
+      }
+
+      @Override
+      public void run(Duration timeout, Consumer<EntityManager> work) {
+        transactions.run(
+            timeout,
+            em -> {
+              Statements.query(em, SYNCHRONOUS, row -> row.getString(1));
+              work.accept(em);
+            });
+      }
+    };
   }
 
   /** The size of Parley's tables with their indexes. The write-ahead log is the whole server's. */
@@ -143,8 +162,18 @@ public record PostgresDatabase(
     }
   }
 
-  /** Throws an {@link IllegalStateException} with the cause if a node must not start on it. */
-  public void check(DatabaseHealth health) {
+  /**
+   * Throws an {@link IllegalStateException} with the cause if a node must not start on it.
+   *
+   * @param forced whether writes must survive a power cut
+   */
+  public void check(DatabaseHealth health, boolean forced) {
+    if (forced && !fsync) {
+      throw new IllegalStateException(
+          ("The server of the database %s has fsync off, so a power cut would lose acknowledged"
+                  + " writes. Turn fsync on, or accept that with parley.db.sync=false")
+              .formatted(name));
+    }
     if (readOnly) {
       throw new IllegalStateException(
           "The database %s is read-only: %s"

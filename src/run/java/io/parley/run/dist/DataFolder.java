@@ -81,8 +81,6 @@ record DataFolder(Path path) {
   /** The given settings override those of the file, which override the defaults. */
   Properties settings(Map<String, String> given) throws IOException {
     Properties settings = new Properties();
-    // A single node has no peer that could return its last writes after a power cut.
-    settings.setProperty("parley.db.sync", "true");
     // The first start of a new version may migrate a large database.
     settings.setProperty("parley.run.deadline", "1h");
     // A folder of several nodes needs all of them, or its periods could not be closed.

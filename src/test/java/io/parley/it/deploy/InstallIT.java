@@ -290,9 +290,6 @@ class InstallIT {
         status -> status == 200);
     assertEquals(Set.of(), open);
     assertEquals(401, status(url));
-    assertFalse(
-        Files.readString(folder.resolve("parley/log/server.log")).contains("parley.db.sync=true"),
-        "a lone node warns unless it syncs");
 
     assertEquals(
         "nobody 600 65", sh("stat -c '%U %a %s' " + folder.resolve("parley/key/signing.key")));

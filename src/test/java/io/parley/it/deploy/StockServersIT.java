@@ -104,9 +104,8 @@ class StockServersIT {
             "a ready node",
             () -> call(server, "GET", "/status", null).json(),
             json -> json.getBoolean("ready"));
-    assertEquals(2, status.getJsonArray("warnings").size(), status::toString);
-    assertTrue(status.getJsonArray("warnings").getString(1).contains("no continuous backup"));
-    assertTrue(status.getJsonArray("warnings").getString(0).contains("parley.db.sync=true"));
+    assertEquals(1, status.getJsonArray("warnings").size(), status::toString);
+    assertTrue(status.getJsonArray("warnings").getString(0).contains("no continuous backup"));
     origin = origin == null ? status.getString("origin") : origin;
     call(server, "POST", "/log/entries", Integer.toString(entries++)).expect(201);
     for (int i = 0; i < entries; i++) {

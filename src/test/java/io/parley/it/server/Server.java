@@ -59,6 +59,8 @@ public final class Server {
             .map(member -> "http://127.0.0.1:" + Ports.of(member, "http").number())
             .collect(joining(",")));
     settings.putIfAbsent("parley.cluster.secret-file", linkToSecret(name).toString());
+    // These tests only kill processes, which loses nothing without a sync either.
+    settings.putIfAbsent("parley.db.sync", "false");
     settings.putIfAbsent("parley.archive.url", archive().toString());
     if (setup.installation().database() == Database.H2) {
       settings.putIfAbsent("parley.backup.folder", Nodes.folder("backups").toString());

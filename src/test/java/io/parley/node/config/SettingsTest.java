@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -74,23 +73,10 @@ class SettingsTest {
     assertTrue(settings.get(Settings.DB_SYNC));
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "true, , '', true",
-    "true, , 127.0.0.1:5701, true",
-    "true, , localhost, true",
-    "true, , 127.0.0.1:5702, false",
-    "true, , '127.0.0.1:5701,127.0.0.1:5702', false",
-    "true, false, '', false",
-    "true, true, 127.0.0.1:5702, true",
-    ", , '', false"
-  })
-  void anInstalledNodeSyncsIfItIsAloneUnlessItsUserHasChosen(
-      String installed, String chosen, String members, boolean syncs) {
-    Map<String, String> values = new HashMap<>(Map.of("parley.hazelcast.members", members));
-    values.put("parley.db.sync-alone", installed);
-    values.put("parley.db.sync", chosen);
-    assertEquals(syncs, read(values).get(Settings.DB_SYNC));
+  @Test
+  void aNodeSyncsWithOrWithoutPeers() {
+    assertTrue(read(Map.of()).get(Settings.DB_SYNC));
+    assertTrue(read(Map.of("parley.hazelcast.members", "127.0.0.1:5702")).get(Settings.DB_SYNC));
   }
 
   @Test

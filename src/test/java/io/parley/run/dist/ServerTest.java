@@ -121,12 +121,13 @@ class ServerTest {
   }
 
   @Test
-  void argumentsOverrideTheFileWhichOverridesDurableDefaults() throws Exception {
+  void argumentsOverrideTheFileWhichOverridesTheDefaults() throws Exception {
     DataFolder data = DataFolder.open(folder, HOME);
-    assertEquals("true", data.settings(Map.of()).get("parley.db.sync"));
-    Files.writeString(data.settingsFile(), "\uFEFFparley.db.sync = false \r\n");
-    assertEquals("false", DataFolder.open(folder, HOME).settings(Map.of()).get("parley.db.sync"));
-    assertEquals("true", data.settings(Map.of("parley.db.sync", "true")).get("parley.db.sync"));
+    String name = "parley.run.deadline";
+    assertEquals("1h", data.settings(Map.of()).get(name));
+    Files.writeString(data.settingsFile(), "\uFEFF" + name + " = 2h \r\n");
+    assertEquals("2h", DataFolder.open(folder, HOME).settings(Map.of()).get(name));
+    assertEquals("3h", data.settings(Map.of(name, "3h")).get(name));
   }
 
   @Test
