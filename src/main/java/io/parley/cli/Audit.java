@@ -36,7 +36,8 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  *
  * <p>Retention may have <b>cut</b> a log's first entries, and pruned the hashes that a link needs.
- * The audit reports what it could not check for that reason.
+ * What no audit could check for that reason fails every run, until one is told to accept it or
+ * finds it at another source.
  */
 final class Audit {
   private final Policy policy;
@@ -46,8 +47,8 @@ final class Audit {
   /** Whether to read all entries, and not only those that no earlier audit has checked. */
   private final boolean full;
 
-  /** Whether a link that retention has pruned fails the audit. */
-  private final boolean strict;
+  /** Whether the user accepts what retention has made impossible to check. */
+  private final boolean partial;
 
   private final boolean showsProgress;
   private final Duration retry;
@@ -69,7 +70,7 @@ final class Audit {
       AuditState state,
       Terminal terminal,
       boolean full,
-      boolean strict,
+      boolean partial,
       boolean progress,
       Duration retry,
       @Nullable ArchiveSource bodiesIn) {
@@ -77,7 +78,7 @@ final class Audit {
     this.state = state;
     this.terminal = terminal;
     this.full = full;
-    this.strict = strict;
+    this.partial = partial;
     this.showsProgress = progress;
     this.retry = retry;
     this.bodiesIn = bodiesIn;
@@ -242,13 +243,13 @@ final class Audit {
             reportUnlinked(old, linked);
           }
         });
-    state.update(head.name(), log -> log.grownTo(kept, pruned.keySet()));
+    state.update(head.name(), log -> log.grownTo(kept, pruned.keySet(), partial));
     return true;
   }
 
   private void reportUnlinked(SignedHead old, long linked) {
     report(
-        strict ? Exit.UNLINKED : Exit.OK,
+        partial ? Exit.OK : Exit.UNCHECKED,
         "UNLINKED",
         old.name(),
         "%s of the %s entries of an earlier head are proved unchanged. Entries %s to %s may have been rewritten: the source has pruned the hashes that would tell. Another node may still have them"
@@ -285,7 +286,14 @@ final class Audit {
       state.update(name, log -> log.auditedTo(from));
       throw e;
     }
-    List<Long> unlinked = known(name).unlinked().stream().map(SignedHead::size).toList();
+    // A smaller head is still among the heads only if its link is pruned, and that is not accepted.
+    List<SignedHead> unaccepted =
+        known(name).heads().stream().filter(old -> old.size() < head.size()).toList();
+    List<Long> unlinked =
+        Stream.concat(known(name).unlinked().stream(), unaccepted.stream())
+            .map(SignedHead::size)
+            .toList();
+    boolean lacksEntries = !partial && walk.firstKept() > known.audited();
     entries += walk.checked();
     verifiedBodies += bodies == null ? 0 : bodies.verified();
     cutEntries += walk.skipped();
@@ -309,7 +317,7 @@ final class Audit {
       return;
     }
     Optional<String> missing = missingWitnesses(head);
-    if (missing.isEmpty()) {
+    if (missing.isEmpty() && !lacksEntries) {
       state.update(name, log -> log.auditedTo(head.size()));
     }
     if (bodies != null && !bodies.holes().isEmpty()) {
@@ -324,6 +332,15 @@ final class Audit {
           "%s fit the signed head, but it has %s. Audit again, or with a longer --retry. If this lasts, a witness is down or refuses the head"
                   .formatted(entries(head.size()), missing.get())
               + gaps);
+      return;
+    }
+    if (lacksEntries || !unaccepted.isEmpty()) {
+      report(
+          Exit.UNCHECKED,
+          "UNCHECKED",
+          name,
+          "%s, and nothing contradicts them%s. Audit another node or the archive, or accept this with --partial"
+              .formatted(entries(head.size()), gaps));
       return;
     }
     String growth;

@@ -55,9 +55,9 @@ final class AuditCommand implements Callable<Integer> {
   boolean noBodies;
 
   @Option(
-      names = "--strict",
-      description = "Fail if retention has pruned the link to an earlier head.")
-  boolean strict;
+      names = "--partial",
+      description = "Accept that retention has removed entries or hashes before they were checked.")
+  boolean partial;
 
   @Option(
       names = "--forget",
@@ -94,7 +94,7 @@ final class AuditCommand implements Callable<Integer> {
                 state,
                 terminal,
                 full,
-                strict,
+                partial,
                 bar,
                 connection.retry,
                 noBodies ? null : archive)

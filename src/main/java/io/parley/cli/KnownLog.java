@@ -55,19 +55,24 @@ record KnownLog(
    * Adds a head, and drops the older ones that it is proved to include. Larger heads stay as they
    * are.
    *
-   * @param pruned the heads whose proof has failed for lack of tiles. They become unlinked
+   * @param pruned the heads whose proof has failed for lack of tiles
+   * @param accepted whether they become unlinked. Otherwise the next audit must prove them
    */
-  KnownLog grownTo(SignedHead head, Set<SignedHead> pruned) {
+  KnownLog grownTo(SignedHead head, Set<SignedHead> pruned, boolean accepted) {
+    List<SignedHead> unproved =
+        heads.stream()
+            .filter(old -> old.size() > head.size() || (!accepted && pruned.contains(old)))
+            .toList();
     List<SignedHead> open =
         allHeads().stream()
+            .filter(old -> !unproved.contains(old))
             .filter(
                 old -> pruned.contains(old) || (old.size() > head.size() && unlinked.contains(old)))
             .toList();
-    Stream<SignedHead> larger = heads.stream().filter(old -> old.size() > head.size());
     return new KnownLog(
         location,
         audited,
-        Stream.concat(larger, Stream.of(head)).toList(),
+        Stream.concat(unproved.stream(), Stream.of(head)).toList(),
         open.subList(Math.max(0, open.size() - MAX_UNLINKED), open.size()),
         evidence);
   }

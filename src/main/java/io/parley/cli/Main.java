@@ -118,6 +118,8 @@ public final class Main implements Terminal.Owner {
       String first = unmatched.getUnmatched().get(0).replaceFirst("(?s)=.*", "");
       if (first.matches("-p.*|--(new-)?password")) {
         message = "a password is never an argument; use a file, the environment or the prompt";
+      } else if (first.equals("--strict")) {
+        message = "Unknown option: '--strict'; leave it out, because checks are strict by default";
       } else if (unmatched.isUnknownOption()) {
         message =
             "Unknown option: '"

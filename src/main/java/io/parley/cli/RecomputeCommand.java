@@ -84,20 +84,20 @@ final class RecomputeCommand implements Callable<Integer> {
   @Option(
       names = "--require-complete",
       description =
-          "Fail unless the period counts every entry that the policy's sites have listed in their manifests.")
+          "With --partial: still fail unless the period counts every entry that the policy's sites have listed in their manifests.")
   boolean complete;
 
   @Option(
-      names = "--strict",
+      names = "--partial",
       description =
-          "Exit with 0 only for a full proof, which accounts for every billed entry and for every entry that the policy's sites have signed.")
-  boolean strict;
+          "Accept less than a full proof: compare only the lines with the entries that remain, and do not read the sites' manifests.")
+  boolean partial;
 
   @Option(
       names = "--accept",
       paramLabel = "CAUSE",
       split = ",",
-      description = "With --strict: pass despite this cause, which the report names in brackets.")
+      description = "Pass despite this cause, which the report names in brackets.")
   List<String> accept = new ArrayList<>();
 
   @Option(
@@ -138,12 +138,18 @@ final class RecomputeCommand implements Callable<Integer> {
       var recomputation =
           new Recomputation(logs(target, policy, workspace), view, proofs, workspace, terminal);
       long now = ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now());
-      if (strict) {
+      if (!partial && number == null) {
         recomputation.requireFullProof(now, accepted);
+      } else if (!partial) {
+        recomputation.allowNoDoubt(accepted);
       } else if (complete) {
         recomputation.requireComplete(now);
       }
-      return recomputation.run(periods, number).code;
+      Exit exit = recomputation.run(periods, number);
+      if (exit == Exit.UNPROVED && !partial) {
+        terminal.error("To accept that, add --accept with the causes in brackets, or --partial");
+      }
+      return exit.code;
     } catch (Http.ForbiddenException e) {
       throw new CommandException(
           Exit.UNAVAILABLE,
@@ -154,8 +160,8 @@ final class RecomputeCommand implements Callable<Integer> {
   }
 
   private Set<Cause> accepted() {
-    if (!strict && !accept.isEmpty()) {
-      throw CommandException.usage("--accept needs --strict");
+    if (partial && !accept.isEmpty()) {
+      throw CommandException.usage("give either --accept or --partial");
     }
     return accept.stream().map(RecomputeCommand::cause).collect(Collectors.toSet());
   }
@@ -183,10 +189,9 @@ final class RecomputeCommand implements Callable<Integer> {
     if (number != null && periods.size() != 1) {
       throw CommandException.usage("NUMBER needs exactly one PERIOD");
     }
-    if (number != null && (complete || strict)) {
+    if (number != null && complete) {
       throw CommandException.usage(
-          "%s checks all statements of a period, so leave NUMBER out"
-              .formatted(strict ? "--strict" : "--require-complete"));
+          "--require-complete checks all statements of a period, so leave NUMBER out");
     }
     if (number != null && number < 1) {
       throw CommandException.usage("NUMBER: got %s, want 1 or more".formatted(number));

@@ -12,8 +12,7 @@ const REWORDINGS = [
   [/see parley status/g, 'see Sites'],
   [/ with parley close/g, ' under Periods'],
   [/ from parley correct STREAM --list/g, ' of corrections'],
-  [/parley recompute --strict/g, 'a strict recomputation'],
-  [/parley recompute --require-complete/g, 'a recomputation that requires complete logs'],
+  [/parley recompute/g, 'a recomputation'],
 ];
 
 /** @param {string} message of the node */

@@ -112,7 +112,9 @@ class AuditArchiveTest extends AuditFixture {
     archived.cut(256, 1);
     auditArchive().expect(3, "has bodies before entry 256, but their headers are missing");
     Files.delete(object(0));
-    auditArchive().expect(0, "entries 0 to 255 are cut", "768 verified", "notes no expiry");
+    auditArchive().expect(5, "UNCHECKED");
+    auditArchive("--partial")
+        .expect(0, "entries 0 to 255 are cut", "768 verified", "notes no expiry");
     Path start = Files.writeString(archive.resolve(Layout.start(archived.origin)), "256\n");
     assertFalse(auditArchive().expect(0).out().contains("notes no expiry"));
     archived.cut(512, 1);
@@ -176,7 +178,7 @@ class AuditArchiveTest extends AuditFixture {
     SampleLog other = new SampleLog(archive, 3).growTo(256, "milk");
     auditArchive().expect(0);
     audit(node.url()).expect(0, "2005 entries checked");
-    auditArchive("--strict").expect(0, "1100 entries, unchanged");
+    auditArchive().expect(0, "1100 entries, unchanged");
     audit(node.url()).expect(0, "2000 entries, unchanged");
     new SampleLog(archive, 1).growTo(1030, "tea");
     Files.move(other.folder, folder.resolve("lost"));

@@ -38,7 +38,9 @@ class AuditCutTest extends AuditFixture {
       "entries 0 to %s are cut and were not checked".formatted(first - 1),
       " %s entries checked; %s cut entries not checked".formatted(size - first, first)
     };
-    audit(node.url(), "--strict").expect(0, result).expect(0, "read from the cut");
+    audit(node.url()).expect(5, "UNCHECKED", result[1], "0 of 1 logs", "--partial");
+    audit(node.url()).expect(5);
+    audit(node.url(), "--partial").expect(0, result).expect(0, "read from the cut");
     audit(log.folder, "--full").expect(0, result);
     node.missingTile = 404;
     audit(node.url() + "/" + log.origin, "--full").expect(0, result);
@@ -49,23 +51,25 @@ class AuditCutTest extends AuditFixture {
   void keptTilesLinkAnEarlierHead() throws IOException {
     audit(log.growTo(300, "a").folder).expect(0);
     log.growTo(900, "a").cut(768, 0);
-    audit(node.url(), "--strict").expect(0, "grew from 300", "entries 300 to 767 are cut");
+    audit(node.url(), "--partial").expect(0, "grew from 300", "entries 300 to 767 are cut");
   }
 
   @Test
   void aPrunedLinkIsReportedUntilAnotherSourceProvesIt() throws IOException {
     audit(log.growTo(800, "a").folder).expect(0);
     log.growTo(1100, "a").cut(1024, 1);
-    audit(node.url())
+    audit(node.url()).expect(5, "UNLINKED", "768 of the 800");
+    audit(node.url()).expect(5, "UNLINKED", "768 of the 800");
+    audit(node.url(), "--partial")
         .expect(0, "UNLINKED", "768 of the 800", "768 to 799 may have been rewritten", "had 800");
-    audit(node.url(), "--strict").expect(0, "heads of size [800]", "1 log not fully linked");
+    audit(node.url()).expect(0, "heads of size [800]", "1 log not fully linked");
     assertFalse(audit(copy().growTo(1100, "a").folder).expect(0).out().contains("linked"));
   }
 
   @Test
   void aRewriteUnderAPrunedTileIsNamedAsPossibleAndFoundAtAnotherSource() throws IOException {
     audit(log.growTo(300, "a").folder).expect(0);
-    audit(copy().growTo(299, "a").growTo(600, "b").cut(512, 1).folder, "--strict")
+    audit(copy().growTo(299, "a").growTo(600, "b").cut(512, 1).folder)
         .expect(5, "256 to 299 may have been rewritten");
     audit(copy().growTo(299, "a").growTo(600, "b").folder).expect(1, "CONTRADICTION");
   }
@@ -82,7 +86,7 @@ class AuditCutTest extends AuditFixture {
   void aNodeThatBeganAtTheCutLinksLess() throws IOException {
     audit(log.growTo(66_000, "a").folder).expect(0);
     log.growTo(131_400, "a").cut(131_328, 2);
-    audit(log.folder)
+    audit(log.folder, "--partial")
         .expect(0, "65536 of the 66000", "66000 to 131327 are cut", " 72 entries checked");
   }
 
@@ -90,7 +94,7 @@ class AuditCutTest extends AuditFixture {
   void aLaterFailureDoesNotHideAPrunedLink() throws IOException {
     audit(log.growTo(300, "a").folder).expect(0);
     Files.delete(log.growTo(600, "a").cut(512, 1).folder.resolve("tile/entries/002.p/88"));
-    audit(log.folder).expect(3, "UNLINKED", "UNAVAILABLE");
+    audit(log.folder).expect(5, "UNLINKED", "UNAVAILABLE");
   }
 
   @ParameterizedTest
@@ -128,7 +132,7 @@ class AuditCutTest extends AuditFixture {
           log.growTo(1300, "a").cut(first, 0);
           MockNode.response(410, "{}").handle(exchange);
         });
-    audit(node.url(), "--strict")
+    audit(node.url(), "--partial")
         .expect(0, ": " + auditedSize + " entries", "to " + (first - 1) + " are cut");
   }
 
@@ -136,7 +140,7 @@ class AuditCutTest extends AuditFixture {
   void aStateWithoutSubtreesLinksNothingAndSaysSo() throws IOException {
     audit(log.growTo(300, "a").folder).expect(0);
     editState(stored -> stored.keySet().removeAll(Set.of("subtrees", "unlinked")));
-    audit(log.growTo(600, "a").cut(512, 1).folder).expect(0, "Entries 0 to 299 may have");
+    audit(log.growTo(600, "a").cut(512, 1).folder).expect(5, "Entries 0 to 299 may have");
   }
 
   @ParameterizedTest

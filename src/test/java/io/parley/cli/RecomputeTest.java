@@ -42,6 +42,10 @@ class RecomputeTest extends AuditFixture {
   }
 
   private Run at(Object source, Object... more) {
+    return byDefault(source, more, "--partial");
+  }
+
+  private Run byDefault(Object source, Object... more) {
     return Run.of("recompute", source, "usage", "2020-01", more, "--policy", policy, "--retry=0s");
   }
 
@@ -74,23 +78,25 @@ class RecomputeTest extends AuditFixture {
   }
 
   @Test
-  void aStrictRunPassesOnlyWithAFullProofOrAnAcceptedCause() {
+  void aRunPassesOnlyWithAFullProofOrAnAcceptedCause() {
     sample.close(first, second, other);
     sample.publish();
-    at(archive, "--strict")
-        .expect(0, "ok statement 1", "tokens = sum of", "the policy names no site");
+    byDefault(archive).expect(0, "ok statement 1", "tokens = sum of", "the policy names no site");
 
     sample.publish(second);
-    at(archive, "--strict").expect(5, "NOT PROVED statement 1", "[cause: erased]");
-    at(archive, "--strict", "--accept=expired,filtered").expect(5);
-    at(archive, "--strict", "--accept=expired,erased").expect(0, "ACCEPTED", "[accepted: erased]");
+    byDefault(archive).expect(5, "NOT PROVED statement 1", "[cause: erased]", "or --partial");
+    byDefault(archive, 1).expect(5, "NOT PROVED statement 1", "[cause: erased]");
+    byDefault(archive, 1, "--accept=erased").expect(0, "ACCEPTED");
+    byDefault(archive, "--accept=expired,filtered").expect(5);
+    byDefault(archive, "--accept=expired,erased").expect(0, "ACCEPTED", "[accepted: erased]");
 
     sample.call("acme", null, "x", 1);
     sample.publish();
-    at(archive, "--strict").expect(5, "a supplement is due");
-    at(archive, "--accept=erased").expect(2, "--accept needs --strict");
-    at(archive, "--strict", "--accept=all").expect(2, "got \"all\", want filtered, rejected");
-    at(archive, 1, "--strict").expect(2, "leave NUMBER out");
+    byDefault(archive).expect(5, "a supplement is due");
+    at(archive, "--accept=erased").expect(2, "either --accept or --partial");
+    byDefault(archive, "--accept=all").expect(2, "got \"all\", want filtered, rejected");
+    at(archive, 1, "--require-complete").expect(2, "leave NUMBER out");
+    byDefault(archive, "--strict").expect(2, "leave it out");
   }
 
   @Test

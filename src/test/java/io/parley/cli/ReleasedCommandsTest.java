@@ -101,7 +101,7 @@ class ReleasedCommandsTest extends AuditFixture {
     exit("a log that verifies", audit(log.growTo(300, "a").folder));
     exit("a shorter log", audit(copy("shorter").growTo(100, "a").folder));
     SampleLog pruned = copy("pruned").growTo(600, "a").cut(512, 1);
-    exit("a pruned link, with --strict", audit(pruned.folder, "--strict"));
+    exit("a pruned link", audit(pruned.folder));
     exit("a rewritten log", audit(copy("rewritten").growTo(700, "b").folder));
     node.authorization = "another login";
     exit("a node that wants a login", audit(node.url(), "--forget", log.name));

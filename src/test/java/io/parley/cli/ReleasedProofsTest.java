@@ -42,7 +42,7 @@ class ReleasedProofsTest {
   void aStatementAndItsSupplementRecomputeFromTheArchive(Released release) throws IOException {
     SavedFiles saved = SavedSites.unpack(release, folder).headquarters();
     Object[] policy = {"--policy", saved.policyWithoutWitnesses()};
-    Run.of("recompute", saved.archive(), "sales", "2020-01-05", policy)
+    Run.of("recompute", saved.archive(), "sales", "2020-01-05", policy, "--accept=other-site")
         .expect(
             0,
             "3 of its 3 entries; every line and the summary match",
@@ -54,9 +54,9 @@ class ReleasedProofsTest {
   void theArchivedManifestsProveAPeriodComplete(Released release) throws IOException {
     SavedFiles saved = SavedSites.unpack(release, folder).headquarters();
     Object[] options = {"--policy", saved.policyWithSites(), "--require-complete"};
-    Run.of("recompute", saved.archive(), "sales", "2020-01-05", options)
+    Run.of("recompute", saved.archive(), "sales", "2020-01-05", options, "--partial")
         .expect(0, "site berlin: its manifests", "list 4 entries");
-    Run.of("recompute", saved.archive(), "sales", "2020-01-05", options, "--strict")
+    Run.of("recompute", saved.archive(), "sales", "2020-01-05", options)
         .expect(0, "ok statement 1");
   }
 
@@ -76,7 +76,6 @@ class ReleasedProofsTest {
         Run.of(
                 "audit",
                 saved.archive(),
-                "--strict",
                 "--policy",
                 saved.policyWithoutWitnesses(),
                 "--state",

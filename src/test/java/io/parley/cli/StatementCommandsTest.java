@@ -260,7 +260,13 @@ class StatementCommandsTest extends CommandFixture {
     call("acme", "z", "9");
     parley("close usage 2020-01").expect(0);
     Object[] recompute = {
-      "recompute", cluster.url("n2") + "/parley", "usage", "2020-01", "--policy", policy
+      "recompute",
+      cluster.url("n2") + "/parley",
+      "usage",
+      "2020-01",
+      "--policy",
+      policy,
+      "--partial"
     };
     Run.of(recompute).expect(0, "ok statement 1", "4 of its 4", "ok statement 2");
     parley("erase --key zeta --reason asked").expect(0);

@@ -132,7 +132,7 @@ final class SiteTables {
     }
     end.objects("omissions").forEach(range -> facts.row("left out", range.text("message")));
     if (end.objects("omissions").size() >= MAX_OMISSIONS) {
-      facts.row("left out", "perhaps more; parley recompute --require-complete counts all");
+      facts.row("left out", "perhaps more; parley recompute counts all");
     }
   }
 

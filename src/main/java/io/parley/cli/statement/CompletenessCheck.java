@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that headquarters has left out nothing that its sites have recorded, for {@code
- * --require-complete} and {@code --strict}. Each site signs {@link Manifest}s, which list its
+ * --require-complete} and of a full proof. Each site signs {@link Manifest}s, which list its
  * entries, and every listed entry must be found or reported.
  *
  * <p>The check sorts the listed entries and the stored ones by event, and a {@link SiteEvent}

@@ -254,7 +254,7 @@ public final class FileCheck {
     add("definition", heading.definition().json().toString());
     describeSignatures(line.totals());
     report.add(
-        "This does not prove that no entry was left out; parley recompute checks that, and with --require-complete also for the entries of sites.");
+        "This does not prove that no entry was left out; parley recompute checks that, also for the entries of sites.");
   }
 
   private void describeStatus(StatementFile file, SignedTotals totals) {

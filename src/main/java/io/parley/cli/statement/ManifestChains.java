@@ -36,7 +36,7 @@ final class ManifestChains {
       long previous, long since, long until, long skew, List<String> streams, boolean listsView) {}
 
   private static final String IF_UNINVOLVED =
-      "If the site never writes to the view's streams, use a policy without it; --strict then needs --accept "
+      "If the site never writes to the view's streams, use a policy without it, and add --accept "
           + Cause.OTHER_SITE.label();
 
   /** The most that a site's clock is believed to be behind, because no site signs its skew. */

@@ -97,6 +97,11 @@ public final class Recomputation {
    */
   public void requireFullProof(long now, Set<Cause> accepted) {
     requireComplete(now);
+    allowNoDoubt(accepted);
+  }
+
+  /** Lets no doubt pass unless its cause is accepted. Alone, it does not read the manifests. */
+  public void allowNoDoubt(Set<Cause> accepted) {
     strictness = new Strictness(true, accepted);
   }
 

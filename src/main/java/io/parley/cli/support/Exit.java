@@ -11,7 +11,7 @@ public enum Exit {
   NOT_READY(7, "Not ready, drained, replicated, cosigned or finished yet"),
   REFUSED(6, "The node refused the request, or it was not confirmed"),
   UNAVAILABLE(3, "Unavailable: network, login, server or a missing tile"),
-  UNLINKED(5, "With --strict: the link to an earlier head is pruned"),
+  UNCHECKED(5, "Retention has removed entries or hashes that the audit needs"),
   UNPROVED(5, "Nothing contradicts the statements, but they are not fully proved"),
   BEHIND(4, "The source lacks entries or logs that an earlier audit or the statement saw"),
   USAGE(2, "Wrong arguments, or a local file that cannot be used"),
@@ -33,7 +33,7 @@ public enum Exit {
   /** Whether the help of this command lists the code. */
   public boolean appliesTo(String command) {
     return switch (this) {
-      case UNLINKED -> command.equals("audit");
+      case UNCHECKED -> command.equals("audit");
       case UNPROVED -> Set.of("verify", "recompute").contains(command);
       case BEHIND -> Set.of("audit", "recompute").contains(command);
       case FAILED ->

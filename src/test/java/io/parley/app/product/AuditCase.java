@@ -8,10 +8,10 @@ import java.util.function.Consumer;
 /**
  * Something that happens to a shop's day, and what the auditor then gets.
  *
- * @param strict the exit code of {@code --strict}
+ * @param strict the exit code of a full proof
  * @param released that of {@code --require-sites --require-complete}
- * @param causes together they let {@code --strict} pass; none if nothing does, or nothing is needed
- * @param texts parts of what {@code --strict} prints
+ * @param causes together they let a full proof pass; none if nothing does, or nothing is needed
+ * @param texts parts of what a full proof prints
  */
 record AuditCase(
     String name,

@@ -13,7 +13,7 @@ import java.util.EnumSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** The report of {@code recompute --strict} tells the auditor what to read and what to accept. */
+/** The report of {@code recompute} tells the auditor what to read and what to accept. */
 class AuditReportSimulationTest {
   @Test
   void acceptingAnErasureInAnotherStreamAcceptsNoEntryOfTheShop() {
@@ -34,7 +34,7 @@ class AuditReportSimulationTest {
       String output = shop.strictly(EnumSet.allOf(Cause.class));
       assertExit(5, output);
       assertTrue(output.contains("its manifests list only sales.*"), output);
-      assertTrue(output.contains("without it; --strict then needs --accept other-site"), output);
+      assertTrue(output.contains("without it, and add --accept other-site"), output);
       shop.auditWithoutSites();
       assertExit(0, shop.strictly(Set.of(OTHER_SITE)));
     }

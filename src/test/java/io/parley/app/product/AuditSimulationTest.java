@@ -36,8 +36,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * No trick of headquarters passes {@code recompute --strict}, and an honest case passes at the
- * latest once its cause is accepted (I30).
+ * No trick of headquarters passes {@code recompute}, and an honest case passes at the latest once
+ * its cause is accepted (I30).
  */
 class AuditSimulationTest {
   private static final String MOVED = "case when amount < 0 then '%s' else time end";

@@ -46,7 +46,15 @@ class SiteSignaturesTest {
   }
 
   private static Run recompute(SiteCase one, Path policy, Object... more) {
-    return Run.of("recompute", one.archive(), one.view(), one.period(), "--policy", policy, more);
+    return Run.of(
+        "recompute",
+        one.archive(),
+        one.view(),
+        one.period(),
+        "--policy",
+        policy,
+        "--partial",
+        more);
   }
 
   private static int code(SiteCase one, boolean required) {

@@ -97,7 +97,7 @@ class CreditFileTest {
         .expect(1, "1 credit signed only by headquarters", "till: replaced");
     Run.of("verify", whole, till, "--policy", policy).expect(0, "--includes");
     Run.of("verify", Files.writeString(folder.resolve("bare"), file), "--policy", policy)
-        .expect(0, "made with --corrections", "--require-complete");
+        .expect(0, "made with --corrections", "parley recompute checks that");
 
     String move = "{'id':'1','reason':'typo','key':'zeta',%s}".formatted(sale.formatted("19.00"));
     call("POST", "streams/sales/corrections", move);

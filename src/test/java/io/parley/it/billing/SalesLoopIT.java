@@ -242,7 +242,7 @@ class SalesLoopIT {
     Run run =
         eventually(
             "the log is signed up to the statements of " + day,
-            () -> parley("recompute", hq.url(), "sales", day, "--policy", policy),
+            () -> parley("recompute", hq.url(), "sales", day, "--policy", policy, "--partial"),
             ended -> ended.code() != 4);
     long proved = run.expect(0).out().lines().filter(line -> line.startsWith("ok ")).count();
     assertEquals(statements, proved, run.out());

@@ -81,10 +81,11 @@ class CutLogAuditIT {
           get(server, entry(FIRST - 1) + "/receipt").expect(410).json().getInt("firstSequence"));
       assertEquals("{\"items\":[]}", get(server, "/tlog/evidence").body());
     }
-    audit(joiner.url(), "state")
+    audit(joiner.url(), "state").expect(5, "UNLINKED", "UNCHECKED");
+    audit(joiner.url(), "state", "--partial")
         .expect(0, "UNLINKED", "256 of the 300", "300 to 767 are cut", "332 entries checked");
     assertFalse(audit(writer.url(), "state").expect(0).out().contains("linked"));
-    audit(writer.url(), "new").expect(0, "entries 0 to 767 are cut");
+    audit(writer.url(), "new", "--partial").expect(0, "entries 0 to 767 are cut");
     for (Server server : cluster.servers()) {
       checkWithGo(server);
     }
@@ -98,7 +99,7 @@ class CutLogAuditIT {
         "-url=" + server.url() + "/parley/api/v1/tlog/" + origin,
         "-authorization=" + Admin.authorization());
     assertEquals("accepted: " + ERASED, go.verdict(Files.readString(receipt(server, ERASED)), 0));
-    audit(files, "copy-" + server.name()).expect(0, "entries 0 to 767 are cut");
+    audit(files, "copy-" + server.name(), "--partial").expect(0, "entries 0 to 767 are cut");
     Files.write(files.resolve("tile/0/003"), new byte[8192]);
     audit(files, "changed-" + server.name()).expect(1, "tile/0/003");
   }
@@ -141,10 +142,11 @@ class CutLogAuditIT {
     return Run.of("verify", receipt, "--policy", policy());
   }
 
-  private Run audit(Object source, String state) throws IOException {
+  private Run audit(Object source, String state, Object... more) throws IOException {
     return Run.of(
         "audit",
         source,
+        more,
         "--policy",
         policy(),
         "--state",

@@ -97,6 +97,7 @@ class JarsIT {
             archive.toString(),
             "usage",
             "2020-01",
+            "--partial",
             "--key=" + SampleLog.NODE_KEY);
     assertTrue(output.contains("ok statement 1"), output);
     try (ZipFile war = new ZipFile(WAR.toFile())) {

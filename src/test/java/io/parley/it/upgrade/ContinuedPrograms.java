@@ -88,7 +88,6 @@ record ContinuedPrograms(Server server, SavedFiles saved) {
         parley(
                 "audit",
                 server.url(),
-                "--strict",
                 "--policy",
                 saved.policyWithoutWitnesses(),
                 "--state",
@@ -128,12 +127,18 @@ record ContinuedPrograms(Server server, SavedFiles saved) {
   Run recompute(String view, String period) {
     SignedHeads.awaitOwn(server.client());
     return parley(
-        "recompute", server.url(), view, period, "--policy", saved.policyWithoutWitnesses());
+        "recompute",
+        server.url(),
+        view,
+        period,
+        "--partial",
+        "--policy",
+        saved.policyWithoutWitnesses());
   }
 
   Run requireComplete(String view, String period) {
     SignedHeads.awaitOwn(server.client());
-    Object[] options = {"--policy", saved.policyWithSites(), "--require-complete"};
+    Object[] options = {"--policy", saved.policyWithSites(), "--partial", "--require-complete"};
     return parley("recompute", server.url(), view, period, options);
   }
 

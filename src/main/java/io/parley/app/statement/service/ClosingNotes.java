@@ -229,7 +229,7 @@ public final class ClosingNotes {
     return Stream.concat(
         all.stream().limit(SHOWN),
         Stream.of(
-                "the manifests list further entries that headquarters lacks; parley recompute --require-complete counts them")
+                "the manifests list further entries that headquarters lacks; parley recompute counts them")
             .filter(more -> all.size() > SHOWN));
   }
 

@@ -87,7 +87,7 @@ final class SiteNotes {
         : Optional.of(
             new Warning(
                 "site-entries-erased",
-                "the manifests list erasures by headquarters, which may have taken entries of %s in %s; parley recompute --strict says which, and whether they were billed"
+                "the manifests list erasures by headquarters, which may have taken entries of %s in %s; parley recompute says which, and whether they were billed"
                     .formatted(
                         listed(sites.stream().map(site -> "site " + site).toList()),
                         period.name())));
