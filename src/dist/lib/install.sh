@@ -2,14 +2,13 @@
 # Root's part of parley-server install, which sets $home, $unit and $java. All work in the data folder is left to its owner, because root
 # would follow the links there. INSTALL_ROOT stands in for / in the system's paths.
 target=${INSTALL_ROOT:-}/opt/parley-server
-data=${PARLEY_DATA:-} backup='' join=false previous=''
+data=${PARLEY_DATA:-} backup='' previous=''
 for argument in "$@"; do
     case $previous in --data | --backup) argument=$previous=$argument ;; esac
     case $argument in
         -h | --help | -V | --version) return ;;
         --data=[!-]*) data=${argument#*=} ;;
         --backup=[!-]*) backup=${argument#*=} ;;
-        --join | --join=*) join=true ;;
     esac
     previous=$argument
 done
@@ -38,13 +37,8 @@ if [ -z "$data" ] && [ -n "$installed" ]; then
 fi
 if [ -z "$data" ]; then
     [ ! -e "${INSTALL_ROOT:-}/etc/parley/parley.env" ] || fail 'upgrade the node of /etc/parley/parley.env with its install.sh, or give --data for a second node'
-    data=$(getent passwd "$user" | cut -d: -f6)/parley-data
-    # The caller may have meant another folder, because sudo drops PARLEY_DATA without a word.
-    if [ -n "${SUDO_USER:-}" ] && ! holds n1; then
-        [ $join = true ] ||
-            fail "$data has no node, and sudo drops PARLEY_DATA; give --data the folder of your node, or an empty one for a new node"
-        echo "warning: sudo drops PARLEY_DATA, so the node gets the default folder $data; for another folder, give --data" >&2
-    fi
+    # sudo drops PARLEY_DATA without a word, so the default folder may not be the one that the caller means.
+    fail 'the first install needs --data FOLDER, because sudo drops PARLEY_DATA; name the folder of your node, such as ~/parley-data, or an empty one for a new node'
 fi
 data=$(realpath -ms "$data")
 [ "${installed:-$data}" = "$data" ] || fail "the service has its data in $installed; to replace it, stop it and delete $unit"
@@ -65,6 +59,9 @@ trap 'rm -rf "$target.new"' EXIT
 rm -rf "$target.new"
 (umask 022 && mkdir -p "${target%/*}" "${unit%/*}")
 cp -R "$home" "$target.new"
+# Invitations, keys and passphrases are often left beside the distribution's own files, and everybody may read the copy.
+find "$target.new" -maxdepth 1 -type f ! -name README.md ! -name LICENSE ! -name SHA256SUMS ! -name bom.json -delete
+find "$target.new" -name .env -type f -delete
 chmod -R u=rwX,go=rX "$target.new"
 # Links are kept, because an update of Java may move its real folder.
 java=$(realpath -s "$(command -v "$java")")

@@ -1,23 +1,21 @@
 package io.parley.run;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests which data folder {@code sudo parley-server install} chooses, and what it says of that. */
+/** Tests which data folder {@code sudo parley-server install} chooses. */
 @EnabledOnOs(OS.LINUX)
 class InstallFolderTest {
-  private static final String WARNING = "warning: sudo drops PARLEY_DATA";
-
   @TempDir Path folder;
 
-  /** The user's home does not exist, so the script ends before it changes anything. */
+  /** The named folders' disk is missing, so the script ends before it changes anything. */
   private String install(String variable, String options) throws Exception {
     String script =
         """
@@ -36,19 +34,31 @@ class InstallFolderTest {
             .redirectErrorStream(true)
             .start();
     String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-    assertTrue(process.waitFor() == 2 && output.contains("cannot give"), output);
+    assertTrue(process.waitFor() == 2, output);
     return output;
   }
 
-  @Test
-  void aJoinThatFallsBackToTheDefaultFolderWarns() throws Exception {
-    String output = install("", "--join n2.join");
-    assertTrue(output.contains(WARNING), output);
+  private static void assertHas(String part, String output) {
+    assertTrue(output.contains(part), output);
   }
 
   @Test
-  void aJoinIntoANamedFolderIsQuiet() throws Exception {
-    assertFalse(install("", "--join n2.join --data \"$1/disk/data\"").contains(WARNING));
-    assertFalse(install("$1/disk/data", "--join n2.join").contains(WARNING));
+  void theFirstInstallationTakesNoDefaultFolderEvenIfThatHasANode() throws Exception {
+    Files.createDirectories(folder.resolve("ann/parley-data/n1"));
+    assertHas("needs --data FOLDER", install("", ""));
+    assertHas("needs --data FOLDER", install("", "--join n2.join"));
+  }
+
+  @Test
+  void anOptionOrAPreservedVariableNamesTheFolder() throws Exception {
+    String named = "cannot give " + folder.resolve("disk/data");
+    assertHas(named, install("", "--data \"$1/disk/data\""));
+    assertHas(named, install("$1/disk/data", "--join n2.join"));
+  }
+
+  @Test
+  void aLaterInstallationKeepsTheServicesFolder() throws Exception {
+    Files.writeString(folder.resolve("parley.service"), "# Data folder: " + folder.resolve("gone"));
+    assertHas("the service's data is not in " + folder.resolve("gone"), install("", ""));
   }
 }
