@@ -2,11 +2,13 @@
 # are marked CHANGE, and run this in this folder:
 #
 #   kubectl create namespace parley && kubectl config set-context --current --namespace=parley
-#   kubectl create secret generic parley --from-env-file=<(for name in cluster admin database; do echo "$name=$(openssl rand -hex 24)"; done)
+#   kubectl create secret generic parley --from-env-file=<(for name in cluster admin database backup; do echo "$name=$(openssl rand -hex 24)"; done)
 #   kubectl create secret generic parley-tls --from-file=tls.crt --from-file=tls.key --from-file=ca.crt
 #   kubectl create secret tls parley-public --cert=public.crt --key=public.key
 #   kubectl create configmap parley-postgresql --from-file=../postgresql
 #   kubectl apply -f kubernetes.yml
+#
+# The key "backup" of the secret parley encrypts the backups. Keep a copy outside the cluster, because no restore works without it.
 #
 # public.crt is for the Ingress's host. tls.crt is from your own authority ca.crt, for parley, parley.parley.svc and
 # *.parley-nodes.parley.svc. Sites and browsers then use https://HOST/parley/, and pods use https://parley:8443/parley/.
@@ -227,6 +229,7 @@ spec:
             - {name: PARLEY_HTTP_PROXIES, value: 10.244.0.0/16} # CHANGE: the range of the controller's pods
             - {name: PARLEY_BACKUP_FOLDER, value: /backups}
             - {name: PARLEY_BACKUP_CONTINUOUS, value: "true"}
+            - {name: PARLEY_BACKUP_PASSPHRASE_FILE, value: /run/parley/secrets/backup}
             - {name: PARLEY_ERASURE_DEADLINE, value: 2d}
             - {name: PARLEY_CLUSTER_SECRET_FILE, value: /run/parley/secrets/cluster}
             - {name: PARLEY_ADMIN_PASSWORD_FILE, value: /run/parley/secrets/admin}

@@ -6543,6 +6543,36 @@ paths:
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '500': {$ref: '#/components/responses/Internal'}
         '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/backups/loss/accept:
+    post:
+      operationId: acceptBackupLoss
+      tags: [operations]
+      summary: End the warning about backups that are gone from this node's folder
+      parameters:
+      - {name: confirm, in: query, description: Accepts that the lost backups cannot be restored, schema: {type: boolean}}
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      requestBody:
+        description: None; an empty object counts as no body.
+        required: false
+        content: {application/json: {schema: {type: object, additionalProperties: false}}}
+      responses:
+        '204':
+          description: No warning is left
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/RetentionConflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
   /api/v1/backups/{name}:
     get:
       operationId: getBackup

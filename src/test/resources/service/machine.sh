@@ -35,13 +35,14 @@ ann() {
         "JAVA_HOME=$here/jdk" "INSTALL_ROOT=$here" sh -c "$1"
 }
 
-# Installs the service with these options, and ports that the test has chosen.
+# Installs the service with these options, and ports that the test has chosen. Its folder is the last trial's, and its backup is plain.
 install_service() {
-    ann "sudo --preserve-env=JAVA_HOME bin/parley-server install $PORTS $*"
+    ann "PARLEY_DATA=${tried:-} sudo --preserve-env=JAVA_HOME,PARLEY_DATA bin/parley-server install $PORTS -Dparley.backup.unencrypted=true $*"
 }
 
 # Makes ann a data folder in which a node has run.
 trial() {
+    tried=$1
     install -d -o ann -g ann "$1" "$1/n1"
 }
 

@@ -30,7 +30,7 @@ function outcome({state, percent, error}) {
 export function backups(view, {available, reason, folder, next, keep, overdue, items, continuous, upTo, ageSeconds = 0, checkSeconds, testCopy, warnings = [], restore}, change) {
   const start = view.action(() => change(() => send('POST', 'backups')).then(() => 'Backup started.'));
   const confirm = view.action(() => change(() => send('POST', 'backups/restore/confirm')).then(() => 'Restore confirmed.'));
-  const age = upTo ? `Backed up to ${time(upTo)}, ${count(ageSeconds, 'second')} ago` : 'No full backup is complete yet';
+  const age = upTo ? `Backed up to ${time(upTo)}, ${count(ageSeconds, 'second')} ago` : 'There is no backup that can be restored';
   const check = checkSeconds !== undefined && `. Damage is found within ${count(Math.ceil(checkSeconds / 60), 'minute')}`;
   const notes = [
     continuous && el('p', {class: 'panel-foot'}, upTo && ageSeconds <= 60 ? badge('good', 'Continuous') : badge('warning', 'Behind'), ' ', age, check),

@@ -22,7 +22,6 @@ const FORK_ADVICE =
 /** The labels of the warnings that give advice, although nothing has failed. Any other warning is an alert. */
 const ADVICE = new Map([
   ['backup-missing', 'No backup'],
-  ['backup-unencrypted', 'Backup not encrypted'],
   ['hard-limit-on-needed-entries', 'Risky hard limit'],
   ['site-entries-corrected', 'Corrected at headquarters'],
 ]);

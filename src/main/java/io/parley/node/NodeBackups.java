@@ -11,7 +11,6 @@ import io.parley.node.backup.Restorer;
 import io.parley.node.config.BackupSettings;
 import io.parley.node.config.RestoreSettings;
 import io.parley.node.config.Settings;
-import io.parley.node.config.SigningSettings;
 import io.parley.node.writer.NodeClock;
 import io.parley.persistence.chunk.JpaChunkStore;
 import io.parley.text.internal.Warning;
@@ -26,7 +25,6 @@ import java.util.concurrent.ThreadFactory;
 /** Connects backups and restores to a node. Thread-safe. */
 public final class NodeBackups {
   private static final String PROBLEM = "backup-problem";
-  private static final String UNENCRYPTED = "backup-unencrypted";
 
   private final Backups full;
   private final Optional<ContinuousBackup> continuous;
@@ -55,16 +53,16 @@ public final class NodeBackups {
     // The full backups come from the continuous backup if there is one, or else are copies of an H2
     // file. They warn if they are on the disk of the database or data folder, unless a setting
     // allows that.
+    Backups.Options options =
+        continuous
+            .map(ContinuousBackup::options)
+            .orElseGet(() -> Backups.Options.of(node.settings));
     this.full =
         new Backups(
-            continuous
-                .map(ContinuousBackup::options)
-                .orElseGet(() -> Backups.Options.of(node.settings))
-                .apartFrom(
-                    database
-                        .file()
-                        .or(() -> node.settings.get(BackupSettings.HOME))
-                        .filter(any -> !node.settings.get(BackupSettings.SAME_DISK))),
+            node.settings.get(BackupSettings.SAME_DISK)
+                ? options
+                : options.apartFrom(
+                    database.file().or(() -> node.settings.get(BackupSettings.HOME))),
             continuous
                 .map(Backups.Source.class::cast)
                 .or(() -> database.backup(() -> node.monitor.damaged() > 0)),
@@ -77,12 +75,15 @@ public final class NodeBackups {
         });
   }
 
-  /** Restores the database if the settings ask for it. */
+  /** Refuses backups that would reveal the key, and restores the database if that is asked for. */
   static void restore(
       Settings settings,
       NodeDatabase database,
       RestoredApplications applications,
       NodeClock clock) {
+    if (database.file().isPresent()) {
+      BackupSettings.checkCopies(settings);
+    }
     Runnable upkeep =
         () -> {
           database.relieve();
@@ -178,49 +179,11 @@ public final class NodeBackups {
 
   /** What is wrong with the backups that this node takes. */
   public List<Warning> warningsOfFiles() {
-    List<Warning> all = new ArrayList<>();
-    full.warnings().forEach(text -> all.add(new Warning(PROBLEM, text)));
-    exposedKeys()
-        .ifPresent(
-            text ->
-                all.add(
-                    new Warning(
-                        UNENCRYPTED,
-                        "backup: %s. If you protect the folder yourself, set %s=true"
-                            .formatted(text, BackupSettings.UNENCRYPTED.name()))));
-    return all;
-  }
-
-  /**
-   * Says why the backups reveal this node's keys, if they do. A continuous backup reveals them
-   * unless it has a passphrase. A copy of an H2 database reveals the signing key unless that is
-   * kept in a file of its own.
-   */
-  private Optional<String> exposedKeys() {
-    Settings settings = node.settings;
-    if (settings.get(BackupSettings.FOLDER).isEmpty() || settings.get(BackupSettings.UNENCRYPTED)) {
-      return Optional.empty();
-    }
-    if (continuous.isPresent()) {
-      return Optional.of(
-              "it is not encrypted and has the node's keys, so whoever can read it can act as an administrator. Give parley-server --passphrase-file FILE, or set parley.backup.passphrase-file")
-          .filter(text -> settings.get(BackupSettings.PASSPHRASE_FILE).isEmpty());
-    }
-    return Optional.of(
-            "a copy of the database is not encrypted and has the signing key, so whoever can read it can sign as this node. Set parley.tlog.key-file, and save that file elsewhere")
-        .filter(
-            text ->
-                node.database.file().isPresent()
-                    && settings.get(SigningSettings.KEY_FILE).isEmpty());
+    return full.warnings().stream().map(text -> new Warning(PROBLEM, text)).toList();
   }
 
   private List<Warning> warnings() {
     List<Warning> all = new ArrayList<>(warningsOfFiles());
-    // Without a schedule there may never be a backup, so the status leaves this warning out. The
-    // response to a request for a backup still has it.
-    if (continuous.isEmpty() && full.options().interval().isEmpty()) {
-      all.removeIf(one -> one.code().equals(UNENCRYPTED));
-    }
     restore
         .get()
         .ifPresent(
@@ -230,7 +193,7 @@ public final class NodeBackups {
       all.add(
           new Warning(
               "backup-missing",
-              "backup: this node has no peer and no continuous backup, so a lost disk loses its data and keys. Give parley-server --backup FOLDER, or set parley.backup.continuous"));
+              "backup: this node has no peer and no continuous backup, so a lost disk loses its data and keys. Give parley-server --backup FOLDER --passphrase-file FILE, or set parley.backup.continuous"));
     }
     return all;
   }

@@ -7,7 +7,6 @@ import io.parley.node.monitor.DiskUsage;
 import io.parley.node.writer.WriteFailure;
 import io.parley.persistence.JpaStore;
 import io.parley.persistence.admin.LocalRows;
-import io.parley.persistence.admin.StoredSettings;
 import io.parley.persistence.h2.EmbeddedDatabase;
 import io.parley.persistence.h2.H2Backup;
 import io.parley.persistence.h2.H2Transactions;
@@ -153,9 +152,7 @@ record NodeDatabase(
    */
   Optional<Backups.Source> backup(BooleanSupplier damaged) {
     return notes instanceof H2Transactions h2
-        ? Optional.of(
-            new H2BackupSource(
-                new H2Backup(h2, store.reads()), new StoredSettings(factory, notes), damaged))
+        ? Optional.of(new H2BackupSource(new H2Backup(h2, store.reads()), rows(), damaged))
         : Optional.empty();
   }
 

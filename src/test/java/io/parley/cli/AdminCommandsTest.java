@@ -165,6 +165,13 @@ class AdminCommandsTest extends CommandFixture {
     cluster.next("/backups", json(200, "{}"), json(202, "{'name':'b','state':'running'}"));
     cluster.next("/backups/b", json(200, "{'state':'failed','error':'disk full'}"));
     parley("backup").expect(3, "disk full");
+    String accept = "/backups/loss/accept";
+    cluster.next(
+        accept,
+        json(409, "{'type':'urn:parley:problem:confirmation-required','loss':'Two are gone.'}"));
+    parley("backup --accept-loss").expect(6, "Two are gone. To accept that, add --yes");
+    cluster.next(accept, json(200, "{}"));
+    parley("backup --accept-loss --yes").expect(0, "No warning");
   }
 
   @Test

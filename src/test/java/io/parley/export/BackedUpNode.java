@@ -53,6 +53,7 @@ final class BackedUpNode implements AutoCloseable {
     }
     settings.put("parley.backup.folder", folder.toString());
     settings.put("parley.backup.continuous", "true");
+    settings.put("parley.backup.unencrypted", "true");
   }
 
   private Settings settings() {

@@ -156,7 +156,11 @@ class BackupSimulationTest {
                     throw new UncheckedIOException(new IOException("No space left on device"));
                   }
                 };
-        case UNMOUNT -> unmount();
+        case UNMOUNT -> {
+          unmount();
+          node.pass(5);
+          assertEquals(Optional.empty(), node.backup.upTo(), steps::toString);
+        }
         case CLONE_THE_DISK -> {
           Path clone = Files.createDirectory(root.resolve("clone " + steps.size()));
           for (Path file : files()) {
@@ -222,10 +226,10 @@ class BackupSimulationTest {
       }
     }
 
-    /** Damage that is mended excuses nothing, and neither does a check that is late. */
+    /** Mended damage, lost older backups and a check that is late excuse nothing. */
     private boolean warns() {
       return node.full.warnings().stream()
-          .anyMatch(one -> !one.matches(".*(has mended|been read back).*"));
+          .anyMatch(one -> !one.matches(".*(has mended|been read back|are gone from).*"));
     }
 
     private void assertRestoresOrWarnsWithin(long seconds) {
@@ -247,7 +251,7 @@ class BackupSimulationTest {
         return false;
       }
       try (BackedUpNode restored = new BackedUpNode(world, spare, folder)) {
-        List<String> keys = restored.restore("copy=" + random.nextBoolean()).keys();
+        List<String> keys = restored.restore("partial", "copy=" + random.nextBoolean()).keys();
         return sold.keySet().stream()
             .allMatch(
                 key ->
@@ -290,14 +294,14 @@ class BackupSimulationTest {
       assertRestoresOrWarnsWithin(node.backup.checkedWithin().orElseThrow().toSeconds());
     }
 
-    /** A strict restore has all that it was asked for, nothing later, and nobody who was erased. */
+    /** A restore has all that it was asked for, nothing later, and nobody who was erased. */
     private void assertAnEarlierTimeRestores() {
       long seconds = Duration.between(opened, node.now()).toSeconds();
       Instant until = node.now().minusSeconds(random.nextLong(Math.min(seconds, 400)));
       Instant known = node.backup.upTo().orElse(Instant.EPOCH);
       try (BackedUpNode restored = new BackedUpNode(world, spare, folder)) {
         List<String> keys =
-            restored.restore("strict", "until=" + until, "copy=" + random.nextBoolean()).keys();
+            restored.restore("until=" + until, "copy=" + random.nextBoolean()).keys();
         sold.forEach(
             (key, time) -> {
               boolean gone = time.isAfter(until) || isBefore(erased.get(key), known);

@@ -80,6 +80,8 @@ class ContinuousBackupTest {
             folder.toString(),
             "parley.backup.continuous",
             "true",
+            "parley.backup.unencrypted",
+            "true",
             "parley.backup.keep",
             "2"));
     database = h2();
@@ -323,7 +325,9 @@ class ContinuousBackupTest {
     startBackup();
     Path away = Files.move(folder, home.resolve("away"));
     world.run(61);
-    sell();
+    node.append(10, "<customer>");
+    tick();
+    assertEquals(Optional.empty(), backup.upTo());
     assertHas("create or mount it", full.warnings());
     assertHas("lacks the writes since", full.warnings());
     Files.move(away, folder);

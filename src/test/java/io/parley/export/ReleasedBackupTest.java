@@ -131,6 +131,7 @@ class ReleasedBackupTest {
   private String appendAndBackUp() throws Exception {
     settings.put("parley.backup.folder", saved.backups().toString());
     settings.put("parley.backup.continuous", "true");
+    settings.put("parley.backup.unencrypted", "true");
     settings.put("parley.archive.url", saved.node().archive().toString());
     Address address = new Address(Address.h2(saved.node().dataAfterKill()).url(), "sa", "sa");
     Supplier<Instant> clock = () -> Instant.EPOCH.plus(world.now(), ChronoUnit.MICROS);

@@ -25,6 +25,7 @@ import io.parley.replica.ErasureCell;
 import io.parley.replica.Stamp;
 import io.parley.replica.UserCell;
 import io.parley.retention.Erasures;
+import io.parley.run.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -130,7 +131,7 @@ class RestoreTest {
     BackedUpNode back = empty(1);
     back.applications = new ServerApplications();
     try (Logged log = new Logged()) {
-      back.restore("strict", "until=" + before);
+      back.restore("until=" + before);
       assertHas("earlier password or rights again: clerk", log.lines());
     }
     assertEquals(List.of("cleo"), back.keys());
@@ -176,11 +177,15 @@ class RestoreTest {
     node.site.erase("ann");
     node.sell("dora");
     Files.delete(files("/000003").get(0));
-    BackedUpNode back = empty(1).restore();
-    assertEquals(List.of("bob"), back.keys());
+    BackedUpNode back = empty(1);
+    assertHas(
+        "000003 is missing, so 2 increments are skipped",
+        assertThrows(IllegalStateException.class, back::restore));
+    assertEquals(List.of(), back.keys());
+    assertEquals(List.of("bob"), back.restore("partial").keys());
     assertHas(
         "is missing, so 2 increments are skipped. The backup went up to", back.restoreWarning());
-    assertHas("not everything can be restored", refusal("strict"));
+    assertHas("restore with --partial", refusal());
   }
 
   @Test
@@ -192,13 +197,13 @@ class RestoreTest {
     node.pass(5);
     var unused = node.full.start();
     Files.delete(files("/000002").get(0));
-    assertHas("has no increment between", refusal("strict", "until=" + wanted));
+    assertHas("has no increment between", refusal("until=" + wanted));
   }
 
   @Test
   void aPlainRestoreHasOnlyTheStepsThatTheNodeNeeds() {
     node.start().sell("ann");
-    String plain = empty(1).restore("strict").restoreWarning();
+    String plain = empty(1).restore().restoreWarning();
     assertTrue(
         plain.matches(
             "this node was restored to [^.]+\\. Let your tills [^.]+\\. To end this warning[^.]+"),
@@ -301,9 +306,9 @@ class RestoreTest {
     next.site.erase("ann");
     next.pass(5);
     assertEquals(List.of(), next.full.warnings());
-    assertEquals(List.of("bob", "cleo"), empty(2).restore("strict").keys());
-    assertEquals(List.of(), empty(2).restore("strict", "until=" + first).keys());
-    assertHas("choose " + series(next), refusal("strict", "node=" + series(node)));
+    assertEquals(List.of("bob", "cleo"), empty(2).restore().keys());
+    assertEquals(List.of(), empty(2).restore("until=" + first).keys());
+    assertHas("choose " + series(next), refusal("node=" + series(node)));
 
     // The original's chain goes like an older one of its own, but not before the confirmation.
     var unused = next.full.start();
@@ -314,7 +319,7 @@ class RestoreTest {
     unused = next.full.start();
     assertEquals(List.of(), files(series(node) + ".*"));
     assertEquals(Optional.empty(), next.full.keptUntil(first));
-    assertEquals(List.of("bob", "cleo"), empty(2).restore("strict").keys());
+    assertEquals(List.of("bob", "cleo"), empty(2).restore().keys());
   }
 
   @Test
@@ -340,8 +345,52 @@ class RestoreTest {
     assertHas(series(node), lines.get(0));
     assertHas("000002 is damaged", lines.get(1));
     String[] range = lines.get(1).strip().split(" to |: ", 3);
-    assertEquals(List.of(), empty(1).restore("until=" + range[0]).keys());
-    assertEquals(List.of("ann"), empty(1).restore("until=" + range[1]).keys());
+    assertEquals(List.of(), empty(1).restore("partial", "until=" + range[0]).keys());
+    assertEquals(List.of("ann"), empty(1).restore("partial", "until=" + range[1]).keys());
+  }
+
+  @Test
+  void aDeletedFolderHasNoTimeAndItsLossShowsUntilItIsAccepted() throws IOException {
+    node.start().sell("ann");
+    Directories.delete(folder);
+    node.pass(5);
+    assertEquals(Optional.empty(), node.backup.upTo());
+    assertEquals(Optional.empty(), node.start().backup.upTo());
+
+    Files.createDirectory(folder);
+    node.pass(10);
+    node.sell("bob");
+    assertEquals(List.of("ann", "bob"), empty(1).restore().keys());
+    var unused = node.full.start();
+    assertHas("are gone from " + folder, node.start().full.warnings());
+    assertTrue(node.full.isFailing());
+    node.full.acceptLoss();
+    assertEquals(List.of(), node.start().full.warnings());
+  }
+
+  @Test
+  void aFullDiskKeepsItsTimeUntilItIsEmptied() throws IOException {
+    Instant sold = node.start().sell("ann");
+    node.freeBytes = 0;
+    assertEquals(sold, node.sell("bob"));
+    Directories.delete(folder);
+    Files.createDirectory(folder);
+    node.pass(5);
+    assertEquals(Optional.empty(), node.backup.upTo());
+    assertHas("are gone from", node.full.loss());
+  }
+
+  @Test
+  void theLostIncrementsOfAnOlderBackupShowUntilTheyReturn() throws IOException {
+    node.start().sell("ann");
+    var unused = node.full.start();
+    Path increments = files("increments").get(0);
+    Path away = Files.move(increments, home.resolve("away"));
+    node.pass(5);
+    assertHas("are gone from", node.full.loss());
+    Files.move(away, increments);
+    node.pass(5);
+    assertEquals(List.of(), node.full.warnings());
   }
 
   @Test

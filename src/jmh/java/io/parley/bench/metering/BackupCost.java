@@ -19,10 +19,26 @@ record BackupCost(Path folder, Database database, UsageEvents events) {
     String backups = Files.createDirectories(folder.resolve("backups")).toAbsolutePath().toString();
     double without = load("without", Map.of());
     double with =
-        load("with", Map.of("parley.backup.folder", backups, "parley.backup.continuous", "true"));
+        load(
+            "with",
+            Map.of(
+                "parley.backup.folder",
+                backups,
+                "parley.backup.continuous",
+                "true",
+                "parley.backup.unencrypted",
+                "true"));
     long start = System.nanoTime();
     try (MeteredCluster node =
-        launch("restored", Map.of("parley.restore.folder", backups, "parley.run.deadline", "1h"))) {
+        launch(
+            "restored",
+            Map.of(
+                "parley.restore.folder",
+                backups,
+                "parley.restore.partial",
+                "true",
+                "parley.run.deadline",
+                "1h"))) {
       node.server().awaitReady();
       double ready = Load.secondsSince(start);
       Deadline deadline = new Deadline("the restored view", Duration.ofHours(1));

@@ -168,7 +168,7 @@ final class MonthSteps {
     Files.deleteIfExists(cluster.folder().resolve("policy"));
     cluster.command("policy -o policy");
     String command =
-        "recompute %s usage %s --policy policy".formatted(cluster.url(), first.month());
+        "recompute %s usage %s --policy policy --partial".formatted(cluster.url(), first.month());
     return () -> {
       String output = cluster.command(command);
       return output

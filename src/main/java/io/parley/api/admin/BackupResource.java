@@ -1,6 +1,8 @@
 package io.parley.api.admin;
 
+import io.parley.api.http.QueryFlag;
 import io.parley.api.http.RequestBody;
+import io.parley.api.problem.Confirmation;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
 import io.parley.api.response.Responses;
@@ -22,6 +24,7 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
@@ -30,6 +33,7 @@ import jakarta.ws.rs.core.UriInfo;
 import java.io.InputStream;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Backups of this node's database. */
 @Path("backups")
@@ -100,6 +104,24 @@ public class BackupResource {
   public Response confirmRestore(InputStream body, @Context HttpHeaders headers) {
     RequestBody.none(body, headers);
     backups.get().confirmRestore();
+    return Response.noContent().build();
+  }
+
+  /** Ends the warning about the backups that are gone from the folder. */
+  @POST
+  @Path("loss/accept")
+  public Response acceptLoss(
+      @QueryParam(Confirmation.PARAMETER) @Nullable String confirm,
+      InputStream body,
+      @Context HttpHeaders headers) {
+    RequestBody.none(body, headers);
+    Backups all = backups.get().full();
+    var confirmation = new Confirmation(QueryFlag.of(Confirmation.PARAMETER, confirm));
+    confirmation.require(
+        all.loss().stream().map(loss -> "The node would forget that " + loss + ".").toList());
+    if (confirmation.given()) {
+      all.acceptLoss();
+    }
     return Response.noContent().build();
   }
 

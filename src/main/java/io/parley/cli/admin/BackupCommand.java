@@ -1,6 +1,7 @@
 package io.parley.cli.admin;
 
 import io.parley.cli.remote.Api;
+import io.parley.cli.remote.ConfirmOption;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.remote.NodeCommand;
 import io.parley.cli.support.Backoff;
@@ -9,10 +10,10 @@ import io.parley.cli.support.Exit;
 import io.parley.cli.support.ProgressBar;
 import io.parley.cli.support.Table;
 import io.parley.cli.support.Units;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
 import java.time.ZoneId;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Starts a backup and waits for it. */
@@ -29,15 +30,22 @@ public final class BackupCommand extends NodeCommand {
   @Option(names = "--confirm-restore", description = "Only end the warning about a restore.")
   boolean confirm;
 
+  @Option(
+      names = "--accept-loss",
+      description = "Only end the warning about backups that are gone from the folder.")
+  boolean acceptsLoss;
+
+  @Mixin ConfirmOption confirmation = new ConfirmOption();
+
   @Override
   protected Exit run() {
+    if (acceptsLoss) {
+      confirmation.send(terminal(), "/backups/loss/accept", this::post);
+      print(Fields.of(), "No warning of lost backups is left");
+      return Exit.OK;
+    }
     if (confirm) {
-      api()
-          .retrying(
-              () ->
-                  api()
-                      .send(
-                          api().request("/backups/restore/confirm").POST(BodyPublishers.noBody())));
+      post("/backups/restore/confirm");
       print(Fields.of(), "The restore is confirmed");
       return Exit.OK;
     }
@@ -46,11 +54,7 @@ public final class BackupCommand extends NodeCommand {
       print(backups, () -> show(LocalTimes.in(ZoneId.systemDefault(), backups)));
       return Exit.OK;
     }
-    Fields backup =
-        await(
-            api()
-                .retrying(() -> api().send(api().request("/backups").POST(BodyPublishers.noBody())))
-                .body());
+    Fields backup = await(post("/backups"));
     if (!backup.text("state").equals("complete")) {
       throw new CommandException(Exit.UNAVAILABLE, "the backup failed: " + backup.text("error"));
     }
@@ -59,13 +63,11 @@ public final class BackupCommand extends NodeCommand {
         "The node wrote %s/%s (%s)"
             .formatted(
                 backups.text("folder"), backup.text("name"), Units.bytes(backup.number("bytes"))));
-    // The warnings were read before this backup, which may have ended them. Only the one about
-    // encryption is sure to hold still. Codes and texts have the same order.
-    int unencrypted = backups.texts("warningCodes").indexOf("backup-unencrypted");
-    if (unencrypted >= 0) {
-      terminal().warn(backups.texts("warnings").get(unencrypted));
-    }
     return Exit.OK;
+  }
+
+  private Fields post(String path) {
+    return api().retrying(() -> api().send(api().post(path))).body();
   }
 
   private Fields await(Fields started) {
@@ -94,7 +96,7 @@ public final class BackupCommand extends NodeCommand {
             ? "up to %s (%s s ago)"
                 .formatted(
                     Units.time(backup.text("upTo")), Units.number(backup.number("ageSeconds")))
-            : "none yet")
+            : "none that can be restored")
         + (backup.has("checkSeconds")
             ? "; damage is found within %d min".formatted((backup.number("checkSeconds") + 59) / 60)
             : "");

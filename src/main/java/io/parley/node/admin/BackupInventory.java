@@ -3,10 +3,12 @@ package io.parley.node.admin;
 import io.parley.persistence.h2.BackupFolder;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
-import java.nio.file.Path;
+import java.nio.file.Files;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -20,27 +22,52 @@ final class BackupInventory {
 
   private final BackupFolderAccess access;
   private final Optional<Backups.Source> source;
-  private final Optional<Path> dataDisk;
+  private final Backups.Options options;
+  private final LostBackups lost;
   private final Supplier<Instant> clock;
 
   private volatile @Nullable Backup newest;
+  private volatile @Nullable String unreadable;
   private volatile @Nullable String sameDisk;
   private volatile @Nullable String ofFormerDisk;
   private volatile List<Instant> times = List.of();
 
+  /** When this database took its first backup. Earlier files are of a former disk. */
+  private Instant ownSince = Instant.EPOCH;
+
   BackupInventory(
       BackupFolderAccess access,
       Optional<Backups.Source> source,
-      Optional<Path> dataDisk,
+      Backups.Options options,
+      LostBackups lost,
       Supplier<Instant> clock) {
     this.access = access;
     this.source = source;
-    this.dataDisk = dataDisk;
+    this.options = options;
+    this.lost = lost;
     this.clock = clock;
   }
 
   /** Reads the folder, deletes unfinished files, and fails unless the folder can be written. */
   void inspect() throws IOException {
+    read();
+    sameDisk =
+        options.checksDisk() ? access.folder().unsafeDisk(options.data()).orElse(null) : null;
+    access.folder().deletePartial();
+    access.folder().requireWritable();
+  }
+
+  /** Notices a folder that was deleted or emptied. It changes no file. */
+  void review() {
+    try {
+      read();
+    } catch (IOException e) {
+      // The schedule keeps the newest backup, because the disk may only be unmounted for a while.
+      unreadable = Backups.describe(e);
+    }
+  }
+
+  private void read() throws IOException {
     newest =
         access.folder().list().stream()
             .filter(file -> !file.taken().isAfter(clock.get()))
@@ -48,9 +75,21 @@ final class BackupInventory {
             .map(Backup::of)
             .orElse(null);
     listTimes();
-    sameDisk = dataDisk.flatMap(access.folder()::sameDisk).orElse(null);
-    access.folder().deletePartial();
-    access.folder().requireWritable();
+    unreadable = null;
+  }
+
+  /** This database's backups in the folder, as {@link LostBackups} names them. */
+  SortedSet<String> present() throws IOException {
+    SortedSet<String> all = new TreeSet<>();
+    for (BackupFolder.Item one : access.folder().list()) {
+      if (!one.taken().isBefore(ownSince)) {
+        all.add(LostBackups.full(one.taken()));
+        if (Files.exists(BackupFolder.increments(access.folder().path().resolve(one.name())))) {
+          all.add(LostBackups.increments(one.taken()));
+        }
+      }
+    }
+    return all;
   }
 
   /**
@@ -58,11 +97,15 @@ final class BackupInventory {
    * which must be of a former disk.
    */
   void listTimes() throws IOException {
-    times = access.folder().list().stream().map(BackupFolder.Item::taken).toList();
-    Instant first = times.isEmpty() ? Instant.EPOCH : source.orElseThrow().first(clock.get());
+    List<Instant> found = access.folder().list().stream().map(BackupFolder.Item::taken).toList();
+    if (!found.equals(times)) {
+      ownSince = found.isEmpty() ? Instant.EPOCH : source.orElseThrow().first(clock.get());
+      times = found;
+    }
+    lost.compare(present());
     ofFormerDisk =
         times.stream()
-            .filter(first::isAfter)
+            .filter(ownSince::isAfter)
             .findFirst()
             .map(taken -> access.folder().path().resolve(access.folder().name(taken)))
             .map(
@@ -108,12 +151,17 @@ final class BackupInventory {
     return Optional.ofNullable(newest).filter(one -> !one.started().isAfter(clock.get()));
   }
 
+  /** Why the folder could not be listed the last time. */
+  Optional<String> unreadable() {
+    return Optional.ofNullable(unreadable);
+  }
+
   /** When the backups in the folder were taken. */
   List<Instant> times() {
     return times;
   }
 
-  /** A warning, if the folder is on the disk that it should protect. */
+  /** A warning, if the folder is on the disk that it should protect, or on no lasting one. */
   Optional<String> sameDiskWarning() {
     return Optional.ofNullable(sameDisk);
   }

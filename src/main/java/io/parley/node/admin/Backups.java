@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -39,6 +40,7 @@ import org.jspecify.annotations.Nullable;
 public final class Backups {
   private static final System.Logger LOG = System.getLogger(Backups.class.getName());
 
+  private static final int REVIEW_TICKS = 5; // seconds between two listings of the folder
   private static final int STALL_TICKS = 300; // seconds without progress
 
   /** Writes the backup files: copies of an H2 database, or a continuous backup's full parts. */
@@ -78,6 +80,12 @@ public final class Backups {
     /** Deletes all but the newest {@code keep} inherited backups. */
     default void pruneInherited(int keep) throws IOException {}
 
+    /** The text that {@link #remember} has stored last, or an empty one. */
+    String remembered();
+
+    /** Stores what the {@link LostBackups} must know after a restart. */
+    void remember(String text);
+
     /** Warns of the backups in the folder that no schedule deletes. */
     default List<String> unmanaged() {
       return List.of();
@@ -87,16 +95,21 @@ public final class Backups {
   /**
    * The values of {@link BackupSettings}.
    *
-   * @param data a path on the disk that holds the data; scheduled backups to that disk warn
+   * @param checksDisk whether a folder that would not outlast the data gives a warning
+   * @param data a path on the disk that holds the data, if that is known
    */
   public record Options(
-      Optional<BackupFolder> folder, Optional<Duration> interval, int keep, Optional<Path> data) {
+      Optional<BackupFolder> folder,
+      Optional<Duration> interval,
+      int keep,
+      boolean checksDisk,
+      Optional<Path> data) {
     public Options(Optional<BackupFolder> folder, Optional<Duration> interval, int keep) {
-      this(folder, interval, keep, Optional.empty());
+      this(folder, interval, keep, false, Optional.empty());
     }
 
     public Options apartFrom(Optional<Path> disk) {
-      return new Options(folder, interval, keep, disk.filter(any -> interval.isPresent()));
+      return new Options(folder, interval, keep, interval.isPresent(), disk);
     }
 
     public static Options of(Settings settings) {
@@ -123,10 +136,12 @@ public final class Backups {
   private final Instant opened;
   private final SerialTask task;
   private final AtomicInteger idleTicks = new AtomicInteger();
+  private final AtomicLong ticks = new AtomicLong();
 
   private final BackupFolderAccess access;
   private final BackupSchedule schedule;
   private final BackupInventory inventory;
+  private final LostBackups lost;
 
   /** The last attempt, unless it succeeded. */
   private volatile @Nullable Backup attempt;
@@ -152,9 +167,9 @@ public final class Backups {
     this.opened = clock.get();
     this.access = new BackupFolderAccess(options.folder(), source.isPresent());
     this.schedule = new BackupSchedule(options.interval(), clock);
-    this.inventory = new BackupInventory(access, source, options.data(), clock);
-    this.inspected =
-        options.interval().isEmpty() && (source.isEmpty() || options.folder().isEmpty());
+    this.lost = new LostBackups(options.folder(), source);
+    this.inventory = new BackupInventory(access, source, options, lost, clock);
+    this.inspected = options.interval().isEmpty() && !hasFolder();
     this.task = new SerialTask(executor, this::work, this::failed);
   }
 
@@ -226,9 +241,14 @@ public final class Backups {
       source.orElseThrow().abandon();
     }
     schedule.followClock();
-    if ((!inspected && !schedule.isBackingOff()) || isDue() || running().isPresent()) {
+    boolean reviews = ticks.incrementAndGet() % REVIEW_TICKS == 0 && inspected && hasFolder();
+    if ((!inspected && !schedule.isBackingOff()) || reviews || isDue() || running().isPresent()) {
       task.ask();
     }
+  }
+
+  private boolean hasFolder() {
+    return source.isPresent() && options.folder().isPresent();
   }
 
   private boolean isDue() {
@@ -245,6 +265,8 @@ public final class Backups {
     try {
       if (!inspected) {
         inspectFirst();
+      } else if (hasFolder()) {
+        inventory.review();
       }
       if (running().isPresent() || isDue()) {
         take(begin(access.folder()));
@@ -287,6 +309,7 @@ public final class Backups {
 
   private void take(Backup begun) throws IOException {
     inventory.inspect();
+    lost.settle();
     Source database = source.orElseThrow();
     Instant taken = begun.started();
     Instant first = database.first(taken);
@@ -300,6 +323,7 @@ public final class Backups {
     Path file = access.folder().path().resolve(begun.name());
     inventory.add(Backup.of(new BackupFolder.Item(begun.name(), taken, Files.size(file))));
     LOG.log(Level.INFO, "Backup {0} is complete", file);
+    lost.beforePruning(inventory.present());
     problem =
         database.hasDamagedRows()
             ? begun.name()
@@ -336,20 +360,34 @@ public final class Backups {
     return e instanceof IOException ? BackupSettings.FOLDER.name() + ": " + text : text;
   }
 
-  /** The newest complete backup, not counting those that a wrong clock has dated in the future. */
+  /**
+   * The newest backup that can be restored, not counting those that a wrong clock has dated in the
+   * future.
+   */
   public Optional<Backup> newest() {
-    return inventory.newest();
+    return inventory.newest().filter(any -> inventory.unreadable().isEmpty());
+  }
+
+  /** Says which backups are gone from the folder, until they return or {@link #acceptLoss}. */
+  public Optional<String> loss() {
+    return lost.describe();
+  }
+
+  public void acceptLoss() {
+    lost.accept();
   }
 
   /** Whether something has failed since the last success. */
   public boolean isFailing() {
     return problem != null
+        || inventory.unreadable().isPresent()
+        || loss().isPresent()
         || source
             .filter(one -> !one.warnings().isEmpty() || !one.unmanaged().isEmpty())
             .isPresent();
   }
 
-  /** Whether scheduled backups go to the disk that they should protect. */
+  /** Whether scheduled backups go to the disk that they should protect, or to no lasting one. */
   public boolean isOnSameDisk() {
     return inventory.sameDiskWarning().isPresent();
   }
@@ -371,13 +409,21 @@ public final class Backups {
   }
 
   private Instant lastOrOpened() {
-    return newest().map(Backup::started).orElse(opened);
+    return inventory.newest().map(Backup::started).orElse(opened);
   }
 
   /** For the node's status. */
   public List<String> warnings() {
     List<String> warnings = new ArrayList<>();
     Optional.ofNullable(problem).ifPresent(text -> warnings.add("backup: " + text));
+    inventory.unreadable().ifPresent(text -> warnings.add("backup: " + text));
+    loss()
+        .ifPresent(
+            text ->
+                warnings.add(
+                    "backup: "
+                        + text
+                        + ". Put the files back, or run parley backup --accept-loss"));
     if (isOverdue()) {
       warnings.add(
           "backup: overdue, none has succeeded since "

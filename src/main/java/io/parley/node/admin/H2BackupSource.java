@@ -1,7 +1,8 @@
 package io.parley.node.admin;
 
-import io.parley.persistence.admin.StoredSettings;
+import io.parley.persistence.admin.LocalRows;
 import io.parley.persistence.h2.H2Backup;
+import io.parley.persistence.transaction.SettingRow;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Takes backups of an embedded H2 database by copying it to one file. */
 @NullMarked
-public record H2BackupSource(H2Backup copier, StoredSettings settings, BooleanSupplier damaged)
+public record H2BackupSource(H2Backup copier, LocalRows rows, BooleanSupplier damaged)
     implements Backups.Source {
   private static final String FIRST = "backup.first";
 
@@ -29,12 +30,28 @@ public record H2BackupSource(H2Backup copier, StoredSettings settings, BooleanSu
   @Override
   public Instant first(Instant taken) {
     // A stored time that is not before this backup, as after a wrong clock, is replaced.
-    Optional<Instant> earlier =
-        Optional.ofNullable(settings.all().get(FIRST)).map(Instant::parse).filter(taken::isAfter);
+    Optional<Instant> earlier = rows.setting(FIRST).map(Instant::parse).filter(taken::isAfter);
     if (earlier.isEmpty()) {
-      settings.put(Map.of(FIRST, taken.toString()));
+      rows.set(Map.of(FIRST, taken.toString()));
     }
     return earlier.orElse(taken);
+  }
+
+  @Override
+  public String remembered() {
+    // A restored copy has the list of its time, whose older backups the schedule has since deleted.
+    String text = rows.setting(SettingRow.BACKUP_KNOWN).orElse("");
+    String prefix = restorePrefix();
+    return text.startsWith(prefix) ? text.substring(prefix.length()) : "";
+  }
+
+  @Override
+  public void remember(String text) {
+    rows.set(Map.of(SettingRow.BACKUP_KNOWN, restorePrefix() + text));
+  }
+
+  private String restorePrefix() {
+    return rows.setting(SettingRow.RESTORED).orElse("") + ":";
   }
 
   @Override

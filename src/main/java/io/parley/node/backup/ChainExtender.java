@@ -48,6 +48,9 @@ final class ChainExtender {
   /** The time up to which the status claims a backup; null if it claims none. */
   private volatile @Nullable Instant upTo;
 
+  /** The position that {@link #upTo} rests on. */
+  private volatile @Nullable Position claimed;
+
   private volatile VersionVector covered = VersionVector.EMPTY;
   private volatile @Nullable HeadsState coveredHeads;
 
@@ -163,6 +166,7 @@ final class ChainExtender {
     }
     if (upTo == null) {
       upTo = stored.time();
+      claimed = stored;
     }
     return new ChainWriter(node, chain, stored);
   }
@@ -194,6 +198,7 @@ final class ChainExtender {
     }
     coveredHeads = signed;
     upTo = now;
+    claimed = writer.position();
     covered = writer.position().version();
   }
 
@@ -223,6 +228,12 @@ final class ChainExtender {
    */
   void dropWriter() {
     current = null;
+  }
+
+  /** Whether the folder still has the first and the last file that {@link #upTo} needs. */
+  boolean hasFiles() {
+    Position end = claimed;
+    return end != null && isAt(end, null) && Files.exists(folder.path().resolve(end.chain()));
   }
 
   void fullBackupCompleted() {

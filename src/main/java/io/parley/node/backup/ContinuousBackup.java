@@ -123,6 +123,9 @@ public final class ContinuousBackup implements Backups.Source {
   /** Why the last increment failed; null if it succeeded. */
   private volatile @Nullable String problem;
 
+  /** Whether the last increment failed, and the chain's files were not there either. */
+  private volatile boolean absent;
+
   /** Whether the folder has copies of the H2 file, from before the backup became continuous. */
   private volatile boolean hasCopies;
 
@@ -207,9 +210,11 @@ public final class ContinuousBackup implements Backups.Source {
         mount.require();
         extender.broken(e, Position.read(latest).orElse(null));
       }
+      absent = false;
       problem = null;
     } catch (IOException | RuntimeException e) {
       extender.dropWriter();
+      absent = !extender.hasFiles();
       String cause = Backups.describe(e);
       if (problem == null) {
         LOG.log(System.Logger.Level.WARNING, "{0}", FAILING + cause);
@@ -273,6 +278,7 @@ public final class ContinuousBackup implements Backups.Source {
     health.completed(extender.needsFull());
     next = null;
     extender.fullBackupCompleted();
+    absent = false;
     problem = null;
   }
 
@@ -303,6 +309,16 @@ public final class ContinuousBackup implements Backups.Source {
     return all;
   }
 
+  @Override
+  public String remembered() {
+    return node.rows().setting(SettingRow.BACKUP_KNOWN).orElse("");
+  }
+
+  @Override
+  public void remember(String text) {
+    node.rows().set(Map.of(SettingRow.BACKUP_KNOWN, text));
+  }
+
   /** How often this run has found its chain broken. */
   public long breaks() {
     return health.breaks();
@@ -318,15 +334,16 @@ public final class ContinuousBackup implements Backups.Source {
     return extender.needsFull();
   }
 
-  /** The time up to which the backup has all writes, if this run knows it. */
+  /** The time up to which the folder can restore all writes, if this run knows it. */
   public Optional<Instant> upTo() {
-    return extender.upTo();
+    return extender.upTo().filter(any -> !absent);
   }
 
-  /** The time since {@link #upTo}, or else since the start. */
+  /** The time since the backup last had all writes, or else since the start. */
   public Duration age() {
     return Duration.ofMillis(
-        Math.max(0, ChronoUnit.MILLIS.between(upTo().orElse(started), node.clock().get())));
+        Math.max(
+            0, ChronoUnit.MILLIS.between(extender.upTo().orElse(started), node.clock().get())));
   }
 
   @Override
@@ -335,7 +352,8 @@ public final class ContinuousBackup implements Backups.Source {
     Optional.ofNullable(problem).ifPresent(all::add);
     if (age().compareTo(OVERDUE) > 0) {
       String lag =
-          upTo()
+          extender
+              .upTo()
               .map(time -> "it lacks the writes since " + time.truncatedTo(ChronoUnit.SECONDS))
               .orElse(
                   health.isLacking()

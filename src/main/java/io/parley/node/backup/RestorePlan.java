@@ -67,8 +67,16 @@ public final class RestorePlan {
       }
       return text;
     } catch (IOException e) {
-      throw new IllegalArgumentException("the passphrase file cannot be read: " + e, e);
+      throw new IllegalArgumentException(
+          "the backup's passphrase file cannot be read; create it, or correct its path: " + e, e);
     }
+  }
+
+  /** Says why a restore fails, and how to accept that. */
+  public static String refusal(List<String> faults) {
+    return "not everything can be restored: "
+        + String.join("; ", faults)
+        + ". To accept that, restore with --partial or parley.restore.partial=true";
   }
 
   /** Whether a folder has a continuous backup. */

@@ -193,11 +193,10 @@ public final class Restorer {
     finish(plan);
   }
 
-  /** Fails a strict restore if anything could not be restored so far. */
+  /** Fails if anything could not be restored so far, unless a partial restore is asked for. */
   private void requireWhole() throws IOException {
-    if (settings.get(RestoreSettings.STRICT) && !report.faults().isEmpty()) {
-      throw new IOException(
-          "not everything can be restored: " + String.join("; ", report.faults()));
+    if (!settings.get(RestoreSettings.PARTIAL) && !report.faults().isEmpty()) {
+      throw new IOException(RestorePlan.refusal(report.faults()));
     }
   }
 

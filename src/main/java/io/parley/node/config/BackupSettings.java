@@ -59,21 +59,22 @@ public final class BackupSettings {
   public static final Setting<Optional<Path>> PASSPHRASE_FILE =
       Setting.file(
           "parley.backup.passphrase-file",
-          "A file with the passphrase that encrypts a continuous backup.");
+          "A file with the passphrase that encrypts a continuous backup. Such a backup needs it,"
+              + " unless parley.backup.unencrypted is set.");
 
   public static final Setting<Boolean> SAME_DISK =
       Setting.flag(
           "parley.backup.same-disk",
           false,
-          "Turns off the warning that the backup folder is on the same disk as the data."
-              + " Set it if you copy the backups elsewhere yourself.");
+          "Turns off the warning that the backup folder is on the same disk as the data, or in"
+              + " memory. Set it if you copy the backups elsewhere yourself.");
 
   public static final Setting<Boolean> UNENCRYPTED =
       Setting.flag(
           "parley.backup.unencrypted",
           false,
-          "Turns off the warning that the backup contains keys but is not encrypted. Set it"
-              + " if you protect the backup folder yourself.");
+          "Allows a backup that has the node's keys but is not encrypted. Set it if you protect"
+              + " the backup folder yourself.");
 
   public static final Setting<Optional<Path>> HOME =
       Setting.folder(
@@ -99,6 +100,28 @@ public final class BackupSettings {
               + ": only a continuous backup is encrypted; want "
               + CONTINUOUS.name()
               + " too");
+    }
+    // A node that only restores writes no backup.
+    if (continuous
+        && settings.get(PASSPHRASE_FILE).isEmpty()
+        && !settings.get(UNENCRYPTED)
+        && !settings.get(RestoreSettings.ONLY)) {
+      throw new IllegalArgumentException(
+          "the backup has the node's keys, so it needs a passphrase. Set %s, or set %s=true if you protect the folder yourself"
+              .formatted(PASSPHRASE_FILE.name(), UNENCRYPTED.name()));
+    }
+  }
+
+  /** Call it for an H2 database, whose copies cannot be encrypted. */
+  public static void checkCopies(Settings settings) {
+    if (settings.get(FOLDER).isPresent()
+        && !settings.get(CONTINUOUS).orElse(false)
+        && settings.get(SigningSettings.KEY_FILE).isEmpty()
+        && !settings.get(UNENCRYPTED)) {
+      throw new IllegalArgumentException(
+          "%s: a copy of the database would have the signing key in the clear. Set %s=true and %s, or set %s=true if you protect the folder yourself"
+              .formatted(
+                  FOLDER.name(), CONTINUOUS.name(), PASSPHRASE_FILE.name(), UNENCRYPTED.name()));
     }
   }
 

@@ -58,12 +58,12 @@ public final class RestoreSettings {
           "If true, a restore to an earlier time repeats the later erasures and revocations"
               + " that the backup has recorded. If false, the restore undoes them too.");
 
-  public static final Setting<Boolean> STRICT =
+  public static final Setting<Boolean> PARTIAL =
       Setting.flag(
-          "parley.restore.strict",
+          "parley.restore.partial",
           false,
-          "If true, the restore fails unless it can restore everything. If false, it"
-              + " restores what it can, and reports what it skips.");
+          "If true, the node restores what it can, and reports what it skips. If false, the"
+              + " restore fails unless it can restore everything.");
 
   public static final Setting<Boolean> ONLY =
       Setting.flag(
@@ -72,7 +72,7 @@ public final class RestoreSettings {
           "If true, the deployment ends after the restore, and the node does not start. You"
               + " need not set it, because the restore command of parley-server does.");
 
-  static final List<Setting<?>> ALL = List.of(FOLDER, UNTIL, NODE, COPY, REAPPLY, STRICT, ONLY);
+  static final List<Setting<?>> ALL = List.of(FOLDER, UNTIL, NODE, COPY, REAPPLY, PARTIAL, ONLY);
 
   private RestoreSettings() {}
 

@@ -127,18 +127,26 @@ public final class BackupFolder {
   }
 
   /**
-   * Returns a warning if the folder is on the same disk as this data. A missing folder gives no
-   * warning.
+   * Returns a warning if the folder is on the same disk as the data, or on no lasting one. A
+   * missing folder gives no warning.
+   *
+   * @param data empty if the data's place is unknown
    */
-  public Optional<String> sameDisk(Path data) {
+  public Optional<String> unsafeDisk(Optional<Path> data) {
     try {
-      return Disks.areShared(path, data)
-          ? Optional.of(
-              path
-                  + " is on the same disk as the data, so a lost disk loses both. Mount the backup's"
-                  + " disk, or choose a folder on another. If you copy the folder elsewhere"
-                  + " yourself, set parley.backup.same-disk=true")
-          : Optional.empty();
+      String risk;
+      if (data.isPresent() && Disks.areShared(path, data.get())) {
+        risk = " is on the same disk as the data, so a lost disk loses both.";
+      } else if (Disks.isVolatile(path)) {
+        risk = " is in memory or inside a container, so a restart can lose it.";
+      } else {
+        return Optional.empty();
+      }
+      return Optional.of(
+          path
+              + risk
+              + " Mount the backup's disk, or choose a folder on another. If you copy the folder"
+              + " elsewhere yourself, set parley.backup.same-disk=true");
     } catch (IOException e) {
       return Optional.empty();
     }

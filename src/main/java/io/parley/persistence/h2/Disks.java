@@ -1,6 +1,7 @@
 package io.parley.persistence.h2;
 
 import java.io.IOException;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -14,12 +15,36 @@ import org.jspecify.annotations.NullMarked;
 final class Disks {
   private Disks() {}
 
-  /** On Linux, this also holds for two partitions, volumes or subvolumes of one disk. */
+  /**
+   * On Linux, this also holds for two partitions, volumes or subvolumes of one disk, and for one
+   * ZFS pool.
+   */
   static boolean areShared(Path one, Path other) throws IOException {
     if (!one.getFileSystem().supportedFileAttributeViews().contains("unix")) {
       return Files.getFileStore(one).equals(Files.getFileStore(other));
     }
-    return device(one) == device(other) || !Collections.disjoint(disks(one), disks(other));
+    FileStore first = Files.getFileStore(one);
+    FileStore second = Files.getFileStore(other);
+    return device(one) == device(other)
+        || areInOnePool(first.type(), first.name(), second.type(), second.name())
+        || !Collections.disjoint(disks(one), disks(other));
+  }
+
+  /** Each dataset of ZFS is a device of its own, and has a name such as {@code POOL/backup}. */
+  static boolean areInOnePool(String type, String source, String otherType, String otherSource) {
+    return type.equals("zfs")
+        && otherType.equals("zfs")
+        && source.split("/", 2)[0].equals(otherSource.split("/", 2)[0]);
+  }
+
+  /** Whether a folder ends with the machine's power, or with its container. */
+  static boolean isVolatile(Path folder) throws IOException {
+    FileStore store = Files.getFileStore(folder);
+    return isVolatile(store.type(), store.name());
+  }
+
+  static boolean isVolatile(String type, String source) {
+    return type.matches("(dev)?tmpfs|ramfs|overlay") || source.matches("/dev/z?ram\\d+");
   }
 
   private static long device(Path folder) throws IOException {

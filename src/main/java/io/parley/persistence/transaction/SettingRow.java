@@ -54,6 +54,9 @@ public class SettingRow {
   /** The chain that was last found broken, and on a second line the warning about it. */
   public static final String BACKUP_DAMAGE = "backup.damage";
 
+  /** The backups that the folder should have, and those that it has lost. */
+  public static final String BACKUP_KNOWN = "backup.known";
+
   /** When this database began its series of backups. */
   public static final String BACKUP_SINCE = "backup.since";
 
@@ -93,6 +96,7 @@ public class SettingRow {
           RESTORE_WARNING,
           BACKUP_MOUNT,
           BACKUP_DAMAGE,
+          BACKUP_KNOWN,
           BACKUP_SINCE,
           BACKUP_PARENT,
           START,

@@ -29,6 +29,7 @@ record Options(
              parley-server restore FOLDER [OPTION]...         Fill the data folder from a backup.
 
         --data FOLDER           The data, keys and settings (default: PARLEY_DATA, or ~/parley-data).
+                                The first install has no default folder.
         -Dparley.NAME=VALUE     A setting for this start, such as -Dparley.run.http.port=8081.
                                 install saves it in parley.properties, or removes it if empty.
         -h, --help              Show this text.
@@ -39,7 +40,8 @@ record Options(
         --certificate FILE      The PEM certificate and its chain. Without it, one is made.
         --key FILE              Its PEM key. Both files are read again when they change.
         --backup FOLDER         Keep a continuous backup there.
-        --passphrase-file FILE  The backup's passphrase.
+        --passphrase-file FILE  The backup's passphrase. To go without, give
+                                -Dparley.backup.unencrypted=true.
         --link URL              Link to this headquarters, such as https://hq.example.org/parley.
         --token-file FILE       The site's token.
         --cacert FILE           The private CA of headquarters.
@@ -50,7 +52,7 @@ record Options(
         --check                 Only verify the files that a restore would read.
         --until TIME            Go back to a local time such as 2027-03-01T14:30, or a day's end.
         --no-reapply            Undo the erasures and revocations after that time too.
-        --strict                Fail, and change nothing, unless everything can be restored.
+        --partial               Restore what is possible, even if something is missing or damaged.
         --replace               Move the data folder's database, keys and settings aside.
         --copy                  Make a test system, which cannot pass for the original.
         --node ID               Choose one of several backups in the folder.
@@ -64,7 +66,7 @@ record Options(
       Optional<String> until,
       boolean list,
       boolean check,
-      boolean strict,
+      boolean partial,
       boolean reapply,
       boolean copy,
       boolean replace,
@@ -76,7 +78,7 @@ record Options(
       "--link --token-file --cacert --backup --passphrase-file --address --certificate --key --join";
 
   private static final List<String> FLAGS =
-      List.of("--list", "--check", "--strict", "--no-reapply", "--copy", "--replace");
+      List.of("--list", "--check", "--partial", "--no-reapply", "--copy", "--replace");
 
   /** A subcommand, with the name of its operand, if it has one, and its options. */
   enum Command {
@@ -115,7 +117,7 @@ record Options(
       } else if (name.startsWith("-D")) {
         settings.put(name.substring(2), parts.length == 2 ? parts[1] : "true");
       } else if (Stream.of(Command.values()).noneMatch(command -> command.takes(name))) {
-        throw misuse("unknown option " + name);
+        throw misuse("unknown option " + name + (name.equals("--strict") ? "; leave it out" : ""));
       } else if (FLAGS.contains(name)) {
         if (parts.length == 2) {
           throw misuse(name + " takes no value");
@@ -168,7 +170,7 @@ record Options(
         value("--until"),
         values.containsKey("--list"),
         values.containsKey("--check"),
-        values.containsKey("--strict"),
+        values.containsKey("--partial"),
         !values.containsKey("--no-reapply"),
         values.containsKey("--copy"),
         values.containsKey("--replace"),

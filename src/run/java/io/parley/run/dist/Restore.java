@@ -70,11 +70,16 @@ final class Restore {
               asked.folder(), asked.node().orElse(""), until, passphrase(), this::progress);
       if (asked.check()) {
         check(plan);
-      } else if (asked.strict() && !plan.faults().isEmpty()) {
-        throw new RunFailure("not everything can be restored: " + String.join("; ", plan.faults()));
       } else {
+        requireWhole(plan.faults());
         replace(true, data -> restore(plan, data));
       }
+    }
+  }
+
+  private void requireWhole(List<String> faults) throws RunFailure {
+    if (!asked.partial() && !faults.isEmpty()) {
+      throw new RunFailure(RestorePlan.refusal(faults));
     }
   }
 
@@ -198,11 +203,9 @@ final class Restore {
       throw noBackup();
     }
     Path file = asked.folder().resolve(early.get(0).name());
-    if (asked.check() || asked.copy() || asked.strict()) {
+    if (asked.check() || asked.copy()) {
       throw new RunFailure(
-          "--check, --copy and --strict need a continuous backup, and "
-              + file
-              + " is only a database");
+          "--check and --copy need a continuous backup, and " + file + " is only a database");
     }
     if (Files.notExists(path.resolve("n1.key"))
         || (Files.notExists(path.resolve("n1"))
@@ -228,9 +231,7 @@ final class Restore {
     System.out.println("Restoring " + plan.series());
     NodeFiles files = asked.copy() ? plan.files().forCopy() : plan.files();
     List<String> differences = files.restoreHome(path);
-    if (asked.strict() && !differences.isEmpty()) {
-      throw new RunFailure("not everything can be restored: " + String.join("; ", differences));
-    }
+    requireWhole(differences);
     differences.forEach(one -> System.err.println("warning: " + one));
     files
         .home()
@@ -271,8 +272,8 @@ final class Restore {
                 until.map(Instant::toString).orElse(""),
                 "parley.restore.copy",
                 Boolean.toString(asked.copy()),
-                "parley.restore.strict",
-                Boolean.toString(asked.strict()),
+                "parley.restore.partial",
+                Boolean.toString(asked.partial()),
                 "parley.restore.reapply",
                 Boolean.toString(asked.reapply()),
                 "parley.backup.passphrase-file",

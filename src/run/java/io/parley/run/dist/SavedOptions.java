@@ -8,11 +8,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
+import java.util.function.UnaryOperator;
 
 /** Turns options into files and settings of the data folder, once all of them are checked. */
 final class SavedOptions {
+  private static final String CONTINUOUS = "parley.backup.continuous";
+  private static final String PASSPHRASE_FILE = "parley.backup.passphrase-file";
+  private static final String UNENCRYPTED = "parley.backup.unencrypted";
+
   private final DataFolder data;
   private final Map<String, String> files = new HashMap<>();
   private final Map<String, String> settings = new HashMap<>();
@@ -34,6 +40,9 @@ final class SavedOptions {
     result.putAll(options.settings());
     result.values().removeIf(""::equals);
     Server.prepare(result, data, false);
+    // A service gets no variables from the shell that installs it.
+    requirePassphrase(
+        result, options.command() == Options.Command.INSTALL ? Map.of() : System.getenv());
     if (options.command() == Options.Command.INSTALL) {
       saved.checkCertificate(result);
     }
@@ -42,6 +51,26 @@ final class SavedOptions {
     }
     if (!saved.settings.isEmpty()) {
       data.save(saved.settings);
+    }
+  }
+
+  /** The node refuses this too, but only after the options are saved and a service is stopped. */
+  private static void requirePassphrase(Properties settings, Map<String, String> variables)
+      throws RunFailure {
+    UnaryOperator<String> value =
+        name ->
+            settings
+                .getProperty(
+                    name,
+                    variables.getOrDefault(
+                        name.replaceAll("[.-]", "_").toUpperCase(Locale.ROOT), ""))
+                .strip();
+    if (Boolean.parseBoolean(value.apply(CONTINUOUS))
+        && value.apply(PASSPHRASE_FILE).isEmpty()
+        && !Boolean.parseBoolean(value.apply(UNENCRYPTED))) {
+      throw new RunFailure(
+          "the backup has the node's keys, so it needs a passphrase. Add --passphrase-file FILE, or -D%s=true if you protect the folder yourself"
+              .formatted(UNENCRYPTED));
     }
   }
 
@@ -132,8 +161,16 @@ final class SavedOptions {
   private void backup(Options options) throws IOException, RunFailure {
     Path passphrase = options.path("--passphrase-file").orElse(null);
     if (passphrase != null) {
-      files.put("backup-passphrase", read("--passphrase-file", passphrase, "passphrase"));
-      settings.put("parley.backup.passphrase-file", "backup-passphrase");
+      String text = read("--passphrase-file", passphrase, "passphrase");
+      if (text.isBlank()) {
+        throw new RunFailure("--passphrase-file: " + passphrase + " is empty");
+      }
+      files.put("backup-passphrase", text);
+      settings.put(PASSPHRASE_FILE, "backup-passphrase");
+    }
+    // The backup outlasts this start, so the choice to go without a passphrase must too.
+    if (options.settings().containsKey(UNENCRYPTED)) {
+      settings.put(UNENCRYPTED, options.settings().get(UNENCRYPTED));
     }
     Path folder = options.path("--backup").orElse(null);
     if (folder != null) {
@@ -148,7 +185,7 @@ final class SavedOptions {
         System.err.println("warning: " + message);
       }
       settings.put(DataFolder.BACKUP, portable(folder));
-      settings.put("parley.backup.continuous", "true");
+      settings.put(CONTINUOUS, "true");
     }
   }
 

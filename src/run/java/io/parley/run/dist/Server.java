@@ -98,7 +98,6 @@ public final class Server {
         Secrets.file(Files.createDirectories(data.path().resolve("tls")).resolve("secret"));
       }
       Address.explain(settings, data, System.out);
-      backupWarning(settings).ifPresent(System.err::println);
       diskWarning(settings, data).ifPresent(System.err::println);
       Cluster.run(Launch.ofDistribution(home, data.path(), jvm, command), forLauncher(settings));
     }
@@ -121,22 +120,8 @@ public final class Server {
     prepare(settings, data, false);
     Cluster.check(forLauncher(settings), stopped);
     Address.explain(settings, data, System.err);
-    backupWarning(settings).ifPresent(System.err::println);
     diskWarning(settings, data).ifPresent(System.err::println);
     System.out.print(ServiceUnit.of(home, data, settings));
-  }
-
-  /** Only a continuous backup has the node's keys. */
-  static Optional<String> backupWarning(Properties settings) {
-    boolean unencrypted =
-        Boolean.parseBoolean(settings.getProperty("parley.backup.continuous", "").strip())
-            && settings.getProperty("parley.backup.passphrase-file", "").isBlank()
-            && !Boolean.parseBoolean(settings.getProperty("parley.backup.unencrypted", "").strip())
-            && variable("PARLEY_BACKUP_PASSPHRASE_FILE").isEmpty();
-    return unencrypted
-        ? Optional.of(
-            "warning: the backup is not encrypted and has the node's keys, so whoever can read it can act as an administrator. To encrypt it, add --passphrase-file FILE")
-        : Optional.empty();
   }
 
   /** A share that is down must not hold the start up, and the node's status warns too. */
@@ -150,7 +135,10 @@ public final class Server {
     }
     Path folder = data.path().resolve(settings.getProperty("parley.backup.folder", "").strip());
     return CompletableFuture.supplyAsync(
-            () -> new BackupFolder(folder, "").sameDisk(data.path()).map(one -> "warning: " + one),
+            () ->
+                new BackupFolder(folder, "")
+                    .unsafeDisk(Optional.of(data.path()))
+                    .map(one -> "warning: " + one),
             Server::inBackground)
         .completeOnTimeout(Optional.empty(), DISK_WAIT_SECONDS, TimeUnit.SECONDS)
         .join();

@@ -176,7 +176,7 @@ final class AuditedShop implements AutoCloseable {
   }
 
   /**
-   * With the two options that are older than {@code --strict}, as far as the policy allows them.
+   * With {@code --partial} and the two options that demand more, as far as the policy allows them.
    */
   String asReleased() {
     long now = day.company.clock.now();

@@ -53,6 +53,18 @@ class ApiBackupIT extends ApiTest {
   }
 
   @Test
+  void aDeletedBackupIsMissedUntilItsLossIsConfirmed() throws IOException {
+    String name = api.call("POST", "/backups", null).is(202).json().getString("name");
+    noneIsRunning();
+    Files.delete(folder().resolve(name));
+    eventually("the loss", () -> api.get("/status").text(), text -> text.contains("are gone from"));
+    assertNull(fault(api.call("POST", "/backups/loss/accept", null), 409, "confirmation-required"));
+    api.call("POST", "/backups/loss/accept?confirm=true", null).is(204);
+    assertFalse(api.get("/backups").text().contains("are gone from"));
+    api.call("POST", "/backups/loss/accept", null).is(204);
+  }
+
+  @Test
   void aMissingFolderAndAnUnknownNameAreRefused() throws IOException {
     assertNull(fault(api.get("/backups/none"), 404, "unknown-name"));
     Path folder = folder();

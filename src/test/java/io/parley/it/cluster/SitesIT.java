@@ -261,7 +261,8 @@ class SitesIT {
     Run.of("verify", file, strictly).expect(0, "5 entries signed by site berlin");
     eventually(
             "the whole statement is signed",
-            () -> Run.of("recompute", headquarters.url(), "sales", day, strictly, login),
+            () ->
+                Run.of("recompute", headquarters.url(), "sales", day, strictly, "--partial", login),
             run -> run.code() == 0)
         .expect(0, "signed by site berlin", "signed by site paris");
   }

@@ -58,6 +58,7 @@ class StatementsIT extends ClusterTest {
               cluster.server(2).url(),
               "billing",
               "2025-01",
+              "--partial",
               "--policy",
               save(download(2, "/tlog/policy?quorum=none")),
               "--user",

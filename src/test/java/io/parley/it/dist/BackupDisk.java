@@ -57,12 +57,12 @@ final class BackupDisk {
     office.loseData();
     String fault = damage(lost.get(0));
     String refusal =
-        office.run("parley-server restore $1 --strict || echo \"exit code $?\"", office.backup());
+        office.run("parley-server restore $1 || echo \"exit code $?\"", office.backup());
     assertHas("not everything can be restored", refusal);
     assertHas(fault, refusal);
     assertHas("exit code 1", refusal);
     office.run("test ! -e $1", office.name);
-    String report = office.restore("");
+    String report = office.restore("--partial");
     assertHas(fault, report);
     assertHas("skipped", report);
   }

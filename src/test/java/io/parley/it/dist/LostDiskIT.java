@@ -98,7 +98,7 @@ echo '{"streams":["sales"],"time":"/day","period":"day","values":{"sum":{"sum":"
                 + hqPort
                 + "/parley sales "
                 + day
-                + " --policy policy");
+                + " --policy policy --partial");
       }
       goBackBeforeAnErasure();
       restoreACopy();
@@ -178,7 +178,7 @@ echo '{"streams":["sales"],"time":"/day","period":"day","values":{"sum":{"sum":"
     running.get("shop").stop();
     assertHas(" to ", run(restore("shop", "shop") + " --list"));
     run("echo mine > shop/n1/data/shop.mv.db");
-    String said = run(restore("shop", "shop") + " --replace --strict --until " + before);
+    String said = run(restore("shop", "shop") + " --replace --until " + before);
     assertHas("1 erasure and 1 revocation", said);
     assertTrue(said.lines().count() <= 12, said);
     assertEquals("mine", run("cat shop/n1/data/shop.mv.db; rm -r shop/replaced-*").strip());

@@ -38,7 +38,7 @@ final class Office {
     this.distribution = distribution;
     Files.writeString(
         data.resolve("parley.properties"),
-        "parley.run.jvm=-Xmx768m %s\n%s\n"
+        "parley.backup.unencrypted=true\nparley.run.jvm=-Xmx768m %s\n%s\n"
             .formatted(jvmOptions, DistributionIT.ports(port).replaceAll(" ?-D", "\n")));
   }
 

@@ -93,7 +93,8 @@ class ServiceIT {
     Job trial = on(4, "exec $user " + manual("--link")).ready();
     String key =
         run(4, "echo '{\"item\":\"tea\"}' | bin/parley append sales > said; cat my*/n1.key");
-    String install = manual("--backup").replace("/mnt/usb", "$PWD");
+    run(4, "echo phrase | $user tee backup-passphrase");
+    String install = manual("--backup").replace("/mnt/usb", "$PWD").replace("~/", "$PWD/");
     assertHas("already running", on(4, install).expect(1));
     trial.stop();
     run(

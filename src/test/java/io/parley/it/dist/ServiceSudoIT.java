@@ -34,12 +34,12 @@ class ServiceSudoIT {
   }
 
   @Test
-  void aDroppedDataFolderGivesNoEmptyNode() throws Exception {
+  void aDroppedDataFolderIsNotReplacedByTheDefault() throws Exception {
     expect(
         """
-        trial /srv/shop
+        trial /srv/shop; trial /home/ann/parley-data
         ann "export PARLEY_DATA=/srv/shop; sudo JAVA_HOME=$here/jdk bin/parley-server install $PORTS" || echo "exit $?"
-        test ! -e /home/ann/parley-data; test ! -e "$unit"
+        test ! -e /home/ann/parley-data/parley.properties; test ! -e "$unit"
         """,
         "sudo drops PARLEY_DATA",
         "exit 2");
@@ -74,7 +74,9 @@ class ServiceSudoIT {
     expect(
         """
         trial /srv/shop; plug /mnt/usb stick
+        echo phrase > /home/ann/backup-passphrase; echo secret > parley/n2.join
         ann 'export PARLEY_DATA=/srv/shop; %s '"$PORTS"
+        test ! -e opt/parley-server/n2.join
         """
             .formatted(manual("--backup")),
         "for the user ann, with the data in /srv/shop");

@@ -321,7 +321,7 @@ class YearIT {
     books.sell("paris", month, CUSTOMER);
     load(month, "");
     paris.loseData();
-    paris.restore("--strict");
+    paris.restore("");
     List<JsonObject> restored = paris.items(paris.admin(), path);
     assertTrue(restored.containsAll(earlier), () -> earlier + " became " + restored);
     // The backup may or may not have the last load, so Paris repeats it.
@@ -346,7 +346,7 @@ class YearIT {
         parley policy --sites -o $1.policy
         parley statement bills $1 1 --key $2 --entries --receipt $1.json
         for file in ????-??.json; do parley verify $file --policy ${file%.json}.policy; done
-        parley recompute $3 bills $4 --policy $1.policy $5
+        parley recompute $3 bills $4 --policy $1.policy --partial $5
         """;
     String periods = IntStream.rangeClosed(1, month).mapToObj(Books::period).collect(joining(","));
     // Signatures follow a closing by a moment.

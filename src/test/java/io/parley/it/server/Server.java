@@ -64,6 +64,7 @@ public final class Server {
     settings.putIfAbsent("parley.archive.url", archive().toString());
     if (setup.installation().database() == Database.H2) {
       settings.putIfAbsent("parley.backup.folder", Nodes.folder("backups").toString());
+      settings.putIfAbsent("parley.backup.unencrypted", "true");
     }
     if (setup.installation().sinks().isPresent()) {
       SinkTargets.settings().forEach(settings::putIfAbsent);

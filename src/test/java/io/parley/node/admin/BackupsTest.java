@@ -51,6 +51,17 @@ class BackupsTest {
     Instant first = Instant.MAX;
     boolean damaged;
     boolean abandoned;
+    String memory = "";
+
+    @Override
+    public String remembered() {
+      return memory;
+    }
+
+    @Override
+    public void remember(String text) {
+      memory = text;
+    }
 
     @Override
     public void abandon() {
@@ -197,6 +208,61 @@ class BackupsTest {
     assertHas("parley.backup.folder: " + folder + " does not exist", backups.warnings());
     Files.createFile(folder);
     assertHas("is not a folder", assertThrows(BackupRefusedException.class, backups::start));
+  }
+
+  private void review(Backups backups) {
+    IntStream.range(0, 5).forEach(second -> pass(backups, Duration.ofSeconds(1)));
+  }
+
+  @Test
+  void deletedCopiesAreMissedAlsoAfterARestartButPrunedOnesAreNot() throws IOException {
+    Backups backups = open("a", null);
+    take(backups);
+    String older = take(backups);
+    String newer = take(backups);
+    review(backups);
+    assertEquals(List.of(), backups.warnings());
+
+    Files.delete(folder.resolve(newer));
+    review(backups);
+    assertEquals(older, backups.newest().orElseThrow().name());
+    assertHas("the backup of 2026-03-01T10:00:02Z are gone", backups.warnings());
+    Files.delete(folder.resolve(older));
+    Backups restarted = open("a", null);
+    review(restarted);
+    assertEquals(Optional.empty(), restarted.newest());
+    take(restarted);
+    assertHas("files of 2 backups", open("a", null).warnings());
+    restarted.acceptLoss();
+    review(restarted);
+    assertEquals(List.of(), restarted.warnings());
+    assertEquals(List.of(), open("a", null).warnings());
+  }
+
+  @Test
+  void disksThatTakeTurnsLoseNothing() throws IOException {
+    Path shelf = folder;
+    folder = Files.createDirectory(shelf.resolve("mount"));
+    Backups backups = open("a", null);
+    take(backups);
+    Files.move(folder, shelf.resolve("monday"));
+    review(backups);
+    assertEquals(Optional.empty(), backups.newest());
+    assertHas("does not exist", backups.warnings());
+    Files.createDirectory(folder);
+    take(backups);
+    assertHas("are gone", backups.warnings());
+
+    for (String[] turn : new String[][] {{"tuesday", "monday"}, {"monday", "tuesday"}}) {
+      Files.move(folder, shelf.resolve(turn[0]));
+      // Between two disks, the mount point is an empty folder.
+      Files.createDirectory(folder);
+      review(backups);
+      Files.delete(folder);
+      Files.move(shelf.resolve(turn[1]), folder);
+      review(backups);
+      assertEquals(List.of(), backups.warnings());
+    }
   }
 
   @Test

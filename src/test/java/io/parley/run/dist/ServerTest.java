@@ -58,7 +58,9 @@ class ServerTest {
     "--address localhost --certificate pom.xml, want a PEM file",
     "--join LICENSE, invite has written",
     "restore, needs a FOLDER",
-    "--strict, start does not take --strict",
+    "--partial, start does not take --partial",
+    "restore usb --strict, leave it out",
+    "-Dparley.backup.continuous=true, needs a passphrase",
     "-Dparley.run.server=payara, only wildfly",
     "-Dparley.run.dwh=postgresql, no PostgreSQL"
   })
@@ -158,15 +160,22 @@ class ServerTest {
         Files.readString(Path.of(data.settings(Map.of()).getProperty("parley.link.token-file"))));
   }
 
-  @Test
-  void onlyABackupWithoutAPassphraseGetsAWarning() throws Exception {
+  @ParameterizedTest
+  @CsvSource({"start", "install"})
+  void aBackupNeedsAPassphraseOrTheChoiceToGoWithout(String command) throws Exception {
     DataFolder data = DataFolder.open(folder, HOME);
-    assertTrue(Server.backupWarning(data.settings(Map.of())).isEmpty());
-    save("--backup", folder.resolve("usb"));
-    assertTrue(Server.backupWarning(data.settings(Map.of())).isPresent());
-    save(
-        "--passphrase-file",
-        Files.writeString(folder.resolve("given"), "a long enough passphrase"));
-    assertTrue(Server.backupWarning(data.settings(Map.of())).isEmpty());
+    Path usb = folder.resolve("usb");
+    Path given = Files.writeString(folder.resolve("given"), "\n");
+    assertRefused("needs a passphrase", () -> save(command, "--backup", usb));
+    assertRefused("is empty", () -> save(command, "--backup", usb, "--passphrase-file", given));
+    assertEquals(-1, Files.mismatch(HOME.resolve("lib/parley.properties"), data.settingsFile()));
+
+    save(command, "--backup", usb, "-Dparley.backup.unencrypted=true");
+    save(command);
+    // These are the settings of an upgraded node with a plain backup.
+    data.save(Map.of("parley.backup.unencrypted", ""));
+    assertRefused("--passphrase-file FILE", () -> save(command));
+    save(command, "--passphrase-file", Files.writeString(given, "a long enough passphrase"));
+    save(command);
   }
 }
