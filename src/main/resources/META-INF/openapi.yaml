@@ -9302,7 +9302,7 @@ components:
       properties:
         needsPassword:
           type: boolean
-          description: Present if the user came from an import, and cannot log in until a peer or a `PUT` supplies a password
+          description: Present if the user cannot log in after an import, a restore or a conflict, until a `PUT` sets the user again
         warning: {type: string, description: 'After a change that lets the user read more streams, says that its cursors have skipped their entries'}
         warningCode: {type: string, description: The stable code of the warning}
         scope:

@@ -27,7 +27,7 @@ const passwordField = label =>
 
 /** @param {Account} account */
 const passwordBadge = ({needsPassword}) =>
-  needsPassword && [' ', badge('warning', 'Needs a password', 'An import brings no passwords. Set one, or connect a node that has it.')];
+  needsPassword && [' ', badge('warning', 'Needs a password', 'After an import, a restore or a conflict, this user cannot log in. Set a password.')];
 
 /** @type {(granted: string[], offered?: (role: string) => boolean) => HTMLElement} */
 export const roleFields = (granted, offered = () => true) =>

@@ -1,12 +1,15 @@
 package io.parley.access;
 
 import io.parley.crdt.InvalidInputException;
+import io.parley.merkle.Hash;
 import io.parley.text.TextFile;
 import io.parley.text.Utf8;
+import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.text.Normalizer;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -40,6 +43,9 @@ public final class PasswordHash {
   /** Stands for a hash that this node lacks. A login fails as for any wrong password. */
   public static final PasswordHash MISSING = none(new SecureRandom());
 
+  /** Is stored in place of the hash of a user whom a restore has locked. */
+  public static final String LOCKED = "locked";
+
   private final int iterations;
   private final byte[] salt;
   private final byte[] hash;
@@ -57,6 +63,21 @@ public final class PasswordHash {
    *     the message does not show the password
    */
   public static PasswordHash of(String password, SecureRandom random) {
+    byte[] salt = new byte[SALT_BYTES];
+    random.nextBytes(salt);
+    return salted(password, salt);
+  }
+
+  /**
+   * Hashes the password that replaces this one. Its salt derives from this hash, which is secret
+   * and unique. So two nodes that make the same change during a split do not conflict.
+   */
+  public PasswordHash next(String password) {
+    byte[] seed = ("next salt " + encoded()).getBytes(StandardCharsets.UTF_8);
+    return salted(password, Arrays.copyOf(Hash.sha256(seed).bytes(), SALT_BYTES));
+  }
+
+  private static PasswordHash salted(String password, byte[] salt) {
     if (!isWellFormed(password)) {
       throw new InvalidInputException(
           "password: got a control character or half of a surrogate pair, want neither");
@@ -66,8 +87,6 @@ public final class PasswordHash {
       throw new InvalidInputException(
           "password: got %d characters, want %d to %d".formatted(chars, MIN_CHARS, MAX_CHARS));
     }
-    byte[] salt = new byte[SALT_BYTES];
-    random.nextBytes(salt);
     return new PasswordHash(ITERATIONS, salt, derive(password, salt, ITERATIONS));
   }
 
@@ -101,6 +120,11 @@ public final class PasswordHash {
     throw new IllegalArgumentException(
         "password hash: want %s$iterations$salt$hash with %d to %d iterations, salt and hash in base64"
             .formatted(PREFIX, MIN_ITERATIONS, MAX_ITERATIONS));
+  }
+
+  /** As {@link #parse}, but {@link #LOCKED} gives {@link #MISSING}. */
+  public static PasswordHash stored(String text) {
+    return text.equals(LOCKED) ? MISSING : parse(text);
   }
 
   /** As text, for a database or a file. */

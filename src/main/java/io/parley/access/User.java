@@ -88,7 +88,12 @@ public final class User {
     return scope;
   }
 
-  /** Whether the user cannot log in, because an import brought no password. */
+  /** The same user, who cannot log in. */
+  public User withoutPassword() {
+    return new User(name, roles, rights, PasswordHash.MISSING, scope);
+  }
+
+  /** Whether the user cannot log in, because of an import, a restore or a conflict. */
   public boolean needsPassword() {
     return password.equals(PasswordHash.MISSING);
   }

@@ -44,7 +44,8 @@ record ConflictText(DefinitionConflict conflict) {
       return isUser ? "add the user or remove it again" : "define it or delete it again";
     }
     return isUser
-        ? "set its roles or password again, changed or not, or remove it"
+        ? "set its roles or password again, changed or not, or remove it."
+            + " If the conflict would give access back, the user cannot log in until then"
         : "define it again, changed or not, or delete it";
   }
 

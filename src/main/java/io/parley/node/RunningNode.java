@@ -34,6 +34,7 @@ import io.parley.node.oidc.SignOn;
 import io.parley.node.retention.CleanerTask;
 import io.parley.node.revert.CheckpointValues;
 import io.parley.node.state.DefinitionConflict;
+import io.parley.node.state.DefinitionConflicts;
 import io.parley.node.state.DefinitionService;
 import io.parley.node.state.FloorGuard;
 import io.parley.node.token.TokenTask;
@@ -151,7 +152,10 @@ final class RunningNode implements AutoCloseable {
     this.cellReader = new NamedCellReader(store);
     ClusterUsers clusterUsers =
         new ClusterUsers(
-            () -> cellReader.live(UserCell.KIND), this::writeUser, this::hasUserConflict);
+            () -> cellReader.live(UserCell.KIND),
+            this::writeUser,
+            this::userConflict,
+            store.index()::generation);
     this.access =
         Access.open(settings, new StoredUsers(factory, beside), clusterUsers, clock::instant);
     this.audit = new AuditTrail(new StoredAudit(factory, beside), clock::time);
@@ -351,8 +355,8 @@ final class RunningNode implements AutoCloseable {
     platform.definitions().writeUser(name, cell);
   }
 
-  private boolean hasUserConflict(String name) {
-    return platform.definitions().conflicts().of(DefinitionConflict.USER, name).isPresent();
+  private Optional<DefinitionConflict> userConflict(String name) {
+    return DefinitionConflicts.ofUser(store, name);
   }
 
   /** Starts receiving messages from other nodes. */

@@ -132,7 +132,7 @@ class RestoreTest {
     back.applications = new ServerApplications();
     try (Logged log = new Logged()) {
       back.restore("until=" + before);
-      assertHas("earlier password or rights again: clerk", log.lines());
+      assertHas("cannot log in: clerk", log.lines());
     }
     assertEquals(List.of("cleo"), back.keys());
     assertEquals(1, DefinitionService.stored(back.store, "token-revocation").size());
@@ -140,7 +140,7 @@ class RestoreTest {
     assertEquals(List.of("admin", "clerk"), ownUsers(back));
     var access = new SharedRecords(back.store, () -> 0).read("access/berlin", SiteAccess.parser());
     assertTrue(access.latest().orElseThrow().getRevoked());
-    assertHas("rights of 1 user. Until then, the old ones work again", back.restoreWarning());
+    assertHas("Give 1 user a password", back.restoreWarning());
     assertFalse(back.restoreWarning().contains("clerk"), "only the log may name a user");
     // The erasure has kept its time.
     back.start().sell("ann");

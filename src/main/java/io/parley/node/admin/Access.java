@@ -13,6 +13,7 @@ import io.parley.node.config.Settings;
 import io.parley.node.error.MergeConflictException;
 import io.parley.persistence.admin.StoredEvent;
 import io.parley.persistence.admin.StoredUsers;
+import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -134,6 +135,10 @@ public final class Access {
       }
     } else if (accounts.all().stream().noneMatch(Accounts::isAdministrator)) {
       Path file = ownFile();
+      // A password of an earlier start may have been replaced or removed for a reason.
+      if (!accounts.all().isEmpty()) {
+        delete(file);
+      }
       if (Files.notExists(file)) {
         byte[] random = new byte[PASSWORD_BYTES];
         new SecureRandom().nextBytes(random);
@@ -141,6 +146,14 @@ public final class Access {
       }
       accounts.put(ADMIN, password(file), Set.of(Role.ADMIN));
       LOG.log(Level.WARNING, "The first user is {0}; its password is in {1}", ADMIN, file);
+    }
+  }
+
+  private static void delete(Path file) {
+    try {
+      Files.deleteIfExists(file);
+    } catch (IOException e) {
+      throw privately(file).refused("cannot be replaced: " + e);
     }
   }
 

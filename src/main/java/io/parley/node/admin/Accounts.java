@@ -74,7 +74,8 @@ public final class Accounts implements Users {
 
   /** Creates or changes a user of this node, and returns whether the user is new. */
   boolean put(String name, String password, Set<Role> roles) {
-    return put(name, password, roles, null, User.Scope.NODE).created();
+    Rights rights = roles.contains(Role.ADMIN) ? Rights.ALL : null;
+    return put(name, password, roles, rights, User.Scope.NODE).created();
   }
 
   /**
@@ -95,17 +96,20 @@ public final class Accounts implements Users {
       @Nullable Set<Role> roles,
       @Nullable Rights rights,
       User.Scope scope) {
-    Optional<User> inScope = find(User.requireName(name), scope);
+    Optional<User> own = find(User.requireName(name), User.Scope.NODE);
+    Optional<User> shared = cluster.basis(name);
+    Optional<User> inScope = scope == User.Scope.NODE ? own : shared;
     // Omitted fields come from the user in this scope, or else from the one in the other scope. So
     // a node's user can be made a user of the cluster without repeating its password.
-    Optional<User> before = inScope.or(() -> find(name));
+    Optional<User> before = inScope.or(() -> own).or(() -> shared);
     if (before.isEmpty() && (password == null || roles == null)) {
       throw new InvalidInputException("user %s: is new, want password and roles".formatted(name));
     }
     if (password == null && before.orElseThrow().needsPassword()) {
-      // The change would replace the user on the nodes that still have the password.
+      // After an import, the change would replace the user on the nodes that have the password.
       throw new InvalidInputException(
-          "user %s: was imported without a password, want the field password".formatted(name));
+          "user %s: has no password after an import, a restore or a conflict, want a new password first"
+              .formatted(name));
     }
     if (inScope.isEmpty()) {
       USERS.require(scope == User.Scope.NODE ? users.size() : cluster.all().size(), 1);
@@ -115,7 +119,7 @@ public final class Accounts implements Users {
             name,
             roles == null ? before.orElseThrow().roles() : roles,
             rights == null ? keptRights(name, before) : rights,
-            password == null ? before.orElseThrow().password() : PasswordHash.of(password, random),
+            password == null ? before.orElseThrow().password() : hash(password, inScope),
             scope);
     requireAdministrator(name, Optional.of(user));
     // A new user must not inherit the tokens of an earlier one with that name.
@@ -129,6 +133,13 @@ public final class Accounts implements Users {
     }
     review.accept(name);
     return new Saved(user, before.isEmpty());
+  }
+
+  private PasswordHash hash(String password, Optional<User> before) {
+    return before
+        .filter(user -> user.scope() == User.Scope.CLUSTER && !user.needsPassword())
+        .map(user -> user.password().next(password))
+        .orElseGet(() -> PasswordHash.of(password, random));
   }
 
   /**

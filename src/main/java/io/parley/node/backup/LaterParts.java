@@ -3,6 +3,7 @@ package io.parley.node.backup;
 import io.parley.crdt.VersionVector;
 import io.parley.export.ExportException;
 import io.parley.export.Importer;
+import io.parley.node.config.AccessSettings;
 import io.parley.persistence.admin.LocalRows;
 import io.parley.replica.Cell;
 import io.parley.replica.CellKind;
@@ -49,6 +50,7 @@ final class LaterParts {
   private final List<String> unread = new ArrayList<>();
 
   private @Nullable Map<String, LocalRows.User> ownUsers;
+  private byte @Nullable [] usersFile;
 
   /** In microseconds since the epoch; {@link Long#MAX_VALUE} until such a write is found. */
   private long firstWrite = Long.MAX_VALUE;
@@ -100,7 +102,9 @@ final class LaterParts {
   private void read(ZipInputStream zip) throws IOException {
     for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
       if (entry.getName().equals("local")) {
-        ownUsers = usersIn(zip.readAllBytes());
+        byte[] local = zip.readAllBytes();
+        ownUsers = usersIn(local);
+        usersFile = usersFileIn(local).orElse(null);
       } else if (entry.getName().equals("export")) {
         Importer.readCells(zip, this::note);
         return;
@@ -114,6 +118,12 @@ final class LaterParts {
     // The files come before the tables, and are read only to skip them.
     var unused = NodeFiles.read(in);
     return LocalRows.users(in);
+  }
+
+  /** The content of {@code parley.users-file} in the entry {@code local} of a part. */
+  static Optional<byte[]> usersFileIn(byte[] local) throws IOException {
+    NodeFiles files = NodeFiles.read(new DataInputStream(new ByteArrayInputStream(local)));
+    return Optional.ofNullable(files.contents().get("file/" + AccessSettings.USERS_FILE.name()));
   }
 
   private void note(Cell cell) {
@@ -155,6 +165,11 @@ final class LaterParts {
   /** The node's own users as the backup last had them, if they have changed. */
   Optional<Map<String, LocalRows.User>> ownUsers() {
     return Optional.ofNullable(ownUsers);
+  }
+
+  /** The users file as the backup last had it. */
+  Optional<byte[]> usersFile() {
+    return Optional.ofNullable(usersFile);
   }
 
   /** The time of the node's first write that is not restored. */

@@ -8,6 +8,7 @@ import io.parley.export.Importer;
 import io.parley.head.HeadsState;
 import io.parley.head.SignedLog;
 import io.parley.node.checkpoint.StateWriter;
+import io.parley.node.config.AccessSettings;
 import io.parley.node.config.BackupSettings;
 import io.parley.node.config.LinkSettings;
 import io.parley.node.config.MemberSettings;
@@ -286,6 +287,7 @@ public final class Restorer {
                         .formatted(time, LocalTimes.format(first))));
     var revocations = new Revocations(node, replica, later, settings.get(RestoreSettings.REAPPLY));
     revocations.run(LaterParts.usersIn(plan.local));
+    revocations.updateUsersFile(settings.get(AccessSettings.USERS_FILE), plan.local);
     revocations.report(report);
     return wentBack;
   }

@@ -1,6 +1,5 @@
 package io.parley.node.backup;
 
-import io.parley.access.Role;
 import io.parley.export.internal.PendingErasures;
 import io.parley.merkle.Hash;
 import io.parley.node.state.DefinitionService;
@@ -15,14 +14,14 @@ import io.parley.replica.UserCell;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Definition;
 import io.parley.replica.internal.ErasureTimes;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -67,11 +66,9 @@ final class Revocations {
   private final Replica replica;
   private final LaterParts later;
   private final boolean applies;
+  private final LaterUsers users;
   private int erasures;
   private int revocations;
-
-  /** The users whose password or rights were changed after the restored time. */
-  private final Set<String> changedUsers = new TreeSet<>();
 
   /**
    * @param applies false if it should only count them
@@ -81,6 +78,7 @@ final class Revocations {
     this.replica = replica;
     this.later = later;
     this.applies = applies;
+    this.users = new LaterUsers(node.rows(), later, applies);
   }
 
   /** Applies them all. {@code ownUsers} are the users of this node alone, as they were restored. */
@@ -91,9 +89,25 @@ final class Revocations {
         .forEach(cell -> records.put(cell.name(), CellKinds.records().value(cell)));
     repeatErasures(records);
     stageAndApply(this::revokeTokens);
-    stageAndApply(this::removeUsers);
-    stageAndApply(batch -> revocations += node.applications().revokeAgain(batch, records));
-    later.ownUsers().ifPresent(last -> removeOwnUsers(ownUsers, last));
+    stageAndApply(
+        batch -> revocations += users.apply(batch, replica.store().all(UserCell.KIND), ownUsers));
+    stageAndApply(this::revokeOfApplications);
+  }
+
+  /** Passes the records one by one, because a revocation may be the earlier of concurrent ones. */
+  private void revokeOfApplications(WriteBatch batch) {
+    for (NamedCell cell : later.cells(CellKinds.records().kind())) {
+      revocations +=
+          node.applications()
+              .revokeAgain(batch, Map.of(cell.name(), CellKinds.records().value(cell)));
+    }
+  }
+
+  /** As {@link LaterUsers#updateFile}. */
+  void updateUsersFile(Optional<Path> file, byte[] local) throws IOException {
+    if (file.isPresent()) {
+      users.updateFile(file.get(), local);
+    }
   }
 
   private void repeatErasures(Map<String, byte[]> records) {
@@ -161,47 +175,6 @@ final class Revocations {
     }
   }
 
-  /** Removes the users that were removed later. Other changes of users are only reported. */
-  private void removeUsers(WriteBatch batch) {
-    for (NamedCell cell : later.cells(UserCell.KIND)) {
-      if (batch.named(UserCell.KIND, cell.name()).stream().noneMatch(UserCell::live)) {
-        continue;
-      }
-      if (cell.live()) {
-        changedUsers.add(cell.name());
-      } else {
-        revocations++;
-        batch.write(stamp -> new UserCell(stamp, cell.name(), null, List.of()));
-      }
-    }
-  }
-
-  private void removeOwnUsers(
-      Map<String, LocalRows.User> restored, Map<String, LocalRows.User> last) {
-    Set<String> staying = new HashSet<>(restored.keySet());
-    staying.retainAll(last.keySet());
-    // If no restored administrator would stay, all of them are kept. Their successor may have been
-    // created after the restored time, and then nobody could log in.
-    boolean hasAdministrator =
-        restored.values().stream().anyMatch(one -> staying.contains(one.name()) && isAdmin(one));
-    for (LocalRows.User user : restored.values()) {
-      if (staying.contains(user.name()) || (isAdmin(user) && !hasAdministrator)) {
-        if (!user.equals(last.get(user.name()))) {
-          changedUsers.add(user.name());
-        }
-      } else {
-        revocations++;
-        if (applies) {
-          node.rows().deleteUser(user.name());
-        }
-      }
-    }
-  }
-
-  private static boolean isAdmin(LocalRows.User user) {
-    return user.roles().contains(Role.ADMIN.label());
-  }
-
   /**
    * Runs work on a new batch, and commits that only if {@link #applies}. The work runs either way,
    * because it also counts what the report says was undone.
@@ -227,15 +200,7 @@ final class Revocations {
               ? "Applied again from after that time: " + counts
               : "Undone as you asked: " + counts);
     }
-    if (!changedUsers.isEmpty()) {
-      // The status repeats the steps to callers who may not see users, so only a fact names them.
-      report.fact(
-          "These users have their earlier password or rights again: "
-              + String.join(", ", changedUsers));
-      report.step(
-          "Repeat the later changes to the passwords and rights of %d user%s. Until then, the old ones work again. The restore's output or log names the users"
-              .formatted(changedUsers.size(), changedUsers.size() == 1 ? "" : "s"));
-    }
+    users.report(report);
     later
         .unread()
         .filter(cause -> applies)

@@ -95,6 +95,24 @@ public final class DefinitionConflicts {
     return records.conflict(records.read(batch::named), batch::named);
   }
 
+  /** Reads a user's conflict from the store, without the cache. */
+  public static Optional<DefinitionConflict> ofUser(Store store, String name) {
+    ChangeRecords records = new ChangeRecords(DefinitionConflict.USER, name);
+    return records.conflict(records.read(store::named), store::named);
+  }
+
+  /** The name of the user whose conflict a cell concerns. */
+  public static Optional<String> userOf(NamedCell cell) {
+    return ChangeRecords.of(cell)
+        .filter(records -> records.kind().equals(DefinitionConflict.USER))
+        .map(ChangeRecords::name);
+  }
+
+  /** Stages the record for a change of a user that the batch has, while no node runs. */
+  public static void recordUser(WriteBatch batch, String name) {
+    new ChangeRecords(DefinitionConflict.USER, name).write(batch);
+  }
+
   /** Every text of a kind that a record holds, whether it applies or not. It may read the store. */
   public synchronized List<Definition> recorded(String kind) {
     refresh();

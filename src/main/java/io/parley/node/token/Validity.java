@@ -1,10 +1,11 @@
 package io.parley.node.token;
 
-import io.parley.access.Users;
+import io.parley.access.User;
 import io.parley.replica.CellKinds;
 import io.parley.replica.NamedCell;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -63,6 +64,9 @@ final class Validity {
     if (claims.binding() != null && !runs.isKnown(claims.binding().run(), records)) {
       return "was issued by a copy of this installation, or its record is missing at this node";
     }
+    if (isLocked(claims.owner())) {
+      return "its issuer cannot log in, until an administrator sets that user again";
+    }
     return isOrphan(widest) || isBarredHere(widest)
         ? "its issuer is unknown at this node, or may not do what it allows"
         : null;
@@ -111,11 +115,20 @@ final class Validity {
    */
   boolean isOrphan(Claims claims) {
     Claims.Owner owner = claims.owner();
-    if (owner == null || isOwnUserOfAnotherNode(owner)) {
-      return false;
-    }
-    Users users = owner.node().isEmpty() ? parts.clusterUsers() : parts.users();
-    return users.find(owner.user()).filter(claims::isWithin).isEmpty();
+    return owner != null
+        && !isOwnUserOfAnotherNode(owner)
+        && user(owner).filter(claims::isWithin).isEmpty();
+  }
+
+  /** Whether the owner has no password. The token works again once the owner has one. */
+  private boolean isLocked(Claims.@Nullable Owner owner) {
+    return owner != null
+        && !isOwnUserOfAnotherNode(owner)
+        && user(owner).filter(User::needsPassword).isPresent();
+  }
+
+  private Optional<User> user(Claims.Owner owner) {
+    return (owner.node().isEmpty() ? parts.clusterUsers() : parts.users()).find(owner.user());
   }
 
   /**
@@ -126,7 +139,6 @@ final class Validity {
    *   <li>The cluster's user Ann is a writer, but this node has its own user Ann, who is a reader
    *       and takes precedence.
    *   <li>This node has a users file, which admits nobody else, and Ann is not in it.
-   *   <li>Ann was imported, and has no password yet.
    * </ul>
    *
    * <p>Without a users file, only the cluster's users are checked. The token of n1's own user Bob

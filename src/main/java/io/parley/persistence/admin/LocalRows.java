@@ -10,7 +10,6 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -30,12 +29,14 @@ public record LocalRows(Reads reads, Transactions transactions) {
   private static final String ANSWERS = "parley_idempotent_answer";
   private static final String USERS = "parley_user";
 
-  /**
-   * One of the node's own users.
-   *
-   * @param row differs after any change to the user
-   */
-  public record User(String name, List<String> roles, String row) {}
+  /** One of the node's own users, as in {@link UserRow}. */
+  public record User(String name, List<String> roles, String password, @Nullable String rights) {
+    /** It leaves the password's hash out. */
+    @Override
+    public String toString() {
+      return name;
+    }
+  }
 
   /** The first column of each table is its key. */
   private record Batch(String table, List<String> columns, List<@Nullable Object[]> rows) {}
@@ -170,11 +171,17 @@ public record LocalRows(Reads reads, Transactions transactions) {
         stream,
         batch -> {
           if (batch.table().equals(USERS)) {
-            int roles = batch.columns().stream().map(LocalRows::lower).toList().indexOf("roles");
+            List<String> columns = batch.columns().stream().map(LocalRows::lower).toList();
+            int rights = columns.indexOf("rights");
             for (var row : batch.rows()) {
               String name = String.valueOf(row[0]);
-              List<String> labels = List.of(String.valueOf(row[roles]).split(" "));
-              users.put(name, new User(name, labels, Arrays.toString(row)));
+              users.put(
+                  name,
+                  new User(
+                      name,
+                      List.of(String.valueOf(row[columns.indexOf("roles")]).split(" ")),
+                      String.valueOf(row[columns.indexOf("password")]),
+                      rights < 0 ? null : (String) row[rights]));
             }
           }
         });
@@ -183,6 +190,13 @@ public record LocalRows(Reads reads, Transactions transactions) {
 
   private static String lower(String column) {
     return column.toLowerCase(Locale.ROOT);
+  }
+
+  /** Inserts or replaces a user. */
+  public void putUser(User user) {
+    UserRow row =
+        new UserRow(user.name(), String.join(" ", user.roles()), user.password(), user.rights());
+    transactions.write("write a user", em -> em.merge(row));
   }
 
   public void deleteUser(String name) {

@@ -50,7 +50,7 @@ public final class StoredUsers {
             .flatMap(Optional::stream)
             .collect(Collectors.toSet()),
         RightsFormat.parse(row.rights),
-        PasswordHash.parse(row.password),
+        PasswordHash.stored(row.password),
         User.Scope.NODE);
   }
 

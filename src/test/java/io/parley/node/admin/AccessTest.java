@@ -2,6 +2,7 @@ package io.parley.node.admin;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -200,7 +201,9 @@ class AccessTest {
 
       // As another node would, which has an administrator of its own.
       cluster.users.remove("ann");
+      String first = Files.readString(folder.resolve("parley-admin-password"));
       assertEquals(List.of("admin", "bob"), names(start(database, Map.of())));
+      assertNotEquals(first, Files.readString(folder.resolve("parley-admin-password")));
     }
   }
 

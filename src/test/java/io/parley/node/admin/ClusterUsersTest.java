@@ -15,6 +15,7 @@ import io.parley.replica.StoreException;
 import io.parley.replica.UserCell;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,11 @@ class ClusterUsersTest {
   private final UserReplica replica = new UserReplica();
   private Supplier<List<NamedCell>> stored = replica::live;
   private final ClusterUsers users =
-      new ClusterUsers(() -> stored.get(), (name, cell) -> replica.write(cell), name -> false);
+      new ClusterUsers(
+          () -> stored.get(),
+          (name, cell) -> replica.write(cell),
+          name -> Optional.empty(),
+          () -> 0);
 
   private Changes write(String name, String hash) {
     return replica.write(

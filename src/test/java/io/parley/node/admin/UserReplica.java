@@ -8,13 +8,14 @@ import io.parley.replica.Stamp;
 import io.parley.replica.UserCell;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** The cluster's users on a replica in memory. */
 final class UserReplica {
   private final Replica replica = Replicas.open("n1");
   final ClusterUsers users =
-      new ClusterUsers(this::live, (name, cell) -> write(cell), name -> false);
+      new ClusterUsers(this::live, (name, cell) -> write(cell), name -> Optional.empty(), () -> 0);
 
   List<NamedCell> live() {
     return replica

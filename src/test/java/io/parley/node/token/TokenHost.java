@@ -20,6 +20,7 @@ import io.parley.local.MemoryStore;
 import io.parley.node.admin.ClusterUsers;
 import io.parley.node.config.Settings;
 import io.parley.node.state.CellService;
+import io.parley.node.state.DefinitionConflicts;
 import io.parley.node.state.DefinitionService;
 import io.parley.node.state.StorageLimits;
 import io.parley.node.writer.Operation;
@@ -74,7 +75,10 @@ public final class TokenHost implements Writes, Users {
     definitions = new DefinitionService(cells, store, store.index()::generation);
     clusterUsers =
         new ClusterUsers(
-            () -> List.copyOf(store.all(UserCell.KIND)), definitions::writeUser, name -> false);
+            () -> List.copyOf(store.all(UserCell.KIND)),
+            definitions::writeUser,
+            name -> DefinitionConflicts.ofUser(store, name),
+            store.index()::generation);
     store.afterCommit(
         changes -> {
           definitions.committed(changes);
@@ -109,6 +113,12 @@ public final class TokenHost implements Writes, Users {
                 stamp ->
                     new UserCell(stamp, name, PASSWORD.encoded(), List.of(role.label()), rights)));
     return logIn(name);
+  }
+
+  /** Changes a user with the record that detects conflicts. A null hash removes the user. */
+  void setClusterUser(String name, @Nullable String hash, Role role, @Nullable String rights) {
+    definitions.writeUser(
+        name, stamp -> new UserCell(stamp, name, hash, List.of(role.label()), rights));
   }
 
   void removeClusterUser(String name) {

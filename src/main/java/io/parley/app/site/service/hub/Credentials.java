@@ -77,8 +77,9 @@ record Credentials(SharedRecords records) {
   }
 
   /**
-   * Repeats, after a restore, the revocations and token changes that the backup lacks. Otherwise an
-   * old secret would work again. Returns the number of sites that it has changed.
+   * Repeats, after a restore, the revocations, token changes and enrolments that the backup lacks.
+   * Otherwise an old secret or a used token would work again. Returns the number of sites that it
+   * has changed.
    *
    * @param records the shared records from after the backup, by name
    */
@@ -90,7 +91,10 @@ record Credentials(SharedRecords records) {
         SiteAccess later = Wire.decode(SiteAccess.parser(), record.getValue(), 0);
         if (!restored.getTokenHash().isEmpty()
             && !restored.getRevoked()
-            && (later.getRevoked() || !later.getTokenHash().equals(restored.getTokenHash()))) {
+            && (later.getRevoked()
+                || !later.getTokenHash().equals(restored.getTokenHash())
+                || (restored.getCredentialHash().isEmpty()
+                    && !later.getCredentialHash().isEmpty()))) {
           SharedRecords.write(batch, record.getKey(), later);
           count++;
         }
