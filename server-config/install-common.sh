@@ -267,6 +267,8 @@ common() {
         [ -f "$secret" ] || fail "PARLEY_CLUSTER_SECRET_FILE: got $secret, want a file with one line, as openssl rand -base64 32 makes it"
         [ -z "$(find -L "$secret" -perm /o=rwx)" ] ||
             fail "PARLEY_CLUSTER_SECRET_FILE: others may read $secret: chown root:$group $secret; chmod 640 $secret"
+    elif [ -n "$(setting PARLEY_HAZELCAST_MEMBERS)" ] && [ -z "$(setting PARLEY_CLUSTER_SECRET)$(setting PARLEY_CLUSTER_CERTIFICATE)" ]; then
+        fail "PARLEY_CLUSTER_SECRET_FILE: got nothing, want a file that all nodes share, as openssl rand -base64 32 makes it, because PARLEY_HAZELCAST_MEMBERS is set"
     fi
     for name in PARLEY_CLUSTER_SECRET_FILE PARLEY_CLUSTER_CERTIFICATE PARLEY_CLUSTER_KEY PARLEY_CLUSTER_AUTHORITIES \
         PARLEY_ADMIN_PASSWORD_FILE PARLEY_USERS_FILE PARLEY_JWT_KEYS PARLEY_LINK_AUTHORITIES \

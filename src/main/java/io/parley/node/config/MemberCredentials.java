@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The settings for authenticating members, and the identity built from them. */
 public final class MemberCredentials {
@@ -75,13 +74,13 @@ public final class MemberCredentials {
   }
 
   /**
-   * This node's identity in the cluster. Null means no authentication, which is allowed only on
-   * loopback, and only with other members. A node without any uses a random secret.
+   * This node's identity in the cluster. A node on loopback without other members needs no secret,
+   * and uses a random one.
    *
    * @param time the time that this node uses
    * @throws IllegalArgumentException naming the setting and what would be right
    */
-  public static @Nullable MemberIdentity identity(Settings settings, InstantSource time) {
+  public static MemberIdentity identity(Settings settings, InstantSource time) {
     String node = settings.get(MemberSettings.NODE_ID);
     List<ClusterSecret> given = settings.get(SECRET);
     Optional<Path> file = settings.get(SECRET_FILE);
@@ -111,22 +110,20 @@ public final class MemberCredentials {
       return MemberIdentity.ofSecrets(node, secrets, time);
     }
     requireLoopback(settings.get(MemberSettings.BIND));
-    if (settings.get(MemberSettings.MEMBERS).isEmpty()) {
-      LOG.log(
-          Level.INFO,
-          "There is no cluster secret ({0}) and no other member: no node can join this one."
-              + " To form a cluster, give all nodes the same secret, and set {1}",
-          SECRET_FILE.name(),
-          MemberSettings.MEMBERS.name());
-      List<ClusterSecret> random = List.of(randomSecret());
-      return MemberIdentity.ofSecrets(node, () -> random, time);
+    if (!settings.get(MemberSettings.MEMBERS).isEmpty()) {
+      throw new IllegalArgumentException(
+          ("%s: got nothing, want a file with the cluster's secret, because %s is set. Make one"
+                  + " with (umask 077; openssl rand -base64 32 > FILE), and give it to all nodes")
+              .formatted(SECRET_FILE.name(), MemberSettings.MEMBERS.name()));
     }
     LOG.log(
-        Level.WARNING,
-        "There is no cluster secret ({0}): every user of this machine may join, or be joined,"
-            + " but no node that has a secret or lists no members. Give all nodes the same secret",
-        SECRET_FILE.name());
-    return null;
+        Level.INFO,
+        "There is no cluster secret ({0}) and no other member: no node can join this one."
+            + " To form a cluster, give all nodes the same secret, and set {1}",
+        SECRET_FILE.name(),
+        MemberSettings.MEMBERS.name());
+    List<ClusterSecret> random = List.of(randomSecret());
+    return MemberIdentity.ofSecrets(node, () -> random, time);
   }
 
   private static ClusterSecret randomSecret() {

@@ -11,6 +11,7 @@ import io.parley.it.server.Deployments;
 import io.parley.it.server.WildFlyDeployments;
 import io.parley.it.support.Admin;
 import io.parley.it.support.NodeClient;
+import io.parley.run.Secrets;
 import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,8 +53,10 @@ class StockServersIT {
       logged(server, "(Redeployed|Replaced deployment) \"parley.war\"");
       appendAndReadAll(server);
 
-      new WildFlyDeployments(server.management)
-          .setProperty("parley.hazelcast.members", "127.0.0.1:" + server.member);
+      WildFlyDeployments settings = new WildFlyDeployments(server.management);
+      settings.setProperty("parley.hazelcast.members", "127.0.0.1:" + server.member);
+      settings.setProperty(
+          "parley.cluster.secret-file", Secrets.file(folder.resolve("secret")).toString());
       awaitFile(deployments.resolve("parley.war.dodeploy"), false);
       Files.createFile(deployments.resolve("parley.war.dodeploy"));
       Matcher command = logged(server, "parley.hazelcast.members is set.* run: (\\S+) (.+)");

@@ -2,7 +2,6 @@ package io.parley.node.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLEngine;
@@ -33,7 +33,13 @@ class MemberCredentialsTest {
 
   @Test
   void withoutASecretANodeStartsOnLoopbackAlone() {
-    assertNull(identity(Map.of("parley.hazelcast.members", "127.0.0.1:5702")));
+    for (String members : List.of("127.0.0.1:5702", "127.0.0.1:5701", "dns:localhost")) {
+      assertEquals(
+          "parley.cluster.secret-file: got nothing, want a file with the cluster's secret, because"
+              + " parley.hazelcast.members is set. Make one with"
+              + " (umask 077; openssl rand -base64 32 > FILE), and give it to all nodes",
+          refusal(Map.of("parley.hazelcast.members", members)));
+    }
     assertEquals(
         "parley.cluster.secret-file: got nothing, want a file with the cluster's secret; without"
             + " one parley.hazelcast.bind must be of loopback, and is 192.0.2.7",
