@@ -9292,6 +9292,7 @@ components:
               roles: {type: array, items: {$ref: '#/components/schemas/Role'}}
               rights: {$ref: '#/components/schemas/Rights'}
               issuer: {type: string, description: The caller who asked for it}
+              issuerAlias: {type: string, description: 'The readable name of the person from whose single sign-on it stems. People may be able to choose it'}
               node: {type: string, description: The node that issued it}
               issued: {$ref: '#/components/schemas/Time'}
               expires: {$ref: '#/components/schemas/Time'}
@@ -9599,6 +9600,9 @@ components:
           properties:
             name:
               type: string
+            alias:
+              type: string
+              description: The readable name of a user of single sign-on, who may be able to choose it
             roles:
               type: array
               items:

@@ -64,8 +64,8 @@ async function start() {
     const patterns = caller.rights?.appendStreams ?? ['**'];
     // Only the nodes write the streams of statements and thresholds.
     const mayAppend = (/** @type {string} */ stream) => !/^_(statements|thresholds)\./.test(stream) && patterns.some(pattern => matches(pattern, stream));
-    const {name, roles, rights} = caller;
-    user = {name, roles, rights, node, playground, hasReadLimits, mayAppend, may: role => ranked.slice(ranked.indexOf(role)).some(one => roles.includes(one))};
+    const {name, alias, roles, rights} = caller;
+    user = {name, alias, roles, rights, node, playground, hasReadLimits, mayAppend, may: role => ranked.slice(ranked.indexOf(role)).some(one => roles.includes(one))};
     document.title = `Parley · ${node}`;
     navigate();
   } catch (failure) {
@@ -91,7 +91,7 @@ function navigate() {
     el('div', {class: 'identity'}, brand(), el('span', {class: 'node', title: `Connected to node ${current.node}`}, current.node)),
     navigation(current, chosen),
     el('div', {class: 'manual'}, manualLink('README.md', icon(BOOK), 'Manual')),
-    el('div', {class: 'user'}, el('span', {}, current.name), button('Log out', leave)),
+    el('div', {class: 'user'}, el('span', {title: current.name}, current.alias ?? current.name), button('Log out', leave)),
   );
   header.querySelector('[aria-current]')?.scrollIntoView({block: 'nearest', inline: 'nearest'});
   view = new View(main, current, report);

@@ -10,7 +10,7 @@ import {button, toolbar} from './ui.js';
 
 const TOAST_MILLIS = 8000;
 
-/** @typedef {{name: string, node: string, playground: string[], roles?: string[], rights?: Record<string, string[]>, hasReadLimits?: boolean, may(role: string): boolean, mayAppend?(stream: string): boolean}} User */
+/** @typedef {{name: string, alias?: string, node: string, playground: string[], roles?: string[], rights?: Record<string, string[]>, hasReadLimits?: boolean, may(role: string): boolean, mayAppend?(stream: string): boolean}} User */
 
 /** @typedef {(form: FormData) => unknown} Task may resolve to a message for the user */
 

@@ -10,7 +10,7 @@ import {roleFields, rolesOf} from './users.js';
 
 /** @import {View} from '../view.js' */
 /** @import {Rights} from './rights.js' */
-/** @typedef {{id: string, name?: string, roles: string[], rights?: Rights, issuer: string, node: string, issued: string, expires: string, problem?: string}} Token */
+/** @typedef {{id: string, name?: string, roles: string[], rights?: Rights, issuer: string, issuerAlias?: string, node: string, issued: string, expires: string, problem?: string}} Token */
 
 const LIFETIMES = [['1d', '1 day'], ['7d', '7 days'], ['30d', '30 days'], ['90d', '90 days'], ['365d', '1 year']];
 const SOON_MILLIS = 7 * 86_400_000;
@@ -105,7 +105,7 @@ export function tokens(view) {
         ['Name', one => el('strong', {title: one.id}, nameOf(one))],
         ['Status', status],
         ['Access', access],
-        ['Issuer', one => one.issuer],
+        ['Issuer', one => (one.issuerAlias ? `${one.issuer} (${one.issuerAlias})` : one.issuer)],
         ['Issued', one => timestamp(one.issued)],
         ['Expires', one => (one.name ? timestamp(one.expires) : '–')],
         ['Actions', one => toolbar(button('Revoke', () => revoke(one), {class: 'danger'})), 'actions'],

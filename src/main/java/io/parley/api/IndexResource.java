@@ -11,6 +11,8 @@ import io.parley.node.NodeStatus;
 import io.parley.node.Service;
 import io.parley.node.config.AccessSettings;
 import io.parley.node.config.Settings;
+import io.parley.node.token.Claims;
+import io.parley.node.token.TokenId;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonArrayBuilder;
@@ -58,11 +60,20 @@ public class IndexResource {
                 "caller",
                 Json.object()
                     .add("name", caller.name())
+                    .addAll(alias(caller))
                     .add("roles", roles)
                     .addAll(scope == null ? RightsJson.field(caller.rights()) : field(scope)))
             .add("playground", playground)
             .add("paths", paths)
             .add("openapi", uri.getBaseUri().resolve("/openapi").toString()));
+  }
+
+  private static JsonObjectBuilder alias(Caller caller) {
+    return caller.credential() instanceof Claims claims
+            && claims.id().kind() == TokenId.Kind.SESSION
+            && !claims.alias().isEmpty()
+        ? Json.object().add("alias", claims.alias())
+        : Json.object();
   }
 
   /**

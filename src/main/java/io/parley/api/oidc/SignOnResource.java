@@ -98,7 +98,13 @@ public class SignOnResource {
     Issued session =
         tokens
             .get()
-            .session(user.name(), grant.roles(), grant.rights(), lifetime, user.lastingLinks());
+            .session(
+                user.name(),
+                user.alias(),
+                grant.roles(),
+                grant.rights(),
+                lifetime,
+                user.lastingLinks());
     String name = session.name();
     // The token is not stored, so only this record tells an administrator which id to revoke.
     audit.get().done(name, from, "POST", path + "#" + session.id(), HttpServletResponse.SC_OK);

@@ -150,6 +150,9 @@ public final class TokenRequests {
         .add("node", claims.own().node())
         .add("issued", time(claims.own().issued()))
         .add("expires", time(claims.id().expires()));
+    if (!claims.alias().isEmpty()) {
+      json.add("issuerAlias", claims.alias());
+    }
     return listed.problem() == null ? json : json.add("problem", listed.problem());
   }
 

@@ -17,7 +17,8 @@ abstract class TokenList extends NodeCommand {
       table.row(
           token.has("name") ? token.text("name") : "(links)",
           token.text("id"),
-          token.text("issuer"),
+          token.text("issuer")
+              + (token.has("issuerAlias") ? " (" + token.text("issuerAlias") + ")" : ""),
           Units.time(token.text("expires")),
           AccessText.roles(token),
           AccessText.rights(token),

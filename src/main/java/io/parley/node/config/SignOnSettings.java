@@ -53,9 +53,9 @@ public final class SignOnSettings {
   public static final Setting<List<String>> NAME_CLAIM =
       claim(
           "parley.oidc.name-claim",
-          "preferred_username",
-          "The claim that holds a user's name. It must be a claim whose value users cannot"
-              + " choose themselves, such as sub.");
+          "sub",
+          "The claim that identifies a user. Choose another only if its value never passes"
+              + " from one person to another.");
 
   public static final Setting<String> SCOPES =
       new Setting<>(

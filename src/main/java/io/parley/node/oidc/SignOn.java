@@ -63,8 +63,13 @@ public final class SignOn {
    */
   public record Started(URI url, String state, String verifier) {}
 
-  /** A user for whom the provider has vouched. */
-  public record Identity(String name, Grant grant, boolean lastingLinks) {}
+  /**
+   * A user for whom the provider has vouched.
+   *
+   * @param name identifies the user
+   * @param alias a readable name that identifies nobody; may be empty
+   */
+  public record Identity(String name, String alias, Grant grant, boolean lastingLinks) {}
 
   private interface Step<T> {
     T run(Provider provider) throws IOException, ParseException;

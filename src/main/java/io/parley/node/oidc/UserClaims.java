@@ -91,6 +91,18 @@ final class UserClaims {
     return name;
   }
 
+  /** A readable name, which users may be able to choose; empty if there is none. */
+  private static String alias(Map<String, Object> claims) {
+    for (String claim : List.of("preferred_username", EMAIL)) {
+      if (claims.get(claim) instanceof String alias
+          && !alias.isBlank()
+          && NAME.matcher(alias).matches()) {
+        return alias;
+      }
+    }
+    return "";
+  }
+
   SignOn.Identity identity(Map<String, Object> claims) {
     String name = name(claims);
     Object claim = RolesClaim.find(claims, groupsPath);
@@ -105,7 +117,8 @@ final class UserClaims {
     }
     try {
       Grant grant = mapping.grant(proved).orElseThrow(() -> noAccess(name, proved, claims));
-      return new SignOn.Identity(name, grant, !Collections.disjoint(lastingLinks, proved));
+      return new SignOn.Identity(
+          name, alias(claims), grant, !Collections.disjoint(lastingLinks, proved));
     } catch (InvalidInputException e) {
       throw new SignOnRefusedException(
           name,
@@ -138,14 +151,15 @@ final class UserClaims {
         || (groups.isEmpty() && claims.containsKey("hasgroups"))) {
       cause = "The provider has left the groups out, as Entra ID does over 200. Use app roles.";
     }
+    String shown = alias(claims).isEmpty() ? name : alias(claims);
     return new SignOnRefusedException(
-        name, "%s is in no group that may use Parley. %s".formatted(name, cause));
+        name, "%s is in no group that may use Parley. %s".formatted(shown, cause));
   }
 
   private static String advice(Setting<?> setting, Map<String, Object> claims) {
     return "https://accounts.google.com".equals(claims.get("iss"))
-        ? "Google sends no groups and no preferred_username. Set %s, %s and %s to email."
-            .formatted(SCOPES.name(), NAME_CLAIM.name(), GROUPS_CLAIM.name())
+        ? "Google sends no groups. Set %s and %s to email."
+            .formatted(SCOPES.name(), GROUPS_CLAIM.name())
         : "It has sent the claims %s. See %s and %s."
             .formatted(new TreeSet<>(claims.keySet()), setting.name(), SCOPES.name());
   }

@@ -1,10 +1,13 @@
 package io.parley.node.token;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.parley.access.Caller;
 import io.parley.access.Rights;
 import io.parley.access.Role;
 import io.parley.access.Scope;
 import io.parley.access.User;
+import io.parley.merkle.Hash;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -68,8 +71,32 @@ public record Claims(
    *     from a backup signs with the same key, and only this tells its tokens apart; see {@link
    *     Runs}
    * @param lastingLinks whether a session's links may outlast it
+   * @param alias see {@link Claims#alias}
    */
-  record Binding(TokenId generation, long run, boolean lastingLinks) {}
+  record Binding(TokenId generation, long run, boolean lastingLinks, String alias) {}
+
+  /**
+   * The readable name of the person whose sign-on began the chain, or empty. People may choose it
+   * themselves, so it is never recorded as a caller and grants nothing. A link has only its {@link
+   * #hidden} form.
+   */
+  public String alias() {
+    return binding == null ? "" : binding.alias();
+  }
+
+  /** An alias as a link holds it, because customers can decode links. */
+  static String hidden(String alias) {
+    return alias.isEmpty() ? "" : Hash.sha256(alias.getBytes(UTF_8)).hex().substring(0, 16);
+  }
+
+  /** Whether an account such as "sso:ann" names this token's {@link #alias}. */
+  boolean hasAlias(String account) {
+    if (alias().isEmpty() || !account.startsWith("sso:")) {
+      return false;
+    }
+    String name = account.substring("sso:".length());
+    return alias().equals(id().kind() == TokenId.Kind.LINK ? hidden(name) : name);
+  }
 
   TokenId generation() {
     return binding == null ? Generations.NONE : binding.generation();
@@ -88,6 +115,7 @@ public record Claims(
     return owner != null
         ? owner.account().equals(account)
         : callerName().equals(account)
+            || hasAlias(account)
             || chain.stream().anyMatch(step -> step.id().isIssuedBy(account));
   }
 

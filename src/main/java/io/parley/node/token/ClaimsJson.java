@@ -47,6 +47,7 @@ final class ClaimsJson {
     JsonObjectBuilder json = PROVIDER.createObjectBuilder().add("chain", chain);
     add(json, "name", claims.name());
     add(json, "issuer", claims.issuer());
+    add(json, "alias", claims.alias());
     add(json, "roles", claims.roles().stream().map(Role::label).sorted().toList());
     add(json, "rights", RightsFormat.stored(claims.rights()));
     Claims.Owner owner = claims.owner();
@@ -110,7 +111,9 @@ final class ClaimsJson {
     // A last step with the time 0 is the binding. In place of a node, it has the run and a flag.
     if (last.issued().equals(Instant.EPOCH)) {
       long run = Long.parseLong(last.node().replace(LASTING, ""));
-      binding = new Claims.Binding(last.id(), run, last.node().endsWith(LASTING));
+      binding =
+          new Claims.Binding(
+              last.id(), run, last.node().endsWith(LASTING), json.getString("alias", ""));
       chain = chain.subList(0, chain.size() - 1);
     }
     TokenId id = chain.get(0).id();

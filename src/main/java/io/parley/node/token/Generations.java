@@ -49,12 +49,17 @@ final class Generations {
     return TokenId.of(TokenId.Kind.SESSION, NEVER, number, "generation of " + account);
   }
 
-  /** Whether a chain without a generation began before its account's tokens were revoked. */
+  /**
+   * Whether a chain began before a revocation that its generation cannot show, because it has none
+   * or was revoked by its alias.
+   */
   static boolean predates(Claims claims, List<Ended> ended) {
     long begun = claims.chain().get(claims.chain().size() - 1).issued().toEpochMilli() * 1000;
-    return claims.generation().equals(NONE)
+    boolean unbound = claims.generation().equals(NONE);
+    return (unbound || !claims.alias().isEmpty())
         && ended.stream()
             .filter(one -> begun <= one.micros())
-            .anyMatch(one -> claims.belongsTo(one.json().getString("account", "")));
+            .map(one -> one.json().getString("account", ""))
+            .anyMatch(account -> unbound ? claims.belongsTo(account) : claims.hasAlias(account));
   }
 }

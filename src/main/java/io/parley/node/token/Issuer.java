@@ -47,9 +47,18 @@ final class Issuer {
    * @param until the time that it cannot outlast; {@link Instant#MAX} if there is none
    */
   private record Parent(
-      List<Claims.Step> chain, Claims.@Nullable Owner owner, Instant until, TokenId generation) {
+      List<Claims.Step> chain,
+      Claims.@Nullable Owner owner,
+      Instant until,
+      TokenId generation,
+      String alias) {
     static Parent of(Claims claims) {
-      return new Parent(claims.chain(), claims.owner(), claims.id().expires(), claims.generation());
+      return new Parent(
+          claims.chain(),
+          claims.owner(),
+          claims.id().expires(),
+          claims.generation(),
+          claims.alias());
     }
   }
 
@@ -123,9 +132,10 @@ final class Issuer {
     }
     List<Claims.Step> chain = chain(Kind.LINK, caller.name(), parent, lifetime);
     Scope scope = new Scope(views, keys, sites, chain.get(0).id().expires(), display);
+    var binding =
+        new Claims.Binding(parent.generation(), parts.run(), false, Claims.hidden(parent.alias()));
     return SignedToken.sign(
-        new Claims(chain, "", "", parent.owner(), READER, rights, scope, binding(parent, false)),
-        parts.keys());
+        new Claims(chain, "", "", parent.owner(), READER, rights, scope, binding), parts.keys());
   }
 
   /**
@@ -140,6 +150,7 @@ final class Issuer {
           && one.own().node().equals(parts.node())
           && Objects.equals(one.owner(), user.owner())
           && one.generation().equals(user.generation())
+          && one.alias().equals(user.alias())
           && one.rights().equals(rights)
           && one.id().expires().isAfter(needed)) {
         return one;
@@ -161,12 +172,20 @@ final class Issuer {
   }
 
   Issued session(
-      String subject, Set<Role> roles, Rights rights, Duration lifetime, boolean lastingLinks) {
+      String subject,
+      String alias,
+      Set<Role> roles,
+      Rights rights,
+      Duration lifetime,
+      boolean lastingLinks) {
     requireLifetime(lifetime, Tokens.LONGEST);
     if (subject.isBlank()) {
       throw new InvalidInputException("subject: is empty, want the user's name");
     }
-    Parent parent = root("sso:" + subject, null, Instant.MAX);
+    TokenId generation = Generations.current("sso:" + subject, records.now());
+    // An alias that is the subject would add only the less exact revocation by time.
+    Parent parent =
+        new Parent(List.of(), null, Instant.MAX, generation, alias.equals(subject) ? "" : alias);
     return SignedToken.sign(
         new Claims(
             chain(Kind.SESSION, "", parent, lifetime),
@@ -215,7 +234,7 @@ final class Issuer {
       // account's tokens ends it too. A session without a binding has none.
       return binding == null
           ? root(caller.name(), null, Instant.MAX)
-          : new Parent(List.of(), null, Instant.MAX, binding.generation());
+          : new Parent(List.of(), null, Instant.MAX, binding.generation(), binding.alias());
     }
     Instant until = admin ? Instant.MAX : ((Caller.External) credential).expires();
     return root(caller.name(), null, until);
@@ -223,11 +242,11 @@ final class Issuer {
 
   /** The parent of a token that begins a chain, in the account's present generation. */
   private Parent root(String account, Claims.@Nullable Owner owner, Instant until) {
-    return new Parent(List.of(), owner, until, Generations.current(account, records.now()));
+    return new Parent(List.of(), owner, until, Generations.current(account, records.now()), "");
   }
 
   private Claims.Binding binding(Parent parent, boolean lastingLinks) {
-    return new Claims.Binding(parent.generation(), parts.run(), lastingLinks);
+    return new Claims.Binding(parent.generation(), parts.run(), lastingLinks, parent.alias());
   }
 
   private List<Claims.Step> chain(Kind kind, String issuer, Parent parent, Duration lifetime) {

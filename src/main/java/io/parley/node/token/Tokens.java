@@ -115,11 +115,21 @@ public final class Tokens {
         Kind.LINK, runs.cover(issuer.link(caller, views, keys, sites, display, lifetime), views));
   }
 
-  /** Issues a token for a user whom an identity provider has authenticated. It is not stored. */
+  /**
+   * Issues a token for a user whom an identity provider has authenticated. It is not stored.
+   *
+   * @param alias see {@link Claims#alias}
+   */
   public Issued session(
-      String subject, Set<Role> roles, Rights rights, Duration lifetime, boolean lastingLinks) {
+      String subject,
+      String alias,
+      Set<Role> roles,
+      Rights rights,
+      Duration lifetime,
+      boolean lastingLinks) {
     return counted(
-        Kind.SESSION, runs.cover(issuer.session(subject, roles, rights, lifetime, lastingLinks)));
+        Kind.SESSION,
+        runs.cover(issuer.session(subject, alias, roles, rights, lifetime, lastingLinks)));
   }
 
   private Issued counted(Kind kind, Issued token) {
@@ -175,8 +185,8 @@ public final class Tokens {
    * Ends a person's sessions, links and API tokens, and gives the ids of the recorded ones.
    *
    * @param name a caller of an identity provider, which begins with {@code sso:} or {@code token:},
-   *     or a user. A user's name stands for both the cluster's user and the nodes' own users of
-   *     that name
+   *     or a user. A sign-on user's {@linkplain Claims#alias alias} serves too. A user's name
+   *     stands for both the cluster's user and the nodes' own users of that name
    */
   public Write<Set<TokenId>> revokingAll(String name) {
     return records.revokingAll(

@@ -117,7 +117,7 @@ class SignOnIT {
   private String checkUserInSeveralGroups(Server server) {
     signOn(address(server) + "index.html#counters", "ann");
     String shown = page.text("header .user, .login .notice");
-    assertTrue(shown.contains("sso:ann"), shown);
+    assertTrue(shown.startsWith("ann") && shown.contains("Log out"), shown);
     assertEquals(address(server) + "#counters", page.browser().getCurrentUrl());
     String token =
         (String) page.browser().executeScript("return sessionStorage['parley.authorization']");
@@ -158,7 +158,8 @@ class SignOnIT {
             .filter(item -> item.getString("path").contains("/sign-on/finish"))
             .map(item -> item.getString("caller") + " " + item.getInt("status"))
             .toList();
-    assertEquals(List.of("sso:ann 200", "sso:bob 403"), signOns);
+    String subject = "sso:00000000-0000-4000-8000-00000000000";
+    assertEquals(List.of(subject + "a 200", subject + "b 403"), signOns);
     String metrics = server.client().call("GET", "/metrics", null, null).expect(200).body();
     for (String outcome : List.of("accepted", "refused")) {
       assertTrue(metrics.contains("parley_sign_ons_total{outcome=\"" + outcome + "\"} 1"), metrics);

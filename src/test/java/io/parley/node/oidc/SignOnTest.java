@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SignOnTest {
   private static final String PAGE = "http://127.0.0.1/parley/";
   private static final SignOn.Identity ANN =
-      new SignOn.Identity("ann", new Grant(Set.of(Role.READER), Rights.ALL), false);
+      new SignOn.Identity("17", "ann", new Grant(Set.of(Role.READER), Rights.ALL), false);
 
   private final Map<String, String> settings = new HashMap<>();
   private final MeterRegistry metrics = new SimpleMeterRegistry();
@@ -168,7 +168,19 @@ class SignOnTest {
     set("lasting-links", "Domain Users; staff");
     provider.claims.keySet().removeAll(Set.of("preferred_username", "groups"));
     provider.claims.putAll(Map.of(name, "ann", groups, "staff"));
-    assertEquals(new SignOn.Identity("ann", ANN.grant(), true), signOn());
+    String alias = name.equals("email") ? "ann" : "";
+    assertEquals(new SignOn.Identity("ann", alias, ANN.grant(), true), signOn());
+  }
+
+  @Test
+  void aRenamedAccountKeepsItsIdentityUnlessASettingNamesTheClaim() throws Exception {
+    provider.claims.put("preferred_username", "bob");
+    assertEquals(new SignOn.Identity("17", "bob", ANN.grant(), false), signOn());
+    provider.claims.put("preferred_username", "bob\n");
+    assertEquals(new SignOn.Identity("17", "", ANN.grant(), false), signOn());
+    provider.claims.put("preferred_username", "bob");
+    set("name-claim", "preferred_username");
+    assertEquals("bob", signOn().name());
   }
 
   @Test
@@ -213,7 +225,7 @@ class SignOnTest {
   @Test
   void aUserInNoMappedGroupIsToldWhy() {
     provider.claims.put("groups", List.of("/staff", "parley-admin"));
-    assertEquals(Optional.of("ann"), assertRefused("no rule for [/staff, parley-admin]").user());
+    assertEquals(Optional.of("17"), assertRefused("no rule for [/staff, parley-admin]").user());
     provider.claims.put("groups", "not it");
     assertRefused("no rule for [not it]");
     provider.claims.remove("groups");

@@ -5,9 +5,11 @@ import static io.parley.access.Role.READER;
 import static io.parley.access.Role.WRITER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.parley.access.Caller;
 import io.parley.access.Rights;
+import io.parley.access.Role;
 import io.parley.local.MemoryStore;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -125,6 +127,31 @@ class ReplicatedTokensTest {
     guarded.refuses(foreign, "users-file");
     guarded.refuses(n1.session("ann", ADMIN, false), "users-file");
     guarded.refuses(n1.link(n1.ownUser("bob", READER, null)), "its issuer");
+  }
+
+  private Issued signOn(String subject, String alias, Role role) {
+    return n1.tokens.session(subject, alias, Set.of(role), Rights.ALL, Duration.ofHours(8), false);
+  }
+
+  @Test
+  void anAliasGrantsNothingButServesToRevoke() {
+    Issued ann = signOn("17", "ann", ADMIN);
+    Issued token = n1.create(n1.accepts(ann), WRITER);
+    Issued lasting = n1.link(n1.accepts(ann));
+    Issued impostor = signOn("18", "ann", READER);
+    Issued link = n1.link(n1.accepts(impostor));
+    Issued bob = signOn("19", "bob", READER);
+    heal();
+    assertEquals("sso:18", n2.accepts(impostor).name());
+    assertEquals(Set.of(), n2.listed(n2.accepts(impostor)));
+    assertEquals("ann", ((Claims) n2.accepts(token).credential()).alias());
+    assertNotEquals("ann", ((Claims) n2.accepts(link).credential()).alias());
+
+    assertEquals(2, n2.write(n2.tokens.revokingAll("sso:ann").operation(), 0).join().size());
+    heal();
+    List.of(ann, token, lasting, impostor, link).forEach(one -> n1.refuses(one, "revoked"));
+    n1.accepts(bob);
+    n1.accepts(signOn("17", "ann", ADMIN));
   }
 
   @Test

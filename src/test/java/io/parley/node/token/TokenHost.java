@@ -137,7 +137,7 @@ public final class TokenHost implements Writes, Users {
   }
 
   Issued session(String name, Role role, boolean lastingLinks) {
-    return tokens.session(name, Set.of(role), Rights.ALL, Duration.ofMinutes(30), lastingLinks);
+    return tokens.session(name, "", Set.of(role), Rights.ALL, Duration.ofMinutes(30), lastingLinks);
   }
 
   public Issued link(Caller caller) {
