@@ -11415,7 +11415,7 @@ components:
       - checkpoints
     Csv:
       type: string
-      description: RFC 4180 with a header, in UTF-8 with a byte order mark. A text that a spreadsheet would run or convert has an apostrophe in front; so has one that begins with an apostrophe. A failure midway closes the connection
+      description: RFC 4180 with a header, in UTF-8 with a byte order mark. A text that a spreadsheet would run or convert has an apostrophe in front; so has one that begins with an apostrophe. Within a text, U+02BC precedes a formula that follows another separator or a line break. A failure midway closes the connection
     StateValues:
       type: object
       required: [items]
@@ -13118,7 +13118,7 @@ components:
     viewKey: {name: key, in: query, description: Only entries with this key in the view, schema: {type: string}}
     missing: {name: missing, in: query, description: 'Only entries without these: `key`, `site` and names of fields, separated by commas', schema: {type: string}}
     partial: {name: partial, in: query, description: Answers from what the view has read so far. Not with CSV, schema: {type: boolean}}
-    raw: {name: raw, in: query, description: 'Only with CSV. For programs: no apostrophe before a text, and no byte order mark', schema: {type: boolean}}
+    raw: {name: raw, in: query, description: 'Only with CSV. For programs: no apostrophe before or within a text, and no byte order mark', schema: {type: boolean}}
     separator: {name: separator, in: query, description: 'Only with CSV; a comma by default. With semicolons, numbers have a decimal comma', schema: {type: string, enum: [comma, semicolon, tab]}}
     streamOrPattern: {name: stream, in: path, required: true, schema: {$ref: '#/components/schemas/StreamOrPattern'}}
     collection:

@@ -37,6 +37,12 @@ class AppendCellsTest extends FilesFixture {
   }
 
   @Test
+  void theMarksOfADownloadAreNotStored() {
+    piped("a,b\n\"x;ʼ=1+1;\",\"y;'=1;ʼz\"\n", "append s --csv").expect(0);
+    assertEquals("{\"a\":\"x;=1+1;\",\"b\":\"y;'=1;ʼz\"}", payloads().strip());
+  }
+
+  @Test
   void whatLoadedWithoutAStopGetsAWarning() {
     piped("d,n\n2 févr. 2024,1\n", "append v --csv").expect(0, "--date 'd=");
     piped("d,n\n合計,3\n2025-10-01,1\n2025-11-01,2\n", "append w --csv").expect(0, "like a total");

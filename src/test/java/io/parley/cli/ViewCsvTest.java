@@ -135,12 +135,12 @@ class ViewCsvTest extends ViewFixture {
     cluster.next("/log/feed", recorded(ViewCsvTest::whole), recorded(ViewCsvTest::whole));
     assertEquals(CSV, parley("tail orders --csv --key ann --to 2026-01-31").expect(0).out());
     Path out = folder.resolve("out.csv");
-    parley("tail --csv --separator tab --after c1 -o", out).expect(0);
+    parley("tail --csv --raw --separator tab --after c1 -o", out).expect(0);
     assertEquals(CSV, Files.readString(out));
     assertEquals(
         List.of(
             "separator=comma&stream=orders&key=ann&to=2026-01-31T00:00:00Z",
-            "separator=tab&after=c1"),
+            "separator=tab&raw=true&after=c1"),
         queries);
     parley("tail --csv -f").expect(2, "--csv takes no");
     parley("tail --separator tab").expect(2, "need --csv");

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.parley.api.http.MediaTypes;
 import io.parley.api.text.StrictText;
 import io.parley.replica.Entry;
+import io.parley.text.internal.FormulaMarks;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Base64;
@@ -29,7 +30,7 @@ public final class CsvWriter {
   private static final Pattern DECIMAL = Pattern.compile("-?(0|[1-9][0-9]{0,10})(\\.[0-9]+)?");
 
   private final OutputStream out;
-  private final char decimal;
+  private final Separator separator;
   private final boolean raw;
   private final CSVFormat plain;
   private final CSVFormat quoted;
@@ -47,7 +48,7 @@ public final class CsvWriter {
   CsvWriter(OutputStream out, Separator separator, boolean raw) {
     this.raw = raw;
     this.out = out;
-    this.decimal = separator.decimal;
+    this.separator = separator;
     this.plain = CSVFormat.RFC4180.builder().setDelimiter(separator.delimiter).get();
     this.quoted = plain.builder().setQuoteMode(QuoteMode.ALL).get();
   }
@@ -66,7 +67,11 @@ public final class CsvWriter {
   /** A user's text, which stays text in a spreadsheet unless the file is raw. */
   public void text(@Nullable String text) throws IOException {
     boolean quote = text != null && (text.isEmpty() || SEPARATOR.matcher(text).find());
-    print(quote ? quoted : plain, text == null || raw ? text : SpreadsheetText.of(text));
+    print(
+        quote ? quoted : plain,
+        text == null || raw
+            ? text
+            : FormulaMarks.add(SpreadsheetText.of(text), separator.delimiter));
   }
 
   /** A text of Parley's own that cannot be a formula, such as a time. */
@@ -76,7 +81,7 @@ public final class CsvWriter {
 
   /** A decimal number, written with a point. */
   public void number(@Nullable String number) throws IOException {
-    String cell = number == null ? null : number.replace('.', decimal);
+    String cell = number == null ? null : number.replace('.', separator.decimal);
     print(cell != null && SEPARATOR.matcher(cell).find() ? quoted : plain, cell);
   }
 

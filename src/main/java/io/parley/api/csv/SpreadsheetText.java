@@ -1,5 +1,6 @@
 package io.parley.api.csv;
 
+import io.parley.text.internal.FormulaMarks;
 import java.time.Month;
 import java.time.format.TextStyle;
 import java.util.HashSet;
@@ -15,8 +16,8 @@ import java.util.regex.Pattern;
  * with an apostrophe gets one too, which makes the change reversible.
  */
 final class SpreadsheetText {
-  /** East Asian versions of Excel also run formulas that begin with the full-width signs. */
-  private static final Pattern FORMULA = Pattern.compile("['\\t\\r\\n]|[\\s\\p{Z}]*+[=+\\-@＝＋－＠]");
+  private static final Pattern FORMULA =
+      Pattern.compile("['\\t\\r\\n]|[\\p{Z}\\p{C}]*+" + FormulaMarks.SIGN);
 
   /** These are shown as written. Longer ones are shown with an exponent, or rounded. */
   private static final Pattern SHORT_INTEGER = Pattern.compile("0|-?[1-9][0-9]{0,10}");

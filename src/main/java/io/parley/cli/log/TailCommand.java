@@ -89,7 +89,10 @@ public final class TailCommand extends NodeCommand {
   @Option(names = "--corrections", description = "Also print the corrections of events.")
   boolean corrections;
 
-  @Option(names = "--raw", description = "Print only payloads, and leave out entries without one.")
+  @Option(
+      names = "--raw",
+      description =
+          "Print only payloads, and leave out entries without one. With --csv, leave texts as they are.")
   boolean raw;
 
   @Option(
@@ -167,6 +170,7 @@ public final class TailCommand extends NodeCommand {
     String path =
         "/log/feed?separator="
             + Api.encode(Objects.requireNonNullElse(separator, "comma"))
+            + (raw ? "&raw=true" : "")
             + filter
             + (after == null ? "" : "&after=" + Api.encode(after));
     CsvDownload download = new CsvDownload(api(), path);
@@ -231,9 +235,8 @@ public final class TailCommand extends NodeCommand {
     if (Collections.frequency(List.of(last != null, fromBeginning, after != null), true) > 1) {
       throw CommandException.usage("give only one of --lines, --from-beginning and --after");
     }
-    if (csv && (raw || wantsJson() || follow || last != null || cursorFile != null)) {
-      throw CommandException.usage(
-          "--csv takes no --raw, --json, --follow, --lines or --cursor-file");
+    if (csv && (wantsJson() || follow || last != null || cursorFile != null)) {
+      throw CommandException.usage("--csv takes no --json, --follow, --lines or --cursor-file");
     }
     if (!csv && (separator != null || output.path != null)) {
       throw CommandException.usage("--separator and --output need --csv");

@@ -8,12 +8,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.api.http.AcceptHeader;
 import io.parley.api.problem.RequestException;
+import io.parley.text.internal.FormulaMarks;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.Chars;
+import net.jqwik.api.constraints.StringLength;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.junit.jupiter.api.Test;
@@ -69,6 +73,7 @@ class CsvWriterTest {
         "\rx",
         " =1",
         "＝1",
+        "\0=1",
         "'x",
         "007",
         "1.10",
@@ -120,7 +125,8 @@ class CsvWriterTest {
 
   @Property(tries = 2000)
   void aProgramGetsEveryTextBack(
-      @ForAll @Chars({'\'', '"', '=', '-', '0', '1', 'a', ',', ';', '\t', '\r', '\n', ' ', '#'})
+      @ForAll
+          @Chars({'\'', '"', '=', '-', '0', '1', 'a', ',', ';', '\t', '\r', '\n', ' ', '#', 'ʼ'})
           String text,
       @ForAll Separator separator)
       throws IOException {
@@ -136,8 +142,60 @@ class CsvWriterTest {
     try (CSVParser parser = CSVParser.parse(file, format)) {
       assertEquals(
           List.of(text, text),
-          parser.stream().flatMap(row -> row.stream()).map(c -> c.replaceFirst("^'", "")).toList());
+          parser.stream()
+              .flatMap(row -> row.stream())
+              .map(c -> FormulaMarks.remove(c).replaceFirst("^'", ""))
+              .toList());
     }
+  }
+
+  /** Splits as Excel does: a quote counts only at a cell's beginning, and text may follow it. */
+  private static List<String> cells(String file, String separators) {
+    String end = separators + "\r\n";
+    return Pattern.compile("(?:\"((?:[^\"]|\"\")*+)\"?)?([^" + end + "]*+)[" + end + "]?")
+        .matcher(file)
+        .results()
+        .map(cell -> Objects.requireNonNullElse(cell.group(1), "") + cell.group(2))
+        .toList();
+  }
+
+  @Property(tries = 3000)
+  void noSpreadsheetFindsAFormula(
+      @ForAll
+          @StringLength(max = 8)
+          @Chars({'"', '=', '+', '@', 'a', ',', ';', '\t', '\r', '\n', ' '})
+          String text,
+      @ForAll Separator separator)
+      throws IOException {
+    String file =
+        written(
+            separator,
+            csv -> {
+              for (int row = 0; row < 2; row++) {
+                csv.text(text);
+                csv.number("1.5");
+                csv.text(text);
+                csv.text("x;=1+1;,-a,\t@b\n+c");
+                csv.endRow();
+              }
+            });
+    for (String separators : List.of(",", ";", "\t", ",;", ",\t", ";\t", ",;\t")) {
+      for (String cell : cells(file, separators)) {
+        assertFalse(cell.matches("(?s)\\s*[=+@-].*"), () -> cell + " in " + file);
+      }
+    }
+  }
+
+  @Test
+  void onlyWhatAnotherSeparatorWouldRunGetsAMark() throws IOException {
+    CsvRequest.Table table =
+        csv -> {
+          csv.text("x;=1+1;");
+          csv.text("[1,-2]");
+          csv.endRow();
+        };
+    assertEquals("\"x;ʼ=1+1;\",\"[1,-2]\"\r\n", written(Separator.COMMA, table));
+    assertEquals("\"x;=1+1;\";\"[1,ʼ-2]\"\r\n", written(Separator.SEMICOLON, table));
   }
 
   private static AcceptHeader accept(String header) {

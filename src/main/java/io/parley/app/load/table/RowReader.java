@@ -1,9 +1,11 @@
 package io.parley.app.load.table;
 
+import io.parley.text.internal.FormulaMarks;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Objects;
 import org.apache.commons.csv.CSVException;
 import org.apache.commons.csv.CSVFormat;
@@ -56,7 +58,9 @@ final class RowReader {
         if (!records.hasNext()) {
           return null;
         }
-        Row row = new Row(start, records.next().toList(), ended);
+        List<String> cells = records.next().toList();
+        cells.replaceAll(FormulaMarks::remove);
+        Row row = new Row(start, cells, ended);
         if (row.width() > 0) {
           return row;
         }
