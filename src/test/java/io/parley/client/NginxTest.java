@@ -115,7 +115,8 @@ class NginxTest {
         "replica/import",
         "checkpoints/1/nodes/n1",
         "groups/g/partitions/0/states",
-        "groups/g/savepoint"
+        "groups/g/savepoint",
+        "streams/sales/loads"
       })
   void aLargeUploadIsPassedOn(String path) throws Exception {
     AtomicLong received = new AtomicLong();

@@ -1,15 +1,13 @@
 package io.parley.api.cloudevents;
 
+import io.parley.api.http.Preferences;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /** What Knative's data plane contract asks of a subscriber. */
 public final class KnativeDelivery {
-  private static final Pattern REPLY = Pattern.compile("(?i)(?:^|,)\\s*reply\\s*(?:$|[,;])");
-
   /** The attributes that may differ between attempts to deliver one event. */
   private static final Set<String> PER_ATTEMPT =
       Set.of("traceparent", "tracestate", "knativearrivaltime", "knativebrokerttl");
@@ -23,7 +21,7 @@ public final class KnativeDelivery {
    * @param preferences the request's {@code Prefer} headers
    */
   public static boolean is(List<String> preferences) {
-    return preferences.stream().anyMatch(line -> REPLY.matcher(line).find());
+    return Preferences.value(preferences, "reply").filter(String::isEmpty).isPresent();
   }
 
   /** The attributes that all attempts share. */

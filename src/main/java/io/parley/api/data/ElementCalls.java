@@ -139,7 +139,10 @@ public class ElementCalls {
 
   private static Response written(JsonBody json) {
     JsonObject body = json.get().build();
-    String stamp = body.getString(ElementJson.STAMP, null);
+    // With rivals, a read's tag also names values that this caller has not seen. The caller must
+    // not replace those by that tag, so it gets none (RFC 9110, section 9.3.4).
+    boolean only = body.getInt(ElementJson.VALUES, 0) == 1;
+    String stamp = only ? body.getString(ElementJson.STAMP, null) : null;
     return Response.ok(Json.bytes(body), MediaType.APPLICATION_JSON_TYPE)
         .tag(stamp == null ? null : new EntityTag(stamp))
         .header(

@@ -4,13 +4,12 @@ import io.parley.api.http.Preferences;
 import io.parley.api.problem.RequestException;
 import io.parley.api.text.Quoted;
 import jakarta.servlet.http.HttpServletRequest;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntUnaryOperator;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,10 +20,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record ReplicationLevel(IntUnaryOperator count, Duration patience) {
   public static final String HEADER = "Parley-Nodes";
-
-  /** The wait preference of RFC 7240, section 4.3. */
-  private static final Pattern WAIT =
-      Pattern.compile("(?:^|[,;\\s])wait=([0-9]{1,5})(?=$|[,;\\s])", Pattern.CASE_INSENSITIVE);
 
   private static final int DEFAULT_SECONDS = 10;
 
@@ -66,9 +61,12 @@ public record ReplicationLevel(IntUnaryOperator count, Duration patience) {
     return Optional.of(new ReplicationLevel(count, wait(preference)));
   }
 
+  /** The wait preference of RFC 7240, section 4.3. */
   private static Duration wait(@Nullable String preference) {
-    Matcher wait = WAIT.matcher(preference == null ? "" : preference);
     return Duration.ofSeconds(
-        wait.find() ? Math.min(MAX_SECONDS, Integer.parseInt(wait.group(1))) : DEFAULT_SECONDS);
+        Preferences.value(List.of(preference == null ? "" : preference), "wait")
+            .filter(seconds -> seconds.matches("[0-9]+"))
+            .map(seconds -> new BigInteger(seconds).min(BigInteger.valueOf(MAX_SECONDS)).intValue())
+            .orElse(DEFAULT_SECONDS));
   }
 }
