@@ -1,5 +1,5 @@
 #!/bin/sh
-# Deploys Parley on a running Payara, and first adds what it lacks: Hibernate, for Parley alone, and the datasource of needed/.
+# Deploys Parley on a running Payara, and first adds what it lacks: Hibernate, for Parley alone, and the settings of needed/.
 #
 #   deploy.sh HOME [WAR [LIBRARIES]]
 #
@@ -61,9 +61,10 @@ if ! grep -qx jdbc/parley "$work/output"; then
     asadmin multimode --file "$work/commands"
     # A default must not replace a setting that names another database.
     sed -n 's/^\(-D\)\{0,1\}\(parley\.db\.[a-z]*=\).*/\2/p' "$work/output" > "$work/set"
-    cat "$here"/needed/*.asadmin | grep -vF -f "$work/set" > "$work/commands"
+    grep -vF -f "$work/set" "$here"/needed/30-datasource.asadmin > "$work/commands"
     asadmin multimode --file "$work/commands"
 fi
+asadmin multimode --file "$here"/needed/35-paths.asadmin
 
 # This jar lists the others. A running Payara keeps a library that it has loaded, so each list gets a name of its own.
 hibernate=hibernate-$(cd "$libraries" && echo ./*.jar | cksum | cut -d ' ' -f 1).jar

@@ -7,9 +7,9 @@ info:
 
     Every path answers 405 (`method-not-allowed`) with Allow for a method that it does not have, and HEAD and OPTIONS where it has GET. A transfer coding other than `chunked` is answered by 501 (`unknown-transfer-coding`). There are no modification dates: date conditions are ignored. Every call needs credentials: `parley-reader` may make every GET but that of users, forks, erasures and the audit; `parley-monitor` GET /metrics, /retention and /status alone; `parley-auditor` only GET under /tlog, the keys and policies of sites, and receipts without attributes and payload; `parley-writer` what a reader may, and write to the log, counters, maxima and registers, submit states, and create and join groups; `parley-corrector` what a writer may, and correct events; `parley-admin` everything. Rights may restrict a caller to some streams and names: lists and feeds omit the others, and other calls get 403.
 
-    Every answer with a body has a header `Parley-Cursor`: what this node has. A request that sends it back is answered when the node that gets it has all of that, or by 503 (`behind`) after two seconds. `Parley-Served-By` gives the node's origin. A node that is far behind its peers adds `Parley-Behind` with the number of writes that it lacks. Until it has caught up after its start, it responds 503 (`behind`) to calls on a view, except for the view's status, its deletion and queries with `partial=true`. A route refuses a `Parley-` header that it cannot honour with 400. While a node does not reach a registered peer, it adds `Parley-Warning`, with the code `peers-unreached`, a colon and a message, to its responses to a change of a user or a retention policy, a revocation of tokens, a counter's reset and a group's `PUT`.
+    Every answer with a body has a header `Parley-Cursor`: what this node has. A request that sends it back is answered when the node that gets it has all of that, or by 503 (`behind`) after two seconds. `Parley-Served-By` gives the node's origin. A node that is far behind its peers adds `Parley-Behind` with the number of writes that it lacks. Until it has caught up after its start, it responds 503 (`behind`) to calls on a view, except for the view's status, its deletion and queries with `partial=true`. A route refuses a `Parley-` header that it cannot honour with 400. While a node does not reach a registered peer, it adds `Parley-Warning`, with the code `peers-unreached`, a colon and a message, to its responses to a change of a user or a retention policy, a revocation of tokens and a group's `PUT`.
 
-    JSON Lines may be sent as application/x-ndjson, or with the subtype ndjson, jsonl, x-jsonl, jsonlines, x-jsonlines, json-lines or json-seq (also with the separators of RFC 7464). A byte order mark and blank lines are ignored. Appends, CloudEvents and batches may have `Content-Encoding: gzip`; the size limits apply after decompression. An empty query parameter counts as absent, except for the prefixes of /watch. A slash in a name is written `%2F`. A duration in a request is ISO 8601, or numbers with the units us, ms, s, m, h, d, w, mo and y, such as `1h30m`; responses use ISO 8601.
+    JSON Lines may be sent as application/x-ndjson, or with the subtype ndjson, jsonl, x-jsonl, jsonlines, x-jsonlines, json-lines or json-seq (also with the separators of RFC 7464). A byte order mark and blank lines are ignored. Appends, CloudEvents and batches may have `Content-Encoding: gzip`; the size limits apply after decompression. An empty query parameter counts as absent, except for the prefixes of /watch. A slash in a name is written `%2F`. If a name in a path has a backslash, or `.` or `..` between its slashes, put `%1B` before it, and write `/`, `\` and `%` as `%252F`, `%255C` and `%2525`. A duration in a request is ISO 8601, or numbers with the units us, ms, s, m, h, d, w, mo and y, such as `1h30m`; responses use ISO 8601.
 
     Every error is an RFC 9457 problem; an error means that nothing has changed, except `unconfirmed`.
   license:
@@ -2984,14 +2984,12 @@ paths:
             Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
             Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
             Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
-            Parley-Removed: {$ref: '#/components/headers/Parley-Removed'}
         '204':
           description: Reset, or unknown
           headers:
             Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
             Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
             Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
-            Parley-Removed: {$ref: '#/components/headers/Parley-Removed'}
         '400': {$ref: '#/components/responses/InvalidRequest'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -3309,10 +3307,10 @@ paths:
       - $ref: '#/components/parameters/idempotencyKey'
       - name: atomic
         in: query
-        description: '`true`: all lines are written, or none. The first line that cannot be written is the answer then'
+        description: 'By default all lines are written, or none, and the first line that cannot be written is the answer. `false`: each line succeeds or fails on its own, so check the status of each item'
         schema:
           type: boolean
-          default: false
+          default: true
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
@@ -3561,14 +3559,12 @@ paths:
             Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
             Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
             Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
-            Parley-Removed: {$ref: '#/components/headers/Parley-Removed'}
         '204':
           description: Reset, or unknown
           headers:
             Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
             Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
             Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
-            Parley-Removed: {$ref: '#/components/headers/Parley-Removed'}
         '400': {$ref: '#/components/responses/InvalidRequest'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -4026,7 +4022,7 @@ paths:
             Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
             Parley-Values: {$ref: '#/components/headers/Parley-Values'}
             Parley-Expires: {$ref: '#/components/headers/Parley-Expires'}
-            ETag: {description: 'The stamp of the write, in double quotes', schema: {type: string}}
+            ETag: {description: 'The stamp of the write, in double quotes. Absent if the write leaves rivals, or the caller may not read them', schema: {type: string}}
         '202':
           description: Written, but on fewer nodes than `Parley-Nodes` asked for before the timeout. It keeps replicating
           content: {application/json: {schema: {$ref: '#/components/schemas/ElementWrite'}}}
@@ -4036,7 +4032,7 @@ paths:
             Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
             Parley-Values: {$ref: '#/components/headers/Parley-Values'}
             Parley-Expires: {$ref: '#/components/headers/Parley-Expires'}
-            ETag: {description: 'The stamp of the write, in double quotes', schema: {type: string}}
+            ETag: {description: 'The stamp of the write, in double quotes. Absent if the write leaves rivals, or the caller may not read them', schema: {type: string}}
         '400': {$ref: '#/components/responses/InvalidRequest'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -4228,7 +4224,7 @@ paths:
             Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
             Parley-Values: {$ref: '#/components/headers/Parley-Values'}
             Parley-Expires: {$ref: '#/components/headers/Parley-Expires'}
-            ETag: {description: 'The stamp of the write, in double quotes', schema: {type: string}}
+            ETag: {description: 'The stamp of the write, in double quotes. Absent if the write leaves rivals, or the caller may not read them', schema: {type: string}}
         '202':
           description: Written, but on fewer nodes than `Parley-Nodes` asked for before the timeout. It keeps replicating
           content: {application/json: {schema: {$ref: '#/components/schemas/ElementWrite'}}}
@@ -4238,7 +4234,7 @@ paths:
             Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
             Parley-Values: {$ref: '#/components/headers/Parley-Values'}
             Parley-Expires: {$ref: '#/components/headers/Parley-Expires'}
-            ETag: {description: 'The stamp of the write, in double quotes', schema: {type: string}}
+            ETag: {description: 'The stamp of the write, in double quotes. Absent if the write leaves rivals, or the caller may not read them', schema: {type: string}}
         '400': {$ref: '#/components/responses/InvalidRequest'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -10433,7 +10429,7 @@ components:
                 description: The status that this write would get as a single request
               body:
                 type: object
-                description: Its answer, or its problem. Of a counter only `name` and `value`; of a reset `name` and `removed`, and for a counter also `warning` and `warningCode` while the node does not reach a peer
+                description: Its answer, or its problem. Of a counter only `name` and `value`; of a reset only `name`
             required: [status, body]
       required: [items]
     Maximum:
@@ -13176,10 +13172,6 @@ components:
       description: The nodes that have committed the write, if the request had this header
       schema:
         type: string
-    Parley-Removed:
-      description: The value that the reset removed. Absent for an unknown maximum, or if the caller may not read the name
-      schema:
-        $ref: '#/components/schemas/Exact'
     Parley-Expires:
       description: When the value expires, if it does. A read of such a value has the Cache-Control `no-cache`
       schema:

@@ -78,9 +78,19 @@ export function isLoggedIn() {
   return authorization() !== null;
 }
 
+/**
+ * A name as one segment of a path. A name that a browser or server would resolve or refuse is escaped, as in `PathNames`.
+ * @param {string | number} part
+ */
+function segment(part) {
+  const name = String(part);
+  const unsafe = /(^|\/)\.\.?(\/|$)|\\/.test(name) || name.startsWith('\x1b');
+  return encodeURIComponent(unsafe ? `\x1b${name.replace(/[%/\\]/g, encodeURIComponent)}` : name);
+}
+
 /** The address of a path whose parts are names. */
 export function path(...parts) {
-  return parts.map(encodeURIComponent).join('/');
+  return parts.map(segment).join('/');
 }
 
 /**

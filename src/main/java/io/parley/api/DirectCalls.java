@@ -19,6 +19,7 @@ import io.parley.api.problem.Problem;
 import io.parley.api.problem.Problems;
 import io.parley.api.route.RequestContext;
 import io.parley.node.NodeStatus;
+import io.parley.text.internal.PathNames;
 import jakarta.inject.Inject;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -39,9 +40,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Calls the resources of the most frequent requests directly: appends, batches, and reads and
  * writes by name. Routing through JAX-RS costs more than most of these requests themselves. Only
- * the usual form of each path is handled here. A request with a query, or with another form of the
- * path, reaches the same method by JAX-RS. This is the last filter in {@code web.xml}, so all
- * checks of the {@code RequestGuard} have run.
+ * the usual form of each path is handled here. A request with any query but {@code atomic=false},
+ * or with another form of the path, reaches the same method by JAX-RS. This is the last filter in
+ * {@code web.xml}, so all checks of the {@code RequestGuard} have run.
  */
 public class DirectCalls extends HttpFilter {
   private static final long serialVersionUID = 1;
@@ -55,7 +56,7 @@ public class DirectCalls extends HttpFilter {
   private static final Pattern DIRECT =
       Pattern.compile(
           Paths.BASE
-              + "/([a-z]+)(?:/NAME(?:(/[a-z]+)(?:/NAME(/values)?)?)?)?"
+              + "/([a-z]+(?:\\?atomic=false)?)(?:/NAME(?:(/[a-z]+)(?:/NAME(/values)?)?)?)?"
                   .replace("NAME", "([\\w.:@%~-]+)"));
 
   /** Calls a resource with the name in the path. Returns null if the resource responds later. */
@@ -93,6 +94,9 @@ public class DirectCalls extends HttpFilter {
         Map.ofEntries(
             entry(
                 "POST batch",
+                write((none, body, request) -> batches.write(/* atomic= */ null, body, request))),
+            entry(
+                "POST batch?atomic=false",
                 write(
                     (none, body, request) -> batches.write(/* atomic= */ "false", body, request))),
             entry("POST streams/*/entries", write(streams::append)),
@@ -156,8 +160,7 @@ public class DirectCalls extends HttpFilter {
     Response result;
     try {
       String name = Objects.requireNonNullElse(path.group(2), "");
-      // The guard has refused a malformed escape.
-      result = call.run(PercentEncoding.decoded(name).orElseThrow(), request);
+      result = call.run(decoded(name), request);
     } catch (RuntimeException e) {
       RequestBody.refused(request);
       Problem problem = Problems.of(e);
@@ -167,6 +170,11 @@ public class DirectCalls extends HttpFilter {
     if (result != null) {
       ServletResponses.write(response, request, result);
     }
+  }
+
+  private static String decoded(String segment) {
+    // The guard has refused a malformed escape.
+    return PathNames.name(PercentEncoding.decoded(segment).orElseThrow());
   }
 
   private @Nullable Call call(String method, Matcher path) {
@@ -181,17 +189,15 @@ public class DirectCalls extends HttpFilter {
               first + "/*" + last + "/*" + Objects.requireNonNullElse(path.group(5), ""));
       return call == null
           ? null
-          : json(
-              (name, request) ->
-                  call.run(name, PercentEncoding.decoded(path.group(4)).orElseThrow(), request));
+          : json((name, request) -> call.run(name, decoded(path.group(4)), request));
     }
     // In /log/entries, the second segment is a fixed word instead of a name.
     return calls.get(first + (path.group(1).equals("log") ? "/" + path.group(2) : "/*") + last);
   }
 
   /**
-   * The path within the application. It is empty if the request has a query, and for a read that
-   * may get 304 or has a media type for the server to check.
+   * The path within the application, with the query. It is empty for a read that may get 304 or has
+   * a media type for the server to check.
    */
   private static String plainPath(HttpServletRequest request) {
     String uri = request.getRequestURI();
@@ -200,8 +206,9 @@ public class DirectCalls extends HttpFilter {
         request.getMethod().equals("GET")
             && (request.getHeader(HttpHeaders.IF_NONE_MATCH) != null
                 || request.getHeader(HttpHeaders.CONTENT_TYPE) != null);
-    return request.getQueryString() == null && !unusualRead && uri.startsWith(context)
-        ? uri.substring(context.length())
+    String query = request.getQueryString();
+    return !unusualRead && uri.startsWith(context)
+        ? uri.substring(context.length()) + (query == null ? "" : "?" + query)
         : "";
   }
 }

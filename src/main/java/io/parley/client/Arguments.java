@@ -57,6 +57,17 @@ final class Arguments {
     return text(field, text, 1, MAX_ELEMENT);
   }
 
+  /** Refuses half of a surrogate pair, which would be sent as "?" and so name something else. */
+  static String wellFormed(String name) {
+    for (int i = 0; i < name.length(); i += Character.charCount(name.codePointAt(i))) {
+      if (Character.getType(name.codePointAt(i)) == Character.SURROGATE) {
+        throw new IllegalArgumentException(
+            "name: got \"%s\", want one without unpaired surrogates".formatted(name));
+      }
+    }
+    return name;
+  }
+
   /** How long a value lasts. */
   static String lifetime(Duration time) {
     if (time.isNegative() || time.isZero()) {

@@ -112,9 +112,7 @@ final class Calls {
     URI node = target.address();
     byte[] body = batch.body();
     HttpRequest.Builder request =
-        only(
-                target.name(),
-                request(node, batch.isAtomic() ? "batch?atomic=true" : "batch", timeout))
+        only(target.name(), request(node, "batch?atomic=" + batch.isAtomic(), timeout))
             .header("Content-Type", "application/x-ndjson")
             .POST(BodyPublishers.ofByteArray(body));
     askFor(level, batch::timeLeft, request);
@@ -323,6 +321,7 @@ final class Calls {
         answer.headers().firstValue("Content-Type").filter(t -> t.startsWith(PROBLEM)).isPresent();
     if (!isProblem) {
       return LongUrls.explain(answer.statusCode(), answer.uri())
+          .or(() -> refusedPath(answer))
           .map(why -> new RefusedException(answer.statusCode(), "about:blank", why));
     }
     try {
@@ -334,6 +333,16 @@ final class Calls {
     } catch (RuntimeException malformed) {
       return Optional.empty();
     }
+  }
+
+  /** Explains the refusal of an encoded name by a server or proxy, which no retry changes. */
+  private static Optional<String> refusedPath(HttpResponse<byte[]> answer) {
+    String path = answer.uri().getRawPath();
+    return answer.statusCode() == 400 && path.contains("%")
+        ? Optional.of(
+            "A server or proxy has refused the path %s. Let it pass percent-encoded names on"
+                .formatted(path))
+        : Optional.empty();
   }
 
   /** Returns the exception for an unsuccessful response, whether it is Parley's or a proxy's. */

@@ -1,5 +1,6 @@
 package io.parley.client;
 
+import io.parley.text.internal.PathNames;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -185,7 +186,7 @@ public final class Checkpoints {
     String path =
         "checkpoints?limit=100"
             + filter
-            + (series == null ? "" : "&series=" + Nodes.segment(series));
+            + (series == null ? "" : "&series=" + PathNames.encoded(series));
     return pages(path, "", new ArrayList<>(), enough);
   }
 
@@ -202,7 +203,7 @@ public final class Checkpoints {
                   .map(Checkpoint::of)
                   .forEach(found::add);
               return page.has("next") && !enough.test(found)
-                  ? pages(path, "&after=" + Nodes.segment(page.text("next")), found, enough)
+                  ? pages(path, "&after=" + PathNames.encoded(page.text("next")), found, enough)
                   : CompletableFuture.completedFuture(List.copyOf(found));
             });
   }

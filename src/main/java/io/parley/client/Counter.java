@@ -22,7 +22,7 @@ public final class Counter {
 
   Counter(Nodes nodes, String name) {
     this.nodes = nodes;
-    this.name = name;
+    this.name = Arguments.wellFormed(name);
   }
 
   /** The same counter, with another replication level for writes. */
@@ -95,20 +95,18 @@ public final class Counter {
   /**
    * Removes what the responding node has counted, and with it the name. Changes that it has not
    * received survive, and concurrent resets remove nothing twice. Retries go only to that node,
-   * which resets once. If that node does not reach all its peers, a warning is logged.
+   * which resets once.
    *
-   * @return the removed value; concurrent resets may each report the same changes
+   * <p>It reports no amount, because resets at two nodes would each report the same one. To take an
+   * amount exactly once, {@link AtomicBatch#subtract subtract} it with a floor.
    */
-  public BigInteger reset() {
-    return Outcome.of(resetAsync());
+  public void reset() {
+    Outcome.of(resetAsync());
   }
 
   /** As {@link #reset}, without waiting. */
-  public CompletableFuture<BigInteger> resetAsync() {
-    return nodes
-        .write(Write.update(resetting()))
-        .thenApply(response -> nodes.warnings.logged(Json.members(response)))
-        .thenApply(result -> new BigInteger(result.result("removed")));
+  public CompletableFuture<Void> resetAsync() {
+    return nodes.write(Write.update(resetting())).thenAccept(response -> {});
   }
 
   String resetting() {

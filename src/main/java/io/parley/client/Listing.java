@@ -1,5 +1,6 @@
 package io.parley.client;
 
+import io.parley.text.internal.PathNames;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -33,7 +34,7 @@ record Listing(Nodes nodes, String path) {
                 items.put(Json.members(item).text(field), value.apply(item));
               }
               return page.has("next")
-                  ? readFrom(field, "&after=" + Nodes.segment(page.text("next")), value, items)
+                  ? readFrom(field, "&after=" + PathNames.encoded(page.text("next")), value, items)
                   : CompletableFuture.completedFuture(Collections.unmodifiableMap(items));
             });
   }

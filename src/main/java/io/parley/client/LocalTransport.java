@@ -124,6 +124,7 @@ final class LocalTransport {
       URI node, HttpRequest request, byte[] body) {
     Map<String, String> call = new HashMap<>();
     call.put("origin", origins.getOrDefault(node, ""));
+    call.put("atomic", "false");
     call.put("body", new String(body, StandardCharsets.UTF_8));
     CALL_HEADERS.forEach(
         (part, header) ->

@@ -22,7 +22,7 @@ public final class Maximum {
 
   Maximum(Nodes nodes, String name) {
     this.nodes = nodes;
-    this.name = name;
+    this.name = Arguments.wellFormed(name);
   }
 
   /** The same maximum, with another replication level for writes. */
@@ -52,18 +52,14 @@ public final class Maximum {
   /**
    * Removes the value, and with it the name. A raise that the responding node has not received
    * survives. Retries go only to that node, which resets once.
-   *
-   * @return the removed value; empty if there was none, or the user may not read it
    */
-  public OptionalLong reset() {
-    return Outcome.of(resetAsync());
+  public void reset() {
+    Outcome.of(resetAsync());
   }
 
   /** As {@link #reset}, without waiting. */
-  public CompletableFuture<OptionalLong> resetAsync() {
-    return nodes
-        .write(Write.update(resetting()))
-        .thenApply(response -> Json.members(response).findNumber("removed"));
+  public CompletableFuture<Void> resetAsync() {
+    return nodes.write(Write.update(resetting())).thenAccept(response -> {});
   }
 
   String resetting() {

@@ -5,7 +5,7 @@ import java.time.Duration;
 
 /**
  * Logs the warnings that a node adds to the responses to writes. A warning that repeats is logged
- * once a minute, because an application may reset thousands of counters in a row. Thread-safe.
+ * once a minute, because an application may revoke thousands of tokens in a row. Thread-safe.
  */
 final class NodeWarnings {
   private static final System.Logger LOG = System.getLogger(Parley.class.getName());
@@ -18,14 +18,6 @@ final class NodeWarnings {
   HttpResponse<byte[]> logged(HttpResponse<byte[]> response) {
     response.headers().firstValue("Parley-Warning").ifPresent(this::log);
     return response;
-  }
-
-  /** Logs the warning in the result of a batch's line, if it has one, and returns the result. */
-  JsonObject logged(JsonObject result) {
-    if (result.has("warning")) {
-      log(result.text("warningCode") + ": " + result.text("warning"));
-    }
-    return result;
   }
 
   private synchronized void log(String warning) {

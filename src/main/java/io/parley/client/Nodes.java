@@ -1,9 +1,8 @@
 package io.parley.client;
 
+import io.parley.text.internal.PathNames;
 import java.net.URI;
-import java.net.URLEncoder;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -262,16 +261,16 @@ final class Nodes {
     return answer;
   }
 
-  /** Encodes a name as a path segment or a parameter value. */
+  /** Encodes a name as a path segment. */
   static String segment(String name) {
-    return URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
+    return PathNames.segment(name);
   }
 
   /** Adds a query parameter, unless its value is empty. */
   static String withParameter(String path, String name, String value) {
     return value.isEmpty()
         ? path
-        : path + (path.contains("?") ? "&" : "?") + name + "=" + segment(value);
+        : path + (path.contains("?") ? "&" : "?") + name + "=" + PathNames.encoded(value);
   }
 
   /** As {@link #read}; empty if there is nothing of this name. */

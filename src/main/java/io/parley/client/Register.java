@@ -32,7 +32,7 @@ public final class Register<T> {
 
   private Register(Nodes nodes, String name, Codec<T> codec, String expires) {
     this.nodes = nodes;
-    this.name = name;
+    this.name = Arguments.wellFormed(name);
     this.codec = codec;
     this.expires = expires;
   }

@@ -1,5 +1,6 @@
 package io.parley.client;
 
+import io.parley.text.internal.PathNames;
 import java.util.Optional;
 
 /** What a watch asks for: one name, or all names with a prefix. */
@@ -112,7 +113,7 @@ record Selector(Kind kind, String text, boolean isPrefix) {
 
   String parameter() {
     return isCollection()
-        ? kind.member + "=" + Nodes.segment(collection())
-        : (isPrefix ? kind.plural : kind.member) + "=" + Nodes.segment(text);
+        ? kind.member + "=" + PathNames.encoded(collection())
+        : (isPrefix ? kind.plural : kind.member) + "=" + PathNames.encoded(text);
   }
 }

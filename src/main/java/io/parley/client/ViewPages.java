@@ -1,5 +1,6 @@
 package io.parley.client;
 
+import io.parley.text.internal.PathNames;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -36,7 +37,7 @@ record ViewPages(Nodes nodes, String query, Consumer<JsonObject> check) {
             last ->
                 last.orElseThrow()
                     .find("next")
-                    .map(after -> page(PAGE, "&after=" + Nodes.segment(after))))
+                    .map(after -> page(PAGE, "&after=" + PathNames.encoded(after))))
         .map(Optional::orElseThrow);
   }
 

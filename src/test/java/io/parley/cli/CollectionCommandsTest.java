@@ -104,12 +104,19 @@ class CollectionCommandsTest extends ScriptedFixture {
   }
 
   @Test
+  void aNameThatLooksLikeAnotherPathIsEscaped() {
+    cluster.otherwise(recorded(json(200, "{}")));
+    parley("maps remove .. ../a").expect(0);
+    assertEquals(List.of("DELETE /maps/%1B../entries/%1B..%252Fa"), requests);
+  }
+
+  @Test
   void badOptionsAreRefusedBeforeAnyRequest() {
     cluster.otherwise(recorded(json(200, "{}")));
     parley("sets add s a --if-absent --if-match x").expect(2, "exclude each other");
     parley("maps put m k v --replaces", " ").expect(2, "--replaces needs a value");
-    parley("maps remove m ..").expect(2, "KEY: got");
-    parley("sets members .").expect(2, "SET: got");
+    parley("maps remove m", "").expect(2, "KEY: got");
+    parley("sets members", "").expect(2, "SET: got");
     assertEquals(List.of(), requests);
   }
 }

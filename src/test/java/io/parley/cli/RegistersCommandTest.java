@@ -123,7 +123,7 @@ class RegistersCommandTest extends ScriptedFixture {
 
   @Test
   void errorsNameTheirCause() {
-    parley("registers get ..").expect(2, "NAME: got \"..\"");
+    parley("registers get", "").expect(2, "NAME: got \"\"");
     parley("registers set a").expect(2, "VALUE");
     parley("registers set a", Character.toString(0xfffd)).expect(2, "locale");
     cluster.next("/registers/a", json(202, "{}"), problem(403, "forbidden", "no right"));

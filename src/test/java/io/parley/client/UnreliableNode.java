@@ -426,7 +426,7 @@ public final class UnreliableNode implements AutoCloseable {
       items.add(
           """
           {"status":201,"body":{"origin":"n1~0000000000000001","sequence":%d,"duplicate":%b,\
-          "timestamp":"2026-01-01T00:00:00.000000Z","name":"x","stamp":"s","value":"7","removed":"7"}}\
+          "timestamp":"2026-01-01T00:00:00.000000Z","name":"x","stamp":"s","value":"7"}}\
           """
               .formatted(sequence, sequence < before));
     }

@@ -156,7 +156,8 @@ public class Orders {
       throws Exception {
     Object bean = InitialContext.doLookup("java:global/parley/LocalBatches");
     String body = "{\"op\":\"increment\",\"name\":\"direct\"}";
-    Object call = Map.of("origin", origin, "authorization", authorization, "body", body);
+    Object call =
+        Map.of("origin", origin, "authorization", authorization, "body", body, "atomic", "false");
     Map<?, ?> answer = (Map<?, ?>) bean.getClass().getMethod("write", Map.class).invoke(bean, call);
     return answer.isEmpty() ? "declined" : answer.get("status").toString();
   }

@@ -47,6 +47,15 @@ public final class ReleasedClient implements AutoCloseable {
     call(call(parley, "counter", counter), "add", 1L);
   }
 
+  public void reset(String counter) {
+    call(call(parley, "counter", counter), "reset");
+  }
+
+  /** Throws the client's refusal if the register is set. */
+  public void create(String register) {
+    call(call(parley, "register", register, textCodec), "create", "text");
+  }
+
   public BigInteger value(String counter) {
     return (BigInteger) call(call(parley, "counter", counter), "value");
   }

@@ -64,14 +64,14 @@ public class BatchResource {
   @Inject private BatchBudget budget;
 
   /**
-   * Writes each line, or each item of an array; with {@code atomic=true}, all lines or none. A
+   * Writes each line, or each item of an array; all lines or none, unless {@code atomic=false}. A
    * batch with an idempotency key is written in one commit, and only once.
    */
   @POST
   public void write(
       @QueryParam("atomic") String atomic, InputStream body, @Context HttpServletRequest request) {
 
-    boolean all = QueryFlag.of("atomic", atomic);
+    boolean all = isAtomic(atomic);
     String mediaType = MediaTypes.ofBody(request.getHeader(HttpHeaders.CONTENT_TYPE));
     boolean array = MediaTypes.essence(mediaType).equals(MediaTypes.JSON);
     if (!array && !MediaTypes.isLines(mediaType)) {
@@ -92,7 +92,11 @@ public class BatchResource {
     budget.reserve(RequestContext.of(request), bytes, maxLines);
     List<Lines.Line> source =
         array ? Lines.ofArray(bytes, maxLines) : split(data.settings(), bytes);
-    responses.whenWritten(
+    boolean shared = atomic == null && SharedRequest.is(request);
+    if (shared) {
+      SharedRequest.refuseResets(source);
+    }
+    CompletionStage<JsonBody> written =
         write(
             data,
             RequestContext.of(request).caller(),
@@ -101,9 +105,16 @@ public class BatchResource {
             key,
             all,
             Preferences.minimal(Collections.list(request.getHeaders(Preferences.HEADER))),
-            request.getRequestURI()),
+            request.getRequestURI());
+    responses.whenWritten(
+        shared && source.size() > 1 ? SharedRequest.askingToSplit(written) : written,
         request,
         answer -> Response.ok(answer.bytes(), MediaType.APPLICATION_JSON_TYPE).build());
+  }
+
+  /** Reads the parameter {@code atomic}, which is true if it is left out. */
+  public static boolean isAtomic(@Nullable String parameter) {
+    return parameter == null || QueryFlag.of("atomic", parameter);
   }
 
   /** Writes a batch. The result builds the answer, so that the caller's thread does that work. */

@@ -47,11 +47,11 @@ import org.jspecify.annotations.Nullable;
  * java:global/parley/LocalBatches}. The view is local, so no network port leads here. Only maps of
  * strings cross it, so the applications share no class.
  *
- * <p>A call has {@code origin}, {@code authorization}, {@code body} and perhaps {@code key}, {@code
- * target}, {@code nodes} and {@code prefer}, which are as the headers. The answer has {@code
- * status}, {@code mediaType}, {@code cursor}, {@code servedBy}, {@code body} and, for a level,
- * {@code nodes}. It is empty if the call is for another node or is not admitted. The client then
- * uses HTTP, where a refusal is explained.
+ * <p>A call has {@code origin}, {@code authorization}, {@code body}, {@code atomic}, which must be
+ * false, and perhaps {@code key}, {@code target}, {@code nodes} and {@code prefer}, which are as
+ * the headers. The answer has {@code status}, {@code mediaType}, {@code cursor}, {@code servedBy},
+ * {@code body} and, for a level, {@code nodes}. It is empty if the call is for another node or is
+ * not admitted. The client then uses HTTP, where a refusal is explained.
  */
 @Singleton
 @ConcurrencyManagement(ConcurrencyManagementType.BEAN)
@@ -73,7 +73,8 @@ public class LocalBatches {
   /** Writes a batch, and waits for its commit. The caller's transaction has no part in it. */
   public Map<String, String> write(Map<?, ?> call) {
     if (!(call.get("authorization") instanceof String authorization
-        && call.get("body") instanceof String text)) {
+        && call.get("body") instanceof String text
+        && "false".equals(call.get("atomic")))) {
       return Map.of();
     }
     byte[] body = text.getBytes(StandardCharsets.UTF_8);

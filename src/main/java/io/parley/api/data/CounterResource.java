@@ -80,7 +80,7 @@ public class CounterResource {
     writes.respond(
         NameRights.write(rights, name, DataTypes.COUNTER.resetting(data.get(), name)),
         request,
-        Resets::response);
+        json -> Response.noContent().build());
   }
 
   private void add(

@@ -2,9 +2,7 @@ package io.parley.api.data;
 
 import io.parley.api.http.JsonFields;
 import io.parley.api.response.DataWrite;
-import io.parley.api.route.SplitRisk;
 import io.parley.api.text.Json;
-import io.parley.api.text.WarningJson;
 import io.parley.crdt.PnCounter;
 import io.parley.node.DataServices;
 import io.parley.node.NodeStatus;
@@ -52,7 +50,7 @@ public final class CounterType implements DataType<PnCounter> {
             CounterCell.KIND,
             RESET,
             List.of(),
-            (data, name, fields) -> () -> resettingInBatch(data, name)));
+            (data, name, fields) -> () -> resetting(data, name)));
   }
 
   @Override
@@ -115,23 +113,7 @@ public final class CounterType implements DataType<PnCounter> {
   }
 
   DataWrite<PnCounter> resetting(DataServices data, String name) {
-    return Resets.write(
-        RESET, name, data.counters().resetting(name), before -> Optional.of(before.value()));
-  }
-
-  /** A line has no headers, so its result has the warning that a single request gets in one. */
-  private DataWrite<PnCounter> resettingInBatch(DataServices data, String name) {
-    DataWrite<PnCounter> reset = resetting(data, name);
-    return new DataWrite<>(
-        reset.write(),
-        before -> {
-          JsonObjectBuilder json = reset.json().apply(before);
-          SplitRisk.RESET
-              .warning(data.counters().peers())
-              .ifPresent(one -> WarningJson.add(json, one));
-          return json;
-        },
-        reset.request());
+    return Resets.write(RESET, name, data.counters().resetting(name));
   }
 
   /** A line responds with only the name and value, because the rest may be long. */

@@ -75,6 +75,6 @@ public class MaximumResource {
     writes.respond(
         NameRights.write(rights, name, DataTypes.MAXIMUM.resetting(data.get(), name)),
         request,
-        Resets::response);
+        json -> Response.noContent().build());
   }
 }

@@ -84,11 +84,7 @@ public final class MaximumType implements DataType<MaxCell> {
   }
 
   DataWrite<Optional<MaxCell>> resetting(DataServices data, String name) {
-    return Resets.write(
-        RESET,
-        name,
-        data.cells().removing(batch -> MaxCell.reset(batch, name)),
-        before -> before.map(MaxCell::value));
+    return Resets.write(RESET, name, data.cells().removing(batch -> MaxCell.reset(batch, name)));
   }
 
   private Supplier<DataWrite<?>> raiseLine(DataServices data, String name, JsonFields fields) {

@@ -1,10 +1,13 @@
 package io.parley.api.grizzly;
 
+import io.parley.api.http.Paths;
+import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 import org.glassfish.grizzly.Connection;
 import org.glassfish.grizzly.http.HttpHeader;
 import org.glassfish.grizzly.http.HttpProbe;
 import org.glassfish.grizzly.http.HttpRequestPacket;
+import org.glassfish.grizzly.http.util.DataChunk;
 
 /**
  * Sees each request of a port before Payara does. If it throws, Grizzly answers 400 and closes the
@@ -31,9 +34,18 @@ final class RequestHeads extends HttpProbe.Adapter {
       if (left == 0) {
         request.getResponse().setHeader("Connection", "close");
       }
-      if (BAD_ESCAPE.matcher(request.getRequestURIRef().getRequestURIBC().toString()).find()) {
+      DataChunk uri = request.getRequestURIRef().getRequestURIBC();
+      String path = uri.toString();
+      // The port may serve other applications too.
+      boolean own = path.startsWith("/parley" + Paths.BASE + "/");
+      if (BAD_ESCAPE.matcher(path).find() || (own && path.endsWith("/."))) {
         // Payara drops such a request with an empty 200, so a write would seem to succeed.
-        throw new IllegalArgumentException("A path has a bad escape");
+        throw new IllegalArgumentException("A path has a bad escape, or ends in a dot segment");
+      }
+      // Payara would refuse a name with a backslash, and resolve one with dot segments.
+      String escaped = own ? Paths.withEscapedNames(path) : path;
+      if (!escaped.equals(path)) {
+        uri.setBytes(escaped.getBytes(StandardCharsets.US_ASCII));
       }
     }
   }

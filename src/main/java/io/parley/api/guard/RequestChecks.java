@@ -45,7 +45,7 @@ final class RequestChecks {
       return invalid(
           "path: got "
               + Quoted.of(path)
-              + ", want no segment that is . or .., even when encoded: some servers remove it");
+              + ", want no segment that is . or .., because some servers remove it. Put %1B before such a name, and write its slashes as %252F");
     }
     String query = request.getQueryString();
     return query == null || PercentEncoding.wellFormedQuery(query)

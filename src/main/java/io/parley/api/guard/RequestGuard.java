@@ -97,9 +97,9 @@ public class RequestGuard extends HttpFilter {
   }
 
   @Override
-  protected void doFilter(
-      HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+  protected void doFilter(HttpServletRequest sent, HttpServletResponse response, FilterChain chain)
       throws IOException, ServletException {
+    HttpServletRequest request = EscapedRequest.of(sent);
     RequestContext context =
         new RequestContext(request.getMethod(), request.getContextPath(), request.getRequestURI());
     context.attach(request);

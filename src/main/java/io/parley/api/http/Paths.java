@@ -1,13 +1,14 @@
 package io.parley.api.http;
 
+import io.parley.text.internal.PathNames;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.core.UriInfo;
 import java.net.URI;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Paths of requests and of stored resources. */
 public final class Paths {
@@ -32,7 +33,7 @@ public final class Paths {
 
   /** One segment, percent-encoded. */
   public static String encoded(String segment) {
-    return URLEncoder.encode(segment, StandardCharsets.UTF_8).replace("+", "%20");
+    return PathNames.encoded(segment);
   }
 
   /** A path under the base of the API; each segment is percent-encoded. */
@@ -42,6 +43,26 @@ public final class Paths {
       path.append(path.isEmpty() ? "" : "/").append(encoded(segment));
     }
     return base.resolve(path.toString());
+  }
+
+  /**
+   * The path with its percent-encoded names {@link PathNames escaped} where they need it, so that
+   * nothing takes them for dot segments. A dot segment that is not encoded stays, and is refused.
+   */
+  public static String withEscapedNames(String path) {
+    if (path.indexOf('%') < 0 || !PercentEncoding.wellFormedPath(path)) {
+      return path;
+    }
+    return Stream.of(path.split("/", -1))
+        .map(
+            sent ->
+                PercentEncoding.decoded(sent)
+                    .filter(name -> !name.equals(sent) && PathNames.needsEscape(name))
+                    .filter(name -> name.chars().noneMatch(Character::isISOControl))
+                    .filter(name -> !sent.contains(";"))
+                    .map(PathNames::segment)
+                    .orElse(sent))
+        .collect(Collectors.joining("/"));
   }
 
   /**

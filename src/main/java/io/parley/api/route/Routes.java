@@ -99,7 +99,7 @@ public final class Routes {
               .accepts(NODES)
               .risks(SplitRisk.GROUP, "PUT"),
           group("groups/**").accepts(NODES).indexed(),
-          dataType("counters/**", "POST", "DELETE").risks(SplitRisk.RESET, "DELETE"),
+          dataType("counters/**", "POST", "DELETE"),
           path("counter-expiries/**", READER).accepts(NODES).cells().indexed(),
           dataType("registers/**", "PUT", "DELETE")
               .accepts("PUT", EXPIRES)

@@ -14,8 +14,6 @@ public enum SplitRisk {
       "Until it does, the earlier policy applies there, also to erasures. A lower limit then drops entries there too, which this node cannot count"),
   ACCESS(
       "Until it does, the earlier passwords, rights and tokens work there. To end them sooner, repeat the change there"),
-  RESET(
-      "If the counter is also reset there, both resets report the same changes as removed. To bill that amount, always reset at one node"),
   GROUP(
       "If the group is also created there, the earlier creation wins, and the settings of the other are dropped");
 

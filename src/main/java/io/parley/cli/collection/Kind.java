@@ -23,11 +23,11 @@ enum Kind {
   }
 
   String path(String name) {
-    return path() + "/" + Api.segment(collection.toUpperCase(Locale.ROOT), name);
+    return path() + "/" + Api.anyName(collection.toUpperCase(Locale.ROOT), name);
   }
 
   String path(String name, String key) {
-    return path(name) + "/" + elements + "/" + Api.segment(element.toUpperCase(Locale.ROOT), key);
+    return path(name) + "/" + elements + "/" + Api.anyName(element.toUpperCase(Locale.ROOT), key);
   }
 
   String label(String name, String key) {

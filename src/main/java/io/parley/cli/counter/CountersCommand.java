@@ -53,7 +53,7 @@ public final class CountersCommand extends NodeCommand {
 
     final String path() {
       requireDecoded("the name", name);
-      return "/counters/" + Api.segment("NAME", name);
+      return "/counters/" + Api.anyName("NAME", name);
     }
   }
 
@@ -109,9 +109,7 @@ public final class CountersCommand extends NodeCommand {
     @Override
     protected Exit run() {
       Api.Reply reply = replication.send(api(), api().request(path()).DELETE());
-      String removed = reply.headers().firstValue("Parley-Removed").orElse(null);
-      String was = removed == null ? "" : ", which was " + removed;
-      print(Fields.of("name", name).with("removed", removed), "Reset the counter " + name + was);
+      print(Fields.of("name", name), "Reset the counter " + name);
       return replication.requireConfirmed(reply);
     }
   }

@@ -31,7 +31,7 @@ final class ExpiryCommands {
 
     final String path() {
       requireDecoded("the prefix", prefix);
-      return PATH + "/" + Api.segment("PREFIX", prefix);
+      return PATH + "/" + Api.anyName("PREFIX", prefix);
     }
   }
 

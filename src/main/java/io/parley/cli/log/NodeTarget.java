@@ -65,12 +65,13 @@ final class NodeTarget implements Target {
 
   @Override
   public Optional<JsonObject> register(String name) {
-    return call(() -> api.find("/registers/" + Api.encode(name))).map(NodeTarget::json);
+    return call(() -> api.find("/registers/" + Api.anyName("NAME", name))).map(NodeTarget::json);
   }
 
   @Override
   public JsonObject source(String name) {
-    return json(call(() -> api.get("/sources/" + Api.encode(name) + "?stream=" + stream)));
+    return json(
+        call(() -> api.get("/sources/" + Api.anyName("SOURCE", name) + "?stream=" + stream)));
   }
 
   @Override

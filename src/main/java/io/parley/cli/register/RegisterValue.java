@@ -20,7 +20,7 @@ final class RegisterValue {
   }
 
   static String path(String name) {
-    return "/registers/" + Api.segment("NAME", name);
+    return "/registers/" + Api.anyName("NAME", name);
   }
 
   static RegisterValue read(Api api, String name) {

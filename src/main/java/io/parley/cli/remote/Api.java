@@ -9,10 +9,10 @@ import io.parley.cli.support.ConnectionOptions;
 import io.parley.cli.support.Exit;
 import io.parley.cli.support.HttpClients;
 import io.parley.cli.support.Terminal;
+import io.parley.text.internal.PathNames;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
-import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
@@ -93,17 +93,25 @@ public final class Api {
     return node.toString().replaceFirst("/api/v1$", "");
   }
 
-  /** Encodes a segment of a path, or a value in a query. */
+  /** Encodes a value in a query, or a segment that needs no escape. */
   public static String encode(String text) {
-    return URLEncoder.encode(text, UTF_8).replace("+", "%20");
+    return PathNames.encoded(text);
   }
 
-  /** Encodes a name as a segment of a path, and refuses one that would lead to another path. */
+  /** Encodes a name as a segment of a path, for a kind of name that is never only dots. */
   public static String segment(String what, String name) {
-    if (name.matches("\\.{0,2}")) {
+    if (name.matches("\\.{1,2}")) {
       throw CommandException.usage("%s: got \"%s\", want a name".formatted(what, name));
     }
-    return encode(name);
+    return anyName(what, name);
+  }
+
+  /** Encodes a name that may be any text, such as a map's key, as a segment of a path. */
+  public static String anyName(String what, String name) {
+    if (name.isEmpty()) {
+      throw CommandException.usage("%s: got \"%s\", want a name".formatted(what, name));
+    }
+    return PathNames.segment(name);
   }
 
   /** Begins a GET of a path below the API's root. */

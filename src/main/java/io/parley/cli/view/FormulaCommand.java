@@ -38,7 +38,7 @@ final class FormulaCommand extends OneView {
       throw CommandException.usage("give NAME=FORMULA, or NAME with --delete");
     }
     String column = parts[0].strip();
-    String path = path() + "/formulas/" + Api.segment("NAME", column);
+    String path = path() + "/formulas/" + Api.anyName("NAME", column);
     if (delete) {
       api().delete(path);
     } else {

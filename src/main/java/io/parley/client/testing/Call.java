@@ -7,6 +7,7 @@ import io.parley.api.problem.RequestException;
 import io.parley.api.session.IdempotencyKey;
 import io.parley.node.config.Setting;
 import io.parley.node.config.Settings;
+import io.parley.text.internal.PathNames;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.net.http.HttpRequest;
@@ -43,7 +44,8 @@ record Call(HttpRequest request, byte[] body) {
 
   /** A decoded segment of the path below the API, counted from 0. */
   String segment(int index) {
-    return URLDecoder.decode(path().substring(BASE.length()).split("/", -1)[index], UTF_8);
+    return PathNames.name(
+        URLDecoder.decode(path().substring(BASE.length()).split("/", -1)[index], UTF_8));
   }
 
   /** Parses a number in a path or a query. */

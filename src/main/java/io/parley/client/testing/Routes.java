@@ -8,7 +8,6 @@ import io.parley.api.batch.BatchResource;
 import io.parley.api.data.DataType;
 import io.parley.api.data.DataTypes;
 import io.parley.api.data.ElementType;
-import io.parley.api.http.QueryFlag;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
 import io.parley.crdt.Origin;
@@ -105,7 +104,7 @@ final class Routes {
                 CALLER,
                 call.bodyWithin(node.data().settings(), LimitSettings.MAX_LINES_BYTES),
                 call.idempotencyKey(),
-                QueryFlag.of("atomic", call.parameter("atomic")),
+                BatchResource.isAtomic(call.parameter("atomic")),
                 call.path())
             .toCompletableFuture()
             .join()

@@ -50,21 +50,20 @@ class ResetAndExpiryTest {
   void resetsWorkAtTheLimitAndFreeTheirNames() {
     node.batch(true, ADD, RAISE);
     node.line(507, PUT);
-    assertEquals("0", node.line(200, "{'op':'resetCounter','name':'new'}").getString("removed"));
-    assertEquals("7", node.line(200, RESET).getString("removed"));
+    node.line(200, "{'op':'resetCounter','name':'new'}");
+    assertEquals(Set.of("name"), node.line(200, RESET).keySet());
     assertFalse(DataTypes.COUNTER.exists(node.data, "c"));
     node.line(200, PUT);
     node.line(507, ADD);
-    assertEquals("9", node.line(200, RESET_MAXIMUM).getString("removed"));
+    assertEquals(Set.of("name"), node.line(200, RESET_MAXIMUM).keySet());
     assertEquals(Set.of("name"), node.line(200, RESET_MAXIMUM).keySet());
     assertEquals("3", node.line(200, "{'op':'raise','name':'m','value':3}").getString("value"));
   }
 
   @Test
-  void aResetRemovesExactlyWhatItReportsAndOnlyOnce() {
+  void aResetRemovesWhatCameBeforeItAndOnlyOnce() {
     String keyed = "{'op':'resetCounter','name':'c','key':'k'}";
     JsonObject first = node.batch(true, ADD, ADD, keyed, ADD).get(2).getJsonObject("body");
-    assertEquals("14", first.getString("removed"));
     assertEquals(first, node.line(200, keyed));
     assertThrows(
         CompletionException.class,

@@ -14,11 +14,13 @@ import io.parley.client.LiveMap;
 import io.parley.client.Parley;
 import io.parley.client.ParleyMap;
 import io.parley.client.ParleySet;
+import io.parley.client.RefusedException;
 import io.parley.client.ReplicationLevel;
 import io.parley.client.SetMember;
 import io.parley.client.Stored;
 import io.parley.client.Versioned;
 import io.parley.client.Written;
+import io.parley.text.AwkwardNames;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -245,6 +247,33 @@ public interface CollectionsContract extends ClientContract {
       assertThrows(IllegalArgumentException.class, () -> set.add(key));
       assertThrows(IllegalArgumentException.class, () -> map.get(key));
     }
+  }
+
+  @Test
+  default void whatServersWouldTakeForAnotherPathIsReadAndRemoved() {
+    Parley parley = client("n1");
+    for (String key : AwkwardNames.ALL) {
+      String name = name("x/") + key;
+      ParleyMap<String> map = parley.map(name, TEXT);
+      map.put(key, key);
+      parley.set(name).add(key);
+      parley.register(name, TEXT).put(key);
+      parley.counter(name).add(2);
+      parley.maximum(name).raise(3);
+      assertEquals(List.of(key), values(map, key));
+      assertEquals(Map.of(key, key), map.toMap());
+      assertEquals(key, parley.set(name).get(key).orElseThrow().name());
+      assertEquals(key, parley.register(name, TEXT).get().orElseThrow().value());
+      assertEquals(2, parley.counter(name).value().intValue());
+      assertEquals(3, parley.maximum(name).value().orElseThrow());
+      assertEquals(2, parley.counters(name).list().get(name).intValue());
+      map.remove(key);
+      assertEquals(Optional.empty(), map.get(key));
+    }
+    for (String name : List.of("", "a\0b", "\033a")) {
+      assertEquals(400, assertThrows(RefusedException.class, parley.counter(name)::value).status());
+    }
+    assertThrows(IllegalArgumentException.class, () -> parley.counter("\ud800"));
   }
 
   @Test

@@ -70,7 +70,7 @@ class CorrectionRoutesTest {
 
   private JsonObject append(String fields) {
     String line = "{'op':'append','stream':'sales',%s}".formatted(fields);
-    return items(is(200, call("POST", "batch", line))).get(0).getJsonObject("body");
+    return items(is(200, call("POST", "batch?atomic=false", line))).get(0).getJsonObject("body");
   }
 
   private JsonObject correct(int status, String fields) {

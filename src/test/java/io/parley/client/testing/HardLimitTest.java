@@ -51,20 +51,31 @@ class HardLimitTest {
 
   @BeforeEach
   void limitAtAnotherNode() {
-    assertEquals(List.of(201), statuses("POST batch", line(11, ",'id':'old'")));
+    assertEquals(List.of(201), statuses("POST batch?atomic=false", line(11, ",'id':'old'")));
     call(200, "n2", "PATCH streams/default?confirm=true", "{'hardLimit':{'bytes':10,'entries':3}}");
   }
 
   @Test
   void eachLineIsJudgedAlone() {
     String lines = line(10, "") + line(11, "") + line(10, "");
-    assertEquals(List.of(201, 413, 201), statuses("POST batch", lines));
+    assertEquals(List.of(201, 413, 201), statuses("POST batch?atomic=false", lines));
     for (int attempt = 0; attempt < 2; attempt++) {
-      assertEquals(List.of(201, 413, 201), statuses("POST batch", lines, "Idempotency-Key", "a"));
       assertEquals(
-          List.of(201, 201), statuses("POST batch", line(6, "").repeat(2), "Idempotency-Key", "b"));
+          List.of(201, 413, 201),
+          statuses("POST batch?atomic=false", lines, "Idempotency-Key", "a"));
+      assertEquals(
+          List.of(201, 201),
+          statuses("POST batch?atomic=false", line(6, "").repeat(2), "Idempotency-Key", "b"));
     }
-    call(409, "n1", "POST batch", line(1, ""), "Idempotency-Key", "a");
+    call(409, "n1", "POST batch?atomic=false", line(1, ""), "Idempotency-Key", "a");
+  }
+
+  @Test
+  void aBatchIsAtomicUnlessItSaysOtherwise() {
+    String lines = "{'op':'increment','name':'c'}\n" + line(11, "");
+    call(413, "n1", "POST batch", lines);
+    call(413, "n1", "POST batch", lines, "Idempotency-Key", "a");
+    call(404, "n1", "GET counters/c", "");
   }
 
   @Test
@@ -85,7 +96,7 @@ class HardLimitTest {
 
   @Test
   void duplicatesDoNotCount() {
-    assertEquals(List.of(200), statuses("POST batch", line(11, ",'id':'old'")));
+    assertEquals(List.of(200), statuses("POST batch?atomic=false", line(11, ",'id':'old'")));
     assertEquals(
         List.of(201, 200), statuses("POST batch?atomic=true", line(6, ",'id':'a'").repeat(2)));
   }

@@ -5,14 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.parley.access.Logged;
-import io.parley.client.Counter;
 import io.parley.client.Processor;
-import java.math.BigInteger;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,27 +50,5 @@ class SplitWarningsTest {
       first.awaitCaughtUp(ProcessorsContract.WAIT);
       assertEquals(List.of(), winner.failures);
     }
-  }
-
-  @Test
-  void aResetWarnsOnlyWhileItsNodeDoesNotReachAPeer() {
-    Counter counter = cluster.client("n1").counter("billed");
-    try (Logged logged = new Logged()) {
-      counter.add(5);
-      assertEquals(BigInteger.valueOf(5), counter.reset());
-      assertEquals(List.of(), warnings(logged));
-
-      counter.add(5);
-      cluster.split();
-      assertEquals(BigInteger.valueOf(5), counter.reset());
-      assertEquals(BigInteger.ZERO, counter.reset());
-      List<String> warnings = warnings(logged);
-      assertEquals(1, warnings.size(), "A repeated warning is logged once");
-      assertTrue(warnings.get(0).contains("does not reach n2"), warnings.get(0));
-    }
-  }
-
-  private static List<String> warnings(Logged logged) {
-    return logged.lines().stream().filter(line -> line.contains("peers-unreached")).toList();
   }
 }

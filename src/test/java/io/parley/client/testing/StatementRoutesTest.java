@@ -335,7 +335,11 @@ class StatementRoutesTest {
   void anAppendToAStreamOfStatementsIsRefused() {
     String result =
         new String(
-            call("n1", "POST", "batch", "{'op':'append','stream':'_statements.usage','json':{}}")
+            call(
+                    "n1",
+                    "POST",
+                    "batch?atomic=false",
+                    "{'op':'append','stream':'_statements.usage','json':{}}")
                 .body(),
             UTF_8);
     assertTrue(

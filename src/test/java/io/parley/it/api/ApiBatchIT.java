@@ -2,15 +2,23 @@ package io.parley.it.api;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.it.PayaraShortSuite;
 import io.parley.it.Tier;
+import io.parley.it.support.Admin;
+import io.parley.released.ReleasedClient;
 import jakarta.json.JsonObject;
+import java.math.BigInteger;
+import java.net.URI;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Many writes in one request. */
 @Tag(Tier.DEFAULT)
@@ -22,7 +30,7 @@ class ApiBatchIT extends ApiTest {
   private static final String LINES = "application/x-ndjson";
 
   private List<JsonObject> write(String... lines) {
-    return api.post("/batch", LINES, String.join("\n", lines))
+    return api.post("/batch?atomic=false", LINES, String.join("\n", lines))
         .is(200)
         .json()
         .getJsonArray("items")
@@ -88,19 +96,38 @@ class ApiBatchIT extends ApiTest {
     api.post("/reads", JSON, "{\"counters\":[" + "\"a\",".repeat(256) + "\"a\"]}").is(400);
   }
 
-  @Test
-  void anAtomicOneIsWrittenAsAWholeOrNotAtAll() {
-    String name = NAMES + "a";
+  @ParameterizedTest
+  @ValueSource(strings = {"/batch", "/batch?atomic=", "/batch?atomic=true"})
+  void itIsWrittenAsAWholeOrNotAtAll(String path) {
+    String name = NAMES + "a" + path.length();
     String count = "{\"op\":\"increment\",\"name\":\"" + name + "\"}\n";
     String put = "{\"op\":\"put\",\"name\":\"" + name + "\",\"json\":[],\"ifNoneMatch\":\"*\"}\n";
-    api.post("/batch?atomic=true", LINES, count + put + count).is(200);
-    String detail =
-        api.post("/batch?atomic=true", LINES, count + put + count)
-            .is(412)
-            .json()
-            .getString("detail");
+    api.post(path, LINES, count + put + count).is(200);
+    String detail = api.post(path, LINES, count + put + count).is(412).json().getString("detail");
     assertTrue(detail.startsWith("line 2: register"), detail);
     assertEquals("2", api.get("/counters/" + name).is(200).json().getString("value"));
+  }
+
+  @Test
+  void theReleasedClientsCallsDoNotShareARefusal() throws Exception {
+    String name = NAMES + "released";
+    try (ReleasedClient client =
+        new ReleasedClient(URI.create(server.url()), Admin.NAME, Admin.password())) {
+      client.increment(name);
+      client.create(name);
+      someAtOnce(
+          IntStream.range(0, 96).boxed().toList(),
+          i -> {
+            String taken =
+                assertThrows(RuntimeException.class, () -> client.create(name)).getMessage();
+            assertTrue(taken.contains("exists at this node") && !taken.contains("atomic"), taken);
+            client.create(name + i);
+            client.increment(name);
+          });
+      String refusal = assertThrows(RuntimeException.class, () -> client.reset(name)).getMessage();
+      assertTrue(refusal.contains("Upgrade the client"), refusal);
+      assertEquals(BigInteger.valueOf(97), client.value(name));
+    }
   }
 
   @Test

@@ -133,6 +133,16 @@ class ApiCollectionIT extends ApiTest {
   }
 
   @Test
+  void aWriteHasTheTagOfAReadOrNone() {
+    Answer first = put(entry, "first");
+    assertEquals(api.get(entry).header("ETag"), first.header("ETag"));
+    put(entry, "second").is(200);
+    Answer rival = put(entry, "third", REPLACES, stamp(first)).is(200);
+    assertEquals("2", rival.header(VALUES));
+    assertNull(rival.header("ETag"));
+  }
+
+  @Test
   void aMapKeepsRivalsUntilAWriteHasSeenThem() {
     contest(entry);
     Answer latest = api.get(entry).is(200);
@@ -225,7 +235,7 @@ class ApiCollectionIT extends ApiTest {
         """;
     assertEquals(412, post("/batch?atomic=true", lines).status());
     assertEquals(List.of(), listed(set + "?limit=9", "member"));
-    Answer written = post("/batch", lines, "Parley-Nodes", "1");
+    Answer written = post("/batch?atomic=false", lines, "Parley-Nodes", "1");
     assertEquals(List.of(200, 200, 200, 200, 412, 200, 201, 200), statuses(written));
     assertEquals(List.of("a"), listed(set + "?limit=9", "member"));
 
@@ -330,7 +340,7 @@ class ApiCollectionIT extends ApiTest {
         List.of(200, 403),
         statuses(
             post(
-                "/batch",
+                "/batch?atomic=false",
                 "[{'op':'add','name':'@.own','member':'a'},{'op':'add','name':'@','member':'a'}]",
                 own)));
     api.get("/watch?map=" + name, own).is(403);

@@ -67,7 +67,7 @@ class ApiCounterLimitsIT extends ApiTest {
     String both = "[" + line + "," + line + "]";
     assertNull(fault(send("POST", "/batch?atomic=true", both), 409, "below-floor"));
     assertEquals(3, server.client().counter(name));
-    JsonObject results = send("POST", "/batch", both).is(200).json();
+    JsonObject results = send("POST", "/batch?atomic=false", both).is(200).json();
     assertEquals(409, results.getJsonArray("items").getJsonObject(1).getInt("status"));
     assertEquals(1, server.client().counter(name));
   }

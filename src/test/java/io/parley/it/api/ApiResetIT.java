@@ -20,16 +20,17 @@ class ApiResetIT extends ApiTest {
   private final String name = "reset-" + UUID.randomUUID();
 
   @Test
-  void aRepeatedResetGivesTheSameValueAndKeepsLaterCounts() {
+  void aResetReportsNoAmountAndItsRepeatKeepsLaterCounts() {
     String path = "/counters/" + name;
     api.post(path + "/increments", JSON, "{\"by\":5}").is(200);
     for (int i = 0; i < 2; i++) {
       var reset = api.call("DELETE", path, null, "Idempotency-Key", name).is(204);
-      assertEquals("5", reset.header(REMOVED));
+      assertNull(reset.header(REMOVED));
       assertNotNull(reset.header("Parley-Cursor"));
       api.post(path + "/increments", JSON, "{}").is(200);
     }
-    assertEquals("2", api.call("DELETE", path, null, "Parley-Nodes", "1").is(204).header(REMOVED));
+    assertEquals("2", api.get(path).is(200).json().getString("value"));
+    api.call("DELETE", path, null, "Parley-Nodes", "1").is(204);
     api.get(path).is(404);
     api.call("DELETE", "/counters/events", null).is(409);
   }
@@ -39,7 +40,7 @@ class ApiResetIT extends ApiTest {
     String path = "/maxima/" + name;
     assertNull(api.call("DELETE", path, null).is(204).header(REMOVED));
     api.post(path, JSON, "{\"value\":-5}").is(200);
-    assertEquals("-5", api.call("DELETE", path, null).is(204).header(REMOVED));
+    assertNull(api.call("DELETE", path, null).is(204).header(REMOVED));
     api.get(path).is(404);
   }
 

@@ -129,12 +129,12 @@ class ApiRetryIT extends ApiTest {
     send("POST", "/batch?atomic=true", lines, "all").is(412);
     assertEquals(
         List.of(201, 412, 200),
-        twice("POST", "/batch", lines, "all")
+        twice("POST", "/batch?atomic=false", lines, "all")
             .is(200)
             .json()
             .getJsonArray("items")
             .getValuesAs((JsonObject item) -> item.getInt("status")));
-    send("POST", "/batch", lines + lines, "all").is(409);
+    send("POST", "/batch?atomic=false", lines + lines, "all").is(409);
     assertEquals("1", count());
   }
 

@@ -71,8 +71,13 @@ class CommandLineIT extends ApiTest {
     line("counters get @/ü --token-file", token).expect(3, name);
     line("counters --json --token-file", token).expect(0, "[]");
     line("counters list @").expect(0, "/ü  9007199254740993");
-    line("counters reset @/ü").expect(0, "was 9007199254740993");
+    line("counters reset @/ü").expect(0, "Reset the counter");
     line("counters get @/ü").expect(6, name);
+    for (String key : List.of("..", "./run.sh", "CORP\\ann")) {
+      line("sets add @.paths " + key).expect(0);
+      line("sets remove @.paths " + key).expect(0, key);
+    }
+    line("sets list @.paths --json").expect(0, "[]");
   }
 
   @Test

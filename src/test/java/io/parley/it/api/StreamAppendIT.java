@@ -171,10 +171,12 @@ class StreamAppendIT extends ApiTest {
             + line("'source':'" + name + "','sourceSequence':1");
     api.post("/batch?atomic=true", LINES, body).is(409);
     api.get("/streams/" + name).is(404);
-    Answer first = api.post("/batch", LINES, body, "Idempotency-Key", name).is(200);
+    Answer first = api.post("/batch?atomic=false", LINES, body, "Idempotency-Key", name).is(200);
     assertEquals(List.of(201, 200, 409, 201), statuses(first));
-    assertEquals(first.text(), api.post("/batch", LINES, body, "Idempotency-Key", name).text());
-    assertEquals(List.of(200, 200, 409, 200), statuses(api.post("/batch", LINES, body)));
+    assertEquals(
+        first.text(), api.post("/batch?atomic=false", LINES, body, "Idempotency-Key", name).text());
+    assertEquals(
+        List.of(200, 200, 409, 200), statuses(api.post("/batch?atomic=false", LINES, body)));
   }
 
   private static List<Integer> statuses(Answer batch) {

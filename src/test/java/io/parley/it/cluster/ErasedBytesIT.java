@@ -71,7 +71,10 @@ class ErasedBytesIT extends ClusterTest {
         "{'op':'append','stream':'erased-errors','entryKey':'%s','id':'%1$s','text':'%s'}";
     post(node, "/batch", line.formatted(marker, marker), null);
     String conflict = line.formatted(marker, "other");
-    assertTrue(post(node, "/batch", conflict, marker.substring(7)).toString().contains("409"));
+    assertTrue(
+        post(node, "/batch?atomic=false", conflict, marker.substring(7))
+            .toString()
+            .contains("409"));
     String group = "/groups/erased-errors";
     String definition = "{\"streams\":[\"erased-errors\"],\"partitions\":1,\"maxTries\":1}";
     String epoch =
@@ -93,7 +96,10 @@ class ErasedBytesIT extends ClusterTest {
       post(node, "/log/erasures", "{'key':'" + marker + "','reason':'asked'}", null);
       assertFalse(erasures(node).getBoolean("finished"));
       assertFalse(node.call("GET", group + "/parked", null, null).body().contains(marker));
-      assertFalse(post(node, "/batch", conflict, marker.substring(7)).toString().contains(marker));
+      assertFalse(
+          post(node, "/batch?atomic=false", conflict, marker.substring(7))
+              .toString()
+              .contains(marker));
       eventually(
           "the hold of " + frozen,
           () -> erasures(node).getJsonArray("heldBy").toString(),
@@ -117,7 +123,7 @@ class ErasedBytesIT extends ClusterTest {
 
   /** The JSON has single quotes. */
   private static JsonObject post(NodeClient node, String path, String json, String key) {
-    String body = (path.equals("/batch") ? "[" + json + "]" : json).replace('\'', '"');
+    String body = (path.startsWith("/batch") ? "[" + json + "]" : json).replace('\'', '"');
     String[] headers = key == null ? new String[0] : new String[] {"Idempotency-Key", key};
     return node.call("POST", path, NodeClient.JSON, body, headers).expect(200).json();
   }

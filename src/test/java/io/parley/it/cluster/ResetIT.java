@@ -39,27 +39,28 @@ class ResetIT extends ClusterTest {
   }
 
   @Test
-  void aResetWarnsWhileItsNodeIsCutOff() {
+  void aChangeOfAPolicyWarnsWhileItsNodeIsCutOff() {
     NodeClient alone = cluster.client(0);
     cluster.split(cluster.servers().get(0));
     try {
       eventually(
           "a warning",
-          () -> assertTrue(warningOfReset(alone).startsWith("peers-unreached: This node")));
+          () -> assertTrue(warningOfChange(alone).startsWith("peers-unreached: This node")));
     } finally {
       cluster.heal();
     }
-    eventually("no warning", () -> assertEquals("", warningOfReset(alone)));
+    eventually("no warning", () -> assertEquals("", warningOfChange(alone)));
   }
 
-  private static String warningOfReset(NodeClient node) {
-    var response = node.call("DELETE", "/counters/reset.unknown", null, null).expect(204);
+  private static String warningOfChange(NodeClient node) {
+    var response =
+        node.call("PATCH", "/streams/reset.policy", NodeClient.JSON, "{\"erasable\":false}")
+            .expect(200);
     return response.headers().firstValue("Parley-Warning").orElse("");
   }
 
   private static void reset(NodeClient node, String name) {
-    var response = node.call("DELETE", "/counters/" + name, null, null).expect(204);
-    assertEquals(Optional.of("100"), response.headers().firstValue("Parley-Removed"));
+    node.call("DELETE", "/counters/" + name, null, null).expect(204);
   }
 
   @Test

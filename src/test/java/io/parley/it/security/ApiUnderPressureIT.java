@@ -208,7 +208,7 @@ class ApiUnderPressureIT extends ApiTest {
                 int status =
                     api.call(
                             "POST",
-                            "/batch",
+                            "/batch?atomic=false",
                             body,
                             "Content-Type",
                             LINES,
@@ -219,7 +219,14 @@ class ApiUnderPressureIT extends ApiTest {
                         .status();
                 if (statuses.add(status) && status == 503) {
                   statuses.add(
-                      api.call("POST", "/batch", body, "Content-Type", LINES, Admin.HEADER, other)
+                      api.call(
+                              "POST",
+                              "/batch?atomic=false",
+                              body,
+                              "Content-Type",
+                              LINES,
+                              Admin.HEADER,
+                              other)
                           .status());
                 }
               });
@@ -228,7 +235,8 @@ class ApiUnderPressureIT extends ApiTest {
         seen -> !seen.equals(Set.of(202)));
     assertEquals(Set.of(200, 202, 503), statuses);
     eventually(
-        "the room is back", () -> api.call("POST", "/batch", batch, "Content-Type", LINES).is(200));
+        "the room is back",
+        () -> api.call("POST", "/batch?atomic=false", batch, "Content-Type", LINES).is(200));
   }
 
   /** Relies on the first test's entries, which overflow any connection's buffers. */

@@ -433,18 +433,21 @@ class RightsIT extends ApiTest {
             .formatted(own, hidden);
     long before = entries();
     call(caller, "POST", "/batch?atomic=true", batch).is(403);
-    Answer keyed = call(caller, "POST", "/batch", "[{'op':'append','text':'x'}]", KEY, own);
+    Answer keyed =
+        call(caller, "POST", "/batch?atomic=false", "[{'op':'append','text':'x'}]", KEY, own);
     assertTrue(keyed.text().contains("problem:forbidden"), keyed::text);
     assertEquals(before, entries());
 
-    List<JsonObject> lines = items(call(caller, "POST", "/batch", batch).is(200).json());
+    List<JsonObject> lines =
+        items(call(caller, "POST", "/batch?atomic=false", batch).is(200).json());
     assertEquals(
         List.of(200, 201, 403, 403, 403, 403),
         lines.stream().map(line -> line.getInt("status")).toList());
     assertEquals(Set.of("name"), lines.get(0).getJsonObject("body").keySet());
 
-    call(null, "POST", "/batch", batch, KEY, id).is(200);
-    List<JsonObject> again = items(call(caller, "POST", "/batch", batch, KEY, id).is(200).json());
+    call(null, "POST", "/batch?atomic=false", batch, KEY, id).is(200);
+    List<JsonObject> again =
+        items(call(caller, "POST", "/batch?atomic=false", batch, KEY, id).is(200).json());
     assertEquals(403, again.get(2).getInt("status"));
   }
 

@@ -230,7 +230,7 @@ final class SampleData {
     send(node, "POST", "/counters/visits/increments", "{'by':7}", "Idempotency-Key", "increment")
         .expect(200);
     String batch = "[{'op':'append','json':{}},{'op':'increment','name':'visits','by':2}]";
-    send(node, "POST", "/batch", batch, "Idempotency-Key", "batch").expect(200);
+    send(node, "POST", "/batch?atomic=false", batch, "Idempotency-Key", "batch").expect(200);
   }
 
   /** Reads everything. */

@@ -1,0 +1,27 @@
+package io.parley.text;
+
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/** Valid names that browsers, proxies or servers treat specially in a path. */
+@NullMarked
+public final class AwkwardNames {
+  public static final List<String> ALL =
+      List.of(
+          ".",
+          "..",
+          "../a",
+          "./run.sh",
+          "a/.",
+          "../../../../../../a",
+          "CORP\\ann",
+          "a//b",
+          "/",
+          "a/",
+          "a;b",
+          "..;a",
+          "%2F",
+          "../%2F %25+é");
+
+  private AwkwardNames() {}
+}
