@@ -44,11 +44,12 @@ export function create(view) {
     row(field('Name', text('name')), field('Kind', select(Object.entries(KINDS), 'webhook', {name: 'kind', onchange}))),
     chosen,
     row(startFields()),
+    checkbox('Park entries that the target refuses, instead of waiting', {name: 'park'}),
     checkbox('Create it paused, to test it first', {name: 'paused'}),
   ];
   view.dialog({title: 'New sink', verb: 'Create', content}, async form => {
     const name = textOf(form, 'name');
-    const request = {...definitionOf(form), start: startOf(form), paused: form.has('paused')};
+    const request = {...definitionOf(form), start: startOf(form), park: form.has('park'), paused: form.has('paused')};
     /** @type {{items: Sink[]}} */
     const {items} = await get('sinks');
     // The same request would redirect an existing webhook.
@@ -66,8 +67,8 @@ export function edit(view, api, {name, streams, webhook}) {
   view.dialog({title: `Edit ${name}`, verb: 'Save', content}, async form => {
     const definition = {streams, webhook: webhookOf(form)};
     // Fails if the sink was deleted meanwhile. Saving would create it again, and deliver the whole log.
-    await api.read('');
-    await api.change('PUT', '', definition);
+    const {park} = (await api.read('')).definition;
+    await api.change('PUT', '', {...definition, park});
     return `Saved ${name}.`;
   });
 }

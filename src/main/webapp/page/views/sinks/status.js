@@ -13,7 +13,7 @@ import {badge, keyed, notice, timestamp} from '../../ui.js';
  */
 
 /** @typedef {{dataSource: string, schema?: string, table: string}} Sql */
-/** @typedef {{streams?: string[], view?: string, webhook?: Webhook, sql?: Sql}} Definition */
+/** @typedef {{streams?: string[], view?: string, webhook?: Webhook, sql?: Sql, park?: boolean}} Definition */
 /** @typedef {{message: string, node: string, time: string, since: string, current: boolean, tries?: number, retry?: string}} Failure */
 
 /**

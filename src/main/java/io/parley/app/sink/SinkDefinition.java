@@ -21,12 +21,14 @@ import org.jspecify.annotations.Nullable;
  * @param view the name of the view; null if the sink delivers whole entries
  * @param reads the view's definition, which its table's rows follow. The stored one is from when
  *     the sink was defined
+ * @param parks whether an entry that the target refuses is set aside. Otherwise the sink waits
  */
 public record SinkDefinition(
     List<StreamPattern> streams,
     @Nullable String view,
     @Nullable ViewDefinition reads,
-    Destination destination) {
+    Destination destination,
+    boolean parks) {
   /** The kind under which it is stored. */
   public static final String KIND = "sink";
 
@@ -112,7 +114,9 @@ public record SinkDefinition(
       return this;
     }
     ViewDefinition next = present.forTables();
-    return next.continues(reads) ? new SinkDefinition(streams, view, next, destination) : this;
+    return next.continues(reads)
+        ? new SinkDefinition(streams, view, next, destination, parks)
+        : this;
   }
 
   /**
@@ -125,7 +129,8 @@ public record SinkDefinition(
   }
 
   public String stored() {
-    JsonObjectBuilder json = json();
+    // A stored sink parks unless it says otherwise, which is the opposite of a request.
+    JsonObjectBuilder json = parks ? json().remove("park") : json().add("park", false);
     return (reads == null ? json : json.add(SinkParser.READS, reads.stored())).build().toString();
   }
 
@@ -135,6 +140,9 @@ public record SinkDefinition(
         view == null
             ? DefinitionJson.object().add("streams", DefinitionJson.strings(patterns()))
             : DefinitionJson.object().add("view", view);
+    if (parks) {
+      json.add("park", true);
+    }
     return destination instanceof Webhook webhook
         ? json.add("webhook", json(webhook))
         : json.add("sql", json((Sql) destination));

@@ -64,9 +64,11 @@ final class SinkParser {
 
   static Request request(String json, Function<String, ViewDefinition> views) {
     Map<String, @Nullable Object> all =
-        DefinitionJson.parse(json, List.of("streams", "view", "webhook", "sql", "start", "paused"));
+        DefinitionJson.parse(
+            json, List.of("streams", "view", "webhook", "sql", "park", "start", "paused"));
     boolean paused = flag("paused", all.get("paused"));
-    return new Request(definition(all, views), start(all.get("start")), paused);
+    return new Request(
+        definition(all, flag("park", all.get("park")), views), start(all.get("start")), paused);
   }
 
   private static boolean flag(String field, @Nullable Object value) {
@@ -78,26 +80,27 @@ final class SinkParser {
 
   static SinkDefinition stored(String json) {
     Map<String, @Nullable Object> all =
-        DefinitionJson.parse(json, List.of("streams", "view", "webhook", "sql", READS));
-    return definition(all, name -> ViewDefinition.parse(String.valueOf(all.get(READS))));
+        DefinitionJson.parse(json, List.of("streams", "view", "webhook", "sql", "park", READS));
+    boolean parks = !Boolean.FALSE.equals(all.get("park"));
+    return definition(all, parks, name -> ViewDefinition.parse(String.valueOf(all.get(READS))));
   }
 
   private static SinkDefinition definition(
-      Map<String, @Nullable Object> all, Function<String, ViewDefinition> views) {
+      Map<String, @Nullable Object> all, boolean parks, Function<String, ViewDefinition> views) {
     requireOne(all, "streams", "view");
     requireOne(all, "webhook", "sql");
     Destination destination =
         all.get("sql") == null ? webhook(all.get("webhook")) : sql(all.get("sql"));
     if (all.get("view") == null) {
       return new SinkDefinition(
-          DefinitionJson.streams(all.get("streams")), null, null, destination);
+          DefinitionJson.streams(all.get("streams")), null, null, destination, parks);
     }
     if (destination instanceof Webhook) {
       throw wrong("view", all.get("view"), "it only with sql; give a webhook streams");
     }
     String view = text("view", all.get("view"), "the name of a view");
     ViewDefinition reads = views.apply(view).forTables();
-    return new SinkDefinition(reads.streams(), view, reads, destination);
+    return new SinkDefinition(reads.streams(), view, reads, destination, parks);
   }
 
   private static void requireOne(Map<String, @Nullable Object> all, String one, String other) {

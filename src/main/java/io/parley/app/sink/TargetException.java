@@ -29,10 +29,17 @@ public final class TargetException extends Exception {
 
   private final Kind kind;
   private final Duration retryAfter;
+  private final String summary;
 
   public TargetException(
       Kind kind, String message, Duration retryAfter, @Nullable Throwable cause) {
+    this(kind, message, message, retryAfter, cause);
+  }
+
+  private TargetException(
+      Kind kind, String summary, String message, Duration retryAfter, @Nullable Throwable cause) {
     super(message, cause);
+    this.summary = summary;
     this.kind = kind;
     this.retryAfter = retryAfter;
   }
@@ -43,6 +50,16 @@ public final class TargetException extends Exception {
 
   public static TargetException outage(String message, @Nullable Throwable cause) {
     return new TargetException(Kind.OUTAGE, message, Duration.ZERO, cause);
+  }
+
+  /** A refusal, whose message may quote the entry. Its summary must not. */
+  public static TargetException refused(String summary, String message, @Nullable Throwable cause) {
+    return new TargetException(Kind.REFUSED, summary, message, Duration.ZERO, cause);
+  }
+
+  /** The message without any words that may quote an entry. */
+  public String summary() {
+    return summary;
   }
 
   public Kind kind() {

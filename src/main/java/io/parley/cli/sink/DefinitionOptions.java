@@ -89,11 +89,17 @@ final class DefinitionOptions {
       description = "Where a new sink begins: " + Start.HELP + " (default: beginning).")
   @Nullable String start;
 
+  @Option(
+      names = "--park",
+      description =
+          "Set an entry that the target refuses aside, and go on. By default, wait at it.")
+  boolean park;
+
   @Option(names = "--paused", description = "Create it paused, so that you can test it first.")
   boolean paused;
 
   boolean anyGiven() {
-    return !streams.isEmpty() || anyOf(view, start) || paused || forWebhook() || forTable();
+    return !streams.isEmpty() || anyOf(view, start) || park || paused || forWebhook() || forTable();
   }
 
   Fields definition() {
@@ -115,6 +121,9 @@ final class DefinitionOptions {
     }
     if (start != null) {
       json.addProperty("start", Start.parse("--start", start));
+    }
+    if (park) {
+      json.addProperty("park", true);
     }
     if (paused) {
       json.addProperty("paused", true);

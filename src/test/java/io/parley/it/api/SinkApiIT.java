@@ -52,7 +52,7 @@ class SinkApiIT extends ApiTest {
   }
 
   private String webhook(boolean paused) {
-    return "{'streams':['%s'],'paused':%s,'webhook':{'url':'%s','secret':'%s'}}"
+    return "{'streams':['%s'],'paused':%s,'park':true,'webhook':{'url':'%s','secret':'%s'}}"
         .formatted(id, paused, hook.url(), SinkTargets.SECRET);
   }
 

@@ -45,7 +45,7 @@ class SinkCommandsIT extends ApiTest {
   @Test
   void aWebhookIsDefinedTestedOperatedAndDeleted() {
     piped("\"order-7\"\n", "append", name).expect(0);
-    Object[] webhook = {"--webhook", hook.url(), "--secret", SinkTargets.SECRET};
+    Object[] webhook = {"--webhook", hook.url(), "--secret", SinkTargets.SECRET, "--park"};
     sinks("define", "--stream", name, webhook, "--paused").expect(0, "Created", "it is paused");
     try {
       String shown = sinks("show", "--definition").expect(0).out();

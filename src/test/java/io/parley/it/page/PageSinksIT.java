@@ -43,6 +43,7 @@ class PageSinksIT extends ApiTest {
     page.fill("dialog", "Streams", name);
     page.fill("dialog", "URL", hook.url());
     page.fill("dialog", "Secret file", SinkTargets.SECRET);
+    page.click("[name=park]");
     page.click("[name=paused]");
     page.press("dialog", "Create");
     page.see("The sink is paused");

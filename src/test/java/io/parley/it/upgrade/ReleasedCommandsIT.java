@@ -355,7 +355,7 @@ class ReleasedCommandsIT extends ApiTest {
     Receiver.Hook hook = SinkTargets.hook();
     write(
         "sink",
-        "{'streams':['@.v'],'paused':true,'webhook':{'url':'%s','secret':'%s'}}"
+        "{'streams':['@.v'],'paused':true,'park':true,'webhook':{'url':'%s','secret':'%s'}}"
             .formatted(hook.url(), SinkTargets.SECRET));
     try {
       json("sinks define @ ./sink");

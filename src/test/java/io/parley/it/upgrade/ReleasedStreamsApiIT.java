@@ -191,7 +191,7 @@ class ReleasedStreamsApiIT extends ApiTest {
   private static void sinks(ResponseShapes shapes) {
     Receiver.Hook hook = SinkTargets.hook();
     String definition =
-        "{'streams':['@.k'],'paused':true,'webhook':{'url':'%s','secret':'%s'}}"
+        "{'streams':['@.k'],'paused':true,'park':true,'webhook':{'url':'%s','secret':'%s'}}"
             .formatted(hook.url(), SinkTargets.SECRET);
     shapes.json("POST", "/streams/@.k/entries", "{}", "Parley-Key", "k");
     try {

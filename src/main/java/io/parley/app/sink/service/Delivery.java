@@ -34,9 +34,10 @@ import org.jspecify.annotations.Nullable;
  * Sends one page of a sink's entries to its {@link Target}, and stores the progress in the sink's
  * consumer group.
  *
- * <p>If the target refuses a batch, the batch is halved until the refused entry is alone. That
- * entry is <b>parked</b>: the group records it for a later replay, and the cursor moves on. After
- * repeated outages the same search runs, but only to name the entry that blocks the sink. An
+ * <p>If the target refuses a batch, the batch is halved until the refused entry is alone. The sink
+ * then waits at that entry, as in an outage. If its definition or an administrator asks for it, the
+ * entry is <b>parked</b> instead: the group records it for a later replay, and the cursor moves on.
+ * After repeated outages the same search runs, but only to name the entry that blocks the sink. An
  * <b>overrun</b> is recorded if entries expired or were lost before their delivery. Each instance
  * runs once.
  */
@@ -58,6 +59,7 @@ final class Delivery {
   private final boolean isolatingFailure;
 
   private final Target target;
+  private final boolean parks;
   private final BooleanSupplier shouldSend;
   private final Partition partition;
   private final Messages selection;
@@ -82,6 +84,7 @@ final class Delivery {
       Group group,
       Notes notes,
       Target target,
+      boolean parks,
       BooleanSupplier shouldSend) {
     this.parts = parts;
     this.sink = sink;
@@ -93,6 +96,7 @@ final class Delivery {
             .filter(one -> one.tries() >= TRIES_OF_A_BATCH || one.entry() != null)
             .isPresent();
     this.target = target;
+    this.parks = parks;
     this.shouldSend = shouldSend;
     this.partition = group.partition(0);
     this.selection = new Messages(parts, group, target.corrections());
@@ -326,6 +330,13 @@ final class Delivery {
       if (items.size() > 1) {
         int half = items.size() / 2;
         return send(items.subList(0, half)) && send(items.subList(half, items.size()));
+      }
+      // An entry that fails its replay is parked already, and stays so.
+      if (!parks && !setAside && !refs(partition.latest().parked()).contains(EntryRef.of(first))) {
+        throw TargetException.outage(
+            e.summary()
+                + ". The sink waits at this entry. To go on without it, park it, or define the sink with \"park\": true",
+            e);
       }
       progress.park(EntryRef.of(first), e.getMessage(), notes.aside());
       target.parked(EntryRef.of(first));

@@ -82,7 +82,7 @@ final class DeliveryAttempts {
    *
    * @param wanted whether this node should still send
    */
-  boolean run(Group group, Notes notes, Target target, BooleanSupplier wanted) {
+  boolean run(Group group, Notes notes, Target target, boolean parks, BooleanSupplier wanted) {
     Optional<SinkStatus.Failure> outage = notes.outage();
     boolean storeIdle = isDue(nextIdle);
     List<?> seen = List.of(parts.writer().state().entries(), group.cell().stamp());
@@ -95,7 +95,7 @@ final class DeliveryAttempts {
     }
     idleAt = List.of();
     nextIdle = storeIdle ? group.now() + IDLE : nextIdle;
-    Delivery delivery = new Delivery(parts, name, group, notes, target, wanted);
+    Delivery delivery = new Delivery(parts, name, group, notes, target, parks, wanted);
     try {
       boolean more = delivery.run(storeIdle);
       if (delivery.hasCaughtUp()) {

@@ -293,7 +293,12 @@ final class Sink {
       return false;
     }
     try {
-      return attempts.run(group, notes, target, () -> isSending() && setup.equals(used));
+      return attempts.run(
+          group,
+          notes,
+          target,
+          Objects.requireNonNull(used.definition()).parks(),
+          () -> isSending() && setup.equals(used));
     } finally {
       recordFindings(target);
     }

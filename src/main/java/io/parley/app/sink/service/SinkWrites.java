@@ -75,7 +75,7 @@ record SinkWrites(Sinks.Parts parts, Targets targets, Supplier<Map<String, Sink>
 
   /**
    * Refuses a table that another sink fills, and a change to an existing sink's streams, view or
-   * table. Only a webhook's settings may change.
+   * table. Only a webhook's settings may change, and whether the sink parks.
    */
   private void requireNoConflict(String name, SinkDefinition next) {
     for (Sink sink : sinks.get().values()) {
@@ -120,8 +120,9 @@ record SinkWrites(Sinks.Parts parts, Targets targets, Supplier<Map<String, Sink>
       }
       Groups.delete(batch, group);
     }
-    // The group has one partition, so that one node delivers in order. It allows one try, so that a
-    // refused entry is parked at once, and keeps one checkpoint.
+    // The group has one partition, so that one node delivers in order. It allows one try, so that
+    // an
+    // entry is parked at once when the sink asks for that, and keeps one checkpoint.
     Groups.Options options =
         new Groups.Options(
             request.definition().patterns(),

@@ -38,7 +38,7 @@ public record Targets(
             "webhook.url: got a URL of %s, want one whose scheme, host, port and first path segments are those of a prefix in this node's setting %s"
                 .formatted(webhook.origin(), SinkSettings.URLS.name()));
       }
-      return new WebhookTarget(webhook, secrets(), formats, poster.get(), time);
+      return new WebhookTarget(webhook, definition.parks(), secrets(), formats, poster.get(), time);
     }
     SinkDefinition.Sql sql = (SinkDefinition.Sql) definition.destination();
     List<String> allowed = settings.get(SinkSettings.DATA_SOURCES);

@@ -38,6 +38,11 @@ final class SqlErrors {
     return found;
   }
 
+  /** Says why a row was refused. Even the first line of the database's message may quote it. */
+  static String summarize(SQLException e) {
+    return "The database has refused a row with SQL state " + cause(e).getSQLState();
+  }
+
   /**
    * The first line of the database's message. The further lines are dropped, because they quote
    * rows or statements.

@@ -17,7 +17,6 @@ import io.parley.replica.EntryRef;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.internal.Corrections;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -285,8 +284,7 @@ public final class SqlTarget implements Target {
     } catch (SQLException e) {
       // A deferred constraint refuses a row only in the commit.
       if (SqlErrors.isRefusal(e)) {
-        throw new TargetException(
-            TargetException.Kind.REFUSED, SqlErrors.describe(e), Duration.ZERO, e);
+        throw TargetException.refused(SqlErrors.summarize(e), SqlErrors.describe(e), e);
       }
       throw e;
     }

@@ -24,8 +24,9 @@ import java.util.stream.Collectors;
  * Delivers a sink's entries to a webhook, at least once. The cursor is stored in the sink's
  * consumer group after the receiver has responded, so a crash in between repeats entries.
  *
- * <p>Many receivers respond to a wrong secret as they do to a bad entry. So before an entry is
- * given up as refused, the entries after it are sent, until the receiver accepts one.
+ * <p>Many receivers respond to a wrong secret as they do to a bad entry. So before a sink that
+ * parks gives an entry up as refused, the entries after it are sent, until the receiver accepts
+ * one.
  */
 public final class WebhookTarget implements Target {
   /** A longer run of refusals is an outage, unless the receiver accepts a later entry. */
@@ -42,6 +43,7 @@ public final class WebhookTarget implements Target {
   private static final long WARNING_MICROS = TimeUnit.DAYS.toMicros(1);
 
   private final int batch;
+  private final boolean parks;
   private final boolean isDatadog;
   private final Corrections corrections;
   private final Endpoint endpoint;
@@ -69,16 +71,19 @@ public final class WebhookTarget implements Target {
   private volatile long sentTooOld;
 
   /**
+   * @param parks whether later entries may overtake a refused one
    * @param folder has the secret files
    * @param time in microseconds since the epoch
    */
   public WebhookTarget(
       SinkDefinition.Webhook webhook,
+      boolean parks,
       Path folder,
       EntryFormat format,
       Poster poster,
       LongSupplier time) {
     this.batch = webhook.batch();
+    this.parks = parks;
     this.isDatadog =
         webhook.format() == SinkDefinition.Format.JSON
             && webhook.headers().keySet().stream().anyMatch("DD-API-KEY"::equalsIgnoreCase);
@@ -131,10 +136,11 @@ public final class WebhookTarget implements Target {
       if (reply.is(Verdict.REFUSED)) {
         // The caller halves a refused batch, so the receiver is only tested for a single entry.
         // Status 413 needs no test, because a wrong secret does not make an entry too large.
-        if (messages.size() == 1 && reply.response().status() != 413) {
+        if (parks && messages.size() == 1 && reply.response().status() != 413) {
           requireWorkingReceiver(ref(due.get(0)), reply);
         }
-        throw new TargetException(TargetException.Kind.REFUSED, endpoint.quote(reply));
+        throw TargetException.refused(
+            Endpoint.describe(reply.response()), endpoint.quote(reply), null);
       }
     }
     messages.forEach(one -> arrived.remove(ref(one)));

@@ -70,8 +70,8 @@ class CorrectedTablesTest {
       a = new SinkNode("a", network, secrets, null, database.source);
       network.settle();
       a.node.define("v", VIEW);
-      a.put("dwh", "{'view':'v','sql':{'dataSource':'jdbc/dwh','table':'t'}}");
-      a.put("raw", "{'streams':'sales','sql':{'dataSource':'jdbc/dwh','table':'raw'}}");
+      a.put("dwh", "{'view':'v','park':true,'sql':{'dataSource':'jdbc/dwh','table':'t'}}");
+      a.put("raw", "{'streams':'sales','park':true,'sql':{'dataSource':'jdbc/dwh','table':'raw'}}");
       run();
     }
 
@@ -373,7 +373,7 @@ class CorrectedTablesTest {
       assertEquals(List.of(), a.sinks.warnings());
 
       a.node.write(a.sinks.deleting("dwh"));
-      a.put("dwh", "{'view':'v','sql':{'dataSource':'jdbc/dwh','table':'t'}}");
+      a.put("dwh", "{'view':'v','park':true,'sql':{'dataSource':'jdbc/dwh','table':'t'}}");
       a.node.append("sales", "k", "next", sale(2, 5));
       assertViewsTable(2, 3, 4, 20, 50, 70);
     }

@@ -160,7 +160,7 @@ class SiemSinkTest {
     }
     node.put(
         SINK,
-        "{'streams':['use'],'webhook':{'url':'%s','format':'%s','batch':%d}}"
+        "{'streams':['use'],'park':true,'webhook':{'url':'%s','format':'%s','batch':%d}}"
             .formatted(SinkNode.URL, format, batch));
     run(2);
   }

@@ -99,7 +99,7 @@ class SinkSimulationTest {
           "hook",
           "{'streams':'use','webhook':{'url':'%s','secret':'hook','batch':%d}}"
               .formatted(SinkNode.URL, 1 + seed % 4));
-      first.put("dwh", "{'streams':'use','sql':{'dataSource':'jdbc/dwh','table':'t'}}");
+      first.put("dwh", "{'streams':'use','park':true,'sql':{'dataSource':'jdbc/dwh','table':'t'}}");
       if (corrects) {
         sinks.add("sums");
         first.node.define("v", "{'streams':'use','values':{'n':{'sum':''}}}");

@@ -86,7 +86,7 @@ class TableAgreementTest {
 
     private void define(String view) {
       a.node.define("v", view);
-      a.put(SINK, "{'view':'v','sql':{'dataSource':'jdbc/dwh','table':'t'}}");
+      a.put(SINK, "{'view':'v','park':true,'sql':{'dataSource':'jdbc/dwh','table':'t'}}");
       run(3);
     }
 
@@ -338,7 +338,7 @@ class TableAgreementTest {
 
       database.sql("DROP TABLE `t`");
       assertEquals(3, check().missing().count());
-      a.put("raw", "{'streams':'sales','sql':{'dataSource':'jdbc/dwh','table':'raw'}}");
+      a.put("raw", "{'streams':'sales','park':true,'sql':{'dataSource':'jdbc/dwh','table':'raw'}}");
       assertThrows(InvalidInputException.class, () -> a.sinks.check("raw"));
     }
 

@@ -174,8 +174,9 @@ class TableSinkTest {
   abstract static class Cases {
     static final String SINK = "dwh";
     static final String ENTRIES =
-        "{'streams':['use','locked'],'sql':{'dataSource':'jdbc/dwh','table':'t'}}";
-    static final String ROWS = "{'view':'v','sql':{'dataSource':'jdbc/dwh','table':'t'}}";
+        "{'streams':['use','locked'],'park':true,'sql':{'dataSource':'jdbc/dwh','table':'t'}}";
+    static final String ROWS =
+        "{'view':'v','park':true,'sql':{'dataSource':'jdbc/dwh','table':'t'}}";
     static final String VIEW =
         "{'streams':'use','where':{'/ok':true},'time':'/t','fields':{'select':'/m'},"
             + "'values':{'calls':{'count':true},'Sum':{'sum':'/n'}}}";
@@ -204,6 +205,23 @@ class TableSinkTest {
 
     List<String> payloads() {
       return database.sql("SELECT `payload` FROM `t` ORDER BY `payload`");
+    }
+
+    @Test
+    void byDefaultNothingOvertakesARefusedRow() {
+      a.put(SINK, ENTRIES.replace("'park':true,", ""));
+      run(2);
+      database.sql("ALTER TABLE `t` ADD CONSTRAINT `c` CHECK (`payload` <> '777')");
+      List.of("1", "777", "8").forEach(payload -> a.node.append("use", "k", null, payload));
+      run(10);
+      assertEquals(List.of("1"), payloads());
+      assertEquals(List.of(), a.parked(SINK));
+      String message = a.sinks.status(SINK).failure().message();
+      assertTrue(message.contains("SQL state 23") && !message.contains("777"), message);
+
+      database.sql("ALTER TABLE `t` DROP CONSTRAINT `c`");
+      run(20);
+      assertEquals(List.of("1", "777", "8"), payloads());
     }
 
     Entry use(String id, String model, String amount) {

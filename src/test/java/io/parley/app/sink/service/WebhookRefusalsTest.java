@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.app.sink.SinkDefinition;
 import io.parley.app.sink.webhook.Poster;
 import io.parley.local.LocalNetwork;
 import io.parley.replica.EntryRef;
@@ -34,10 +35,14 @@ class WebhookRefusalsTest {
   }
 
   private void define(int batch) {
+    define(batch, "'park':true,");
+  }
+
+  private void define(int batch, String park) {
     node.put(
         SINK,
-        "{'streams':['use'],'webhook':{'url':'%s','secret':'hook','batch':%d}}"
-            .formatted(SinkNode.URL, batch));
+        "{%s'streams':['use'],'webhook':{'url':'%s','secret':'hook','batch':%d}}"
+            .formatted(park, SinkNode.URL, batch));
   }
 
   private static List<Integer> range(int from, int to) {
@@ -62,6 +67,54 @@ class WebhookRefusalsTest {
 
   private SinkStatus sink() {
     return node.sinks.status(SINK);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"400,1", "409,50", "413,7", "422,7"})
+  void byDefaultNothingOvertakesARefusedEntry(int code, int batch) {
+    refuse(code, n -> n == 3);
+    append(0, 10);
+    define(batch, "");
+    run(10);
+    node.restart();
+    run(20);
+    assertEquals(range(0, 3), receiver.numbers());
+    assertEquals(0, sink().parked());
+    assertEquals(3, sink().blocker().orElseThrow().sequence());
+    String message = sink().failure().message();
+    assertTrue(message.contains("status " + code + ". The sink waits"), message);
+
+    refuse(code, n -> false);
+    run(61);
+    assertEquals(range(0, 10), receiver.numbers());
+  }
+
+  @Test
+  void aSinkThatWaitsGoesOnOnceItIsToldToPark() {
+    refuse(400, n -> n == 1);
+    append(0, 3);
+    define(1, "");
+    run(5);
+    define(1);
+    run(10);
+    assertEquals(List.of(0, 2), receiver.numbers());
+
+    // A replay that fails must not hold up a sink that has stopped parking.
+    define(1, "");
+    node.settleParked(SINK, false);
+    append(3, 4);
+    run(10);
+    assertEquals(List.of(0, 2, 3), receiver.numbers());
+    assertEquals(1, sink().parked());
+  }
+
+  @Test
+  void aStoredSinkParksUnlessItSaysOtherwise() {
+    String json = "{\"streams\":[\"a\"],\"sql\":{\"dataSource\":\"d\",\"table\":\"t\"}}";
+    assertTrue(SinkDefinition.read(json).parks());
+    assertEquals(json, SinkDefinition.read(json).stored());
+    SinkDefinition requested = SinkDefinition.Request.parse(json, name -> null).definition();
+    assertFalse(SinkDefinition.read(requested.stored()).parks());
   }
 
   @ParameterizedTest

@@ -60,7 +60,7 @@ class WebhookSinkTest {
   }
 
   private static String definition(String more) {
-    return "{'streams':['use'],'webhook':{'url':'%s/a','secret':'hook'%s}}"
+    return "{'streams':['use'],'park':true,'webhook':{'url':'%s/a','secret':'hook'%s}}"
         .formatted(SinkNode.URL, more);
   }
 
