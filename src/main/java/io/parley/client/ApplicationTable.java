@@ -1,5 +1,7 @@
 package io.parley.client;
 
+import io.parley.client.internal.HostServer;
+import io.parley.client.internal.MemoryDatabases;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -8,7 +10,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.regex.Pattern;
 import javax.sql.DataSource;
 
 /** The tables that the client keeps in an application's database. */
@@ -32,9 +33,6 @@ enum ApplicationTable {
    */
   private static final int TIMEOUT_SECONDS = 10;
 
-  private static final Pattern IN_MEMORY =
-      Pattern.compile("(?i)jdbc:(h2|hsqldb|derby|sqlite):(.*[:/])?mem(ory|FS|LZF)?:");
-
   private final String table;
   private final String effectOfLoss;
   private final String definition;
@@ -55,6 +53,9 @@ enum ApplicationTable {
     try {
       task.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException e) {
+      if (e.getCause() instanceof IllegalStateException refusal) {
+        throw refusal;
+      }
       throw e.getCause() instanceof SQLException cause ? cause : new SQLException(e.getCause());
     } catch (TimeoutException e) {
       throw new SQLException("the database did not respond within " + TIMEOUT_SECONDS + " s", e);
@@ -66,7 +67,7 @@ enum ApplicationTable {
 
   private boolean create(DataSource database) throws SQLException {
     try (Connection connection = database.getConnection()) {
-      warnUnlessDurable(connection);
+      checkDurability(connection);
       if (exists(connection)) {
         return false;
       }
@@ -88,18 +89,22 @@ enum ApplicationTable {
   }
 
   /**
-   * Logs a warning if the database can lose commits, as the default ones of WildFly and Payara can.
+   * Refuses a database in memory on an application server, where it is often the default that
+   * nobody chose. Elsewhere, as in a test, the program has built that database itself. It also
+   * warns of a database that can lose its last commits.
    */
-  void warnUnlessDurable(Connection connection) throws SQLException {
+  void checkDurability(Connection connection) throws SQLException {
+    if (HostServer.isPresent()) {
+      MemoryDatabases.refuse(connection);
+    }
+    String url = String.valueOf(connection.getMetaData().getURL());
     // The URL goes into the log, so its parameters are cut off: they may hold a password.
-    String url = String.valueOf(connection.getMetaData().getURL()).split("[;?]", 2)[0];
-    if (IN_MEMORY.matcher(url).lookingAt()) {
-      warn(
-          "is IN MEMORY (%s), so EVERY RESTART LOSES IT".formatted(url),
-          "Name a lasting database in @Consumes(dataSource = ...), and for the outbox in parley.client.data-source");
+    String shown = url.split("[;?]", 2)[0];
+    if (MemoryDatabases.includes(url)) {
+      warn("is in memory (%s), so every restart loses it".formatted(shown), "Use it only in tests");
     } else if (url.startsWith("jdbc:h2:") && delaysWrites(connection)) {
       warn(
-          "is in %s, which loses its last commits in a crash".formatted(url),
+          "is in %s, which loses its last commits in a crash".formatted(shown),
           "Add ;WRITE_DELAY=0 to the URL");
     }
   }

@@ -56,10 +56,7 @@ public final class DatabaseCursors implements CursorStore {
   /** The row's change count when it was loaded, plus this instance's changes since. */
   private long changes = NONE;
 
-  /**
-   * Whether the warning about a database that can lose commits was considered. Creating the table
-   * does that too.
-   */
+  /** Whether the database has passed its check, which creating the table makes too. */
   private boolean hasCheckedDurability;
 
   /**
@@ -93,8 +90,8 @@ public final class DatabaseCursors implements CursorStore {
       select.setString(1, consumer);
       try (ResultSet rows = select.executeQuery()) {
         if (!hasCheckedDurability) {
+          ApplicationTable.CURSOR.checkDurability(connection);
           hasCheckedDurability = true;
-          ApplicationTable.CURSOR.warnUnlessDurable(connection);
         }
         boolean known = rows.next();
         changes = known ? rows.getLong(1) : NONE;

@@ -281,7 +281,7 @@ public final class Outbox implements Runnable, AutoCloseable {
     try {
       prepareTable();
       return sender.step();
-    } catch (SQLException | IllegalArgumentException e) {
+    } catch (SQLException | IllegalArgumentException | IllegalStateException e) {
       problems.report(String.valueOf(e.getMessage()));
       return false;
     }

@@ -38,10 +38,13 @@ import javax.sql.DataSource;
 @Path("orders")
 @ApplicationScoped
 public class Orders {
+  static final String DATABASE = "java:app/jdbc/ledger";
+
   private static final List<String> TABLES =
       List.of("CREATE TABLE taken (name VARCHAR(100))", "CREATE TABLE bill (name VARCHAR(100))");
 
-  @Resource private DataSource database;
+  @Resource(lookup = DATABASE)
+  private DataSource database;
 
   @Resource private UserTransaction transaction;
 
@@ -74,7 +77,7 @@ public class Orders {
   }
 
   /** Bills what was ordered. */
-  @Consumes(group = "billing")
+  @Consumes(group = "billing", dataSource = DATABASE)
   public void bill(List<Entry> entries) {
     entries.stream()
         .map(entry -> entry.as(Codec.text()))

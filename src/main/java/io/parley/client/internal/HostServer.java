@@ -43,6 +43,11 @@ public abstract class HostServer {
     return System.getProperty("com.sun.aas.instanceRoot") == null ? null : new PayaraHost();
   }
 
+  /** Whether this JVM is an application server. */
+  public static boolean isPresent() {
+    return current() != null;
+  }
+
   /** Whether the server is still starting its applications. */
   private static boolean isBooting() {
     try {

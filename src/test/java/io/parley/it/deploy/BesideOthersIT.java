@@ -2,6 +2,8 @@ package io.parley.it.deploy;
 
 import static io.parley.it.support.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.it.Tier;
 import io.parley.it.WithOthersSuite;
@@ -18,19 +20,24 @@ import io.parley.ledger.Ledger;
 import io.parley.neighbour.Neighbour;
 import java.io.IOException;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.h2.jdbcx.JdbcDataSource;
 import org.jboss.arquillian.container.test.api.ContainerController;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.jboss.arquillian.test.api.ArquillianResource;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
+import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -51,6 +58,8 @@ class BesideOthersIT {
   private static final String NAME = "J%C3%BCrgen%20%E2%82%AC";
 
   @ArquillianResource private ContainerController containers;
+
+  @TempDir private Path folder;
 
   /** Like typical clients, this one uses HTTP/2 where available. */
   private final HttpClient http =
@@ -139,12 +148,34 @@ class BesideOthersIT {
     }
   }
 
+  private static WebArchive ledger(String url) throws URISyntaxException {
+    String descriptor =
+        """
+        <web-app xmlns="https://jakarta.ee/xml/ns/jakartaee" version="6.0">
+          <data-source>
+            <name>java:app/jdbc/ledger</name>
+            <class-name>org.h2.jdbcx.JdbcDataSource</class-name>
+            <url>%s</url>
+            <user>ledger</user>
+            <password>ledger</password>
+          </data-source>
+        </web-app>
+        """;
+    URI h2 = JdbcDataSource.class.getProtectionDomain().getCodeSource().getLocation().toURI();
+    return ShrinkWrap.create(WebArchive.class, "ledger.war")
+        .addPackage(Ledger.class.getPackage())
+        .setWebXML(new StringAsset(descriptor.formatted(url)))
+        .addAsLibrary(Path.of(h2).toFile())
+        .addAsLibrary(Deployments.WAR.resolveSibling("parley-client.jar").toFile());
+  }
+
   /** Tests an application that uses Parley within its own transactions. */
   private void ordersAreBilledOnce(Server server, Deployments deployments) throws Exception {
-    deployments.deploy(
-        ShrinkWrap.create(WebArchive.class, "ledger.war")
-            .addPackage(Ledger.class.getPackage())
-            .addAsLibrary(Deployments.WAR.resolveSibling("parley-client.jar").toFile()));
+    String refusal =
+        assertThrows(Throwable.class, () -> deployments.deploy(ledger("jdbc:h2:mem:ledger")))
+            .getMessage();
+    assertTrue(refusal.contains("jdbc:h2:mem:ledger is in memory"), refusal);
+    deployments.deploy(ledger("jdbc:h2:file:" + folder.resolve("ledger") + ";WRITE_DELAY=0"));
     String orders = server.url() + "/ledger/orders";
     post(orders + "/ann");
     post(orders + "/bob");
