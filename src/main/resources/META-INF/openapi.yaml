@@ -422,7 +422,8 @@ paths:
       - $ref: '#/components/parameters/key'
       - $ref: '#/components/parameters/from'
       - $ref: '#/components/parameters/to'
-      - $ref: '#/components/parameters/corrections'
+      - $ref: '#/components/parameters/consumedCorrections'
+      - $ref: '#/components/parameters/partialRead'
       - $ref: '#/components/parameters/changes'
       - $ref: '#/components/parameters/separator'
       - $ref: '#/components/parameters/raw'
@@ -455,6 +456,7 @@ paths:
           $ref: '#/components/responses/Forbidden'
         '406':
           $ref: '#/components/responses/NotAcceptable'
+        '409': {$ref: '#/components/responses/UnhandledCorrection'}
         '410': {$ref: '#/components/responses/CursorExpired'}
         '415':
           $ref: '#/components/responses/UnsupportedMediaType'
@@ -479,7 +481,8 @@ paths:
       - $ref: '#/components/parameters/key'
       - $ref: '#/components/parameters/from'
       - $ref: '#/components/parameters/to'
-      - $ref: '#/components/parameters/corrections'
+      - $ref: '#/components/parameters/consumedCorrections'
+      - $ref: '#/components/parameters/partialRead'
       - $ref: '#/components/parameters/changes'
       - $ref: '#/components/parameters/separator'
       - $ref: '#/components/parameters/raw'
@@ -518,6 +521,7 @@ paths:
           $ref: '#/components/responses/Forbidden'
         '406':
           $ref: '#/components/responses/NotAcceptable'
+        '409': {$ref: '#/components/responses/UnhandledCorrection'}
         '410': {$ref: '#/components/responses/CursorExpired'}
         '413':
           $ref: '#/components/responses/TooLarge'
@@ -664,12 +668,13 @@ paths:
       - $ref: '#/components/parameters/key'
       - $ref: '#/components/parameters/from'
       - $ref: '#/components/parameters/to'
-      - $ref: '#/components/parameters/corrections'
+      - $ref: '#/components/parameters/consumedCorrections'
+      - $ref: '#/components/parameters/partialRead'
       responses:
         '200':
           description: 'For each entry one event: its id is a cursor, its data is the entry as in the feed. The event `skipped` has only an id, after entries that were left out.
             The event `lost` has no id, and comes once if the cursor has passed lost writes. Its data is as the field of that name in the feed.
-            The events `cursor-expired` and `cursor-forked` have the cursor to continue with as `first`, and end the stream. So does `archive-unavailable`, with a `detail`; reconnect. A comment
+            The events `cursor-expired` and `cursor-forked` have the cursor to continue with as `first`, and end the stream. So do `unhandled-correction` and `archive-unavailable`, with a `detail`; reconnect after the latter. A comment
             about every 15 s keeps the stream alive.'
           content:
             text/event-stream:
@@ -2185,7 +2190,8 @@ paths:
       - $ref: '#/components/parameters/member'
       - $ref: '#/components/parameters/limit'
       - {name: wait, in: query, description: 'How long to wait for an entry, such as `PT5S`. Cut to 25 s, and to a third of the lease', schema: {type: string}}
-      - $ref: '#/components/parameters/corrections'
+      - $ref: '#/components/parameters/consumedCorrections'
+      - $ref: '#/components/parameters/partialRead'
       - $ref: '#/components/parameters/changes'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
@@ -2204,6 +2210,7 @@ paths:
         '404': {$ref: '#/components/responses/NotFound'}
         '406': {$ref: '#/components/responses/NotAcceptable'}
         '409': {$ref: '#/components/responses/GroupConflict'}
+        '410': {$ref: '#/components/responses/CursorExpired'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/UnsupportedMediaType'}
         '421': {$ref: '#/components/responses/Misdirected'}
@@ -2247,7 +2254,7 @@ paths:
       operationId: reportFailure
       tags: [groups]
       summary: Count a failed try, and park the entry after `maxTries`
-      description: The error is stored as one line of up to 200 characters.
+      description: The error is stored as one line of up to 200 characters. In a partition with state, only a checkpoint can park an entry.
       parameters:
       - $ref: '#/components/parameters/group'
       - $ref: '#/components/parameters/member'
@@ -10218,7 +10225,6 @@ components:
           type: boolean
           description: Whether this node has more entries after `next` now
         lost: {$ref: '#/components/schemas/LostWrites'}
-        skippedCorrections: {type: boolean, description: True if it has left out a correction}
       required:
       - items
       - next
@@ -11863,6 +11869,7 @@ components:
         view: {type: string, description: The view whose fields and values become the table's columns}
         webhook: {$ref: '#/components/schemas/SinkWebhook'}
         sql: {$ref: '#/components/schemas/SinkTable'}
+        park: {type: boolean, description: 'Whether an entry that the target refuses is parked. By default, the sink waits at it'}
         start: {type: string, description: '`beginning` (the default), `now` or an RFC 3339 time. It counts only at creation, and is not shown'}
         paused: {type: boolean, description: 'It counts only at creation, and is not shown'}
     SinkWebhook:
@@ -12253,7 +12260,7 @@ components:
         partitions: {type: integer, description: 1 to 256; 16 by default}
         start: {type: string, description: '`beginning` (the default), `now` or an RFC 3339 time. Counts only at creation'}
         lease: {type: string, description: A duration of 1 s to 1 h; 15 s by default}
-        maxTries: {type: integer, description: 'Tries before an entry is parked, 1 to 1,000,000; 5 by default'}
+        maxTries: {type: integer, description: 'Tries before an entry is parked, from 1. The default is 2147483647, with which none is parked'}
         keep: {type: integer, description: 'Checkpoints kept for each partition, 1 to 10; 3 by default'}
     GroupRewind:
       type: object
@@ -12278,6 +12285,7 @@ components:
         meanCheckpointMillis: {type: number, format: double}
         stateBytes: {type: integer, format: int64}
         parked: {type: integer}
+        waiting: {type: integer, description: The partitions that wait at an entry that has failed}
     GroupMember:
       type: object
       required: [name, node, expires, partitions]
@@ -12297,8 +12305,17 @@ components:
         cursor: {type: string}
         lag: {$ref: '#/components/schemas/GroupLag'}
         parked: {type: integer}
+        waiting: {$ref: '#/components/schemas/WaitingEntry'}
         checkpoint: {$ref: '#/components/schemas/PartitionCheckpoint'}
         overrun: {type: boolean, description: 'True while its cursor is behind expired entries. If they expired during a load, it stays true until the next load or rewind'}
+    WaitingEntry:
+      type: object
+      description: An entry that has failed, and that its partition has neither parked nor passed
+      required: [ref, error, time]
+      properties:
+        ref: {type: string}
+        error: {type: string}
+        time: {$ref: '#/components/schemas/Time'}
     PartitionOwner:
       type: object
       required: [member]
@@ -12363,7 +12380,6 @@ components:
         replayed: {type: array, items: {type: string}, description: Acknowledge these refs with the cursors}
         more: {type: boolean}
         overrun: {type: boolean, description: True if the poll skipped entries that were cut or that expired during a load}
-        skippedCorrections: {type: boolean, description: True if it has left out a correction}
     PolledEntry:
       allOf:
       - $ref: '#/components/schemas/Entry'
@@ -12741,7 +12757,7 @@ components:
           schema:
             $ref: '#/components/schemas/Problem'
     GroupConflict:
-      description: '`stale-epoch`: the group was rewound or created again. `not-owner`: the member is not live, or does not hold the partition.
+      description: '`stale-epoch`: the group was rewound or created again. `not-owner`: the member is not live, or does not hold the partition. `unhandled-correction`: the next entry is a correction.
         `state-missing`: this node does not keep a state with that root; upload it again. `merge-conflict`: the request contradicts the group''s settings or state, or the group belongs to a sink.'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     SinkConflict:
@@ -12765,8 +12781,11 @@ components:
     Gone:
       description: '`erased`, `expired` or `lost`: the entry has no body; `entry` has its header. `expired` with `firstSequence`: retention has cut this part of the log.'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
+    UnhandledCorrection:
+      description: '`unhandled-correction`: the next entry is a correction. Send `changes` or `corrections`.'
+      content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     CursorExpired:
-      description: '`cursor-expired`: retention has cut entries after the cursor. `cursor-forked`: the cursor may have passed the given-up side of a fork. Continue with `first`.'
+      description: '`cursor-expired`: entries after the cursor have expired or were lost. `cursor-forked`: the cursor may have passed the given-up side of a fork. Continue with `first`, or poll a group with `partial`.'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     PreconditionFailed:
       description: '`precondition-failed`: what is stored is not what was expected, at this node.'
@@ -12968,6 +12987,16 @@ components:
       name: corrections
       in: query
       description: Whether to include the entries that void or replace events
+      schema: {type: boolean, default: false}
+    consumedCorrections:
+      name: corrections
+      in: query
+      description: Whether to include the entries that void or replace events. Without it and without `changes`, a page ends before such an entry, and the next read gets `unhandled-correction`. CSV leaves them out
+      schema: {type: boolean}
+    partialRead:
+      name: partial
+      in: query
+      description: Whether to go on if unread entries have expired or were lost, and get their headers. Otherwise a page ends before such an entry, and the next read gets `cursor-expired`
       schema: {type: boolean, default: false}
     changes:
       name: changes

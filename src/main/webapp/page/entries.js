@@ -198,7 +198,7 @@ export function entryPanel(view, {columns, none, draw}) {
           draw();
           view.tell(follow, null);
           if (page.feed.length + String(query).length < LONGEST_CURSOR) {
-            for await (const data of events(`log/events?${new URLSearchParams([...query, ['after', page.feed]])}`, signal)) {
+            for await (const data of events(`log/events?${new URLSearchParams([...query, ['after', page.feed], ...(query.has('corrections') ? [] : [['corrections', 'false']])])}`, signal)) {
               // Other events move the cursor, or say why the stream ends.
               const item = data && exact(data);
               if (item.origin) {

@@ -15,7 +15,7 @@ import {startFields, startOf} from './start.js';
 /** @import {View} from '../view.js' */
 /** @import {Parked} from './parked.js' */
 /** @import {Assignment, Lag, Move} from './partitions.js' */
-/** @typedef {{members: number, moves: number, checkpoints: number, meanCheckpointMillis: number, stateBytes: number, parked: number}} Statistics */
+/** @typedef {{members: number, moves: number, checkpoints: number, meanCheckpointMillis: number, stateBytes: number, parked: number, waiting: number}} Statistics */
 /** @typedef {{streams: string[], partitions: number, start: string, lease: string, maxTries: number, keep: number}} Settings */
 /** @typedef {Settings & {name: string, lag: Lag, statistics: Statistics, overrun?: boolean}} Summary */
 /** @typedef {{name: string, node: string, expires: string, partitions: number[]}} Member */
@@ -67,7 +67,8 @@ export function group(view, name) {
     view.show(
       head,
       sink && keyed('/sink', notice('info', 'This group has the cursor of the sink ', sinkLink(sink), '. Pause, rewind or delete it there.')),
-      now.overrun && notice('warning', 'Entries have expired before this group processed them. It continues with what remains.'),
+      now.overrun && notice('warning', 'Entries have expired before this group processed them. Its members stop, unless they skip expired entries.'),
+      now.statistics.waiting > 0 && notice('warning', `A partition waits at an entry that fails. The command “parley groups show ${name}” shows the error.`),
       stats(now),
       el('div', {class: 'columns', 'data-key': '/members'}, memberPanel(now.members), settingsPanel(now)),
       renderParked(now.statistics.parked),
@@ -122,6 +123,8 @@ function memberPanel(members) {
   return panel({title: 'Members'}, members.length > 0 ? rows : empty('No live members', 'Entries wait until a consumer joins.'));
 }
 
+const NO_LIMIT = 2 ** 31 - 1;
+
 /** @param {Settings} settings */
 function settingsPanel({streams, start, lease, maxTries, keep}) {
   const search = new URLSearchParams(streams.map(pattern => ['stream', pattern]));
@@ -129,7 +132,7 @@ function settingsPanel({streams, start, lease, maxTries, keep}) {
     Streams: el('a', {href: `#streams?${search}`}, streams.join(' ')),
     Start: start === 'beginning' ? 'The beginning' : timestamp(start),
     Lease: span(seconds(lease)),
-    'Tries before parking': number(maxTries),
+    'Tries before parking': maxTries === NO_LIMIT ? 'No limit' : number(maxTries),
     'Checkpoints kept': number(keep),
   };
   return panel({title: 'Settings'}, el('div', {class: 'form'}, facts(values)));

@@ -1,9 +1,9 @@
 package io.parley.client;
 
 /**
- * Retention has cut entries from the log that a cursor had not reached.
+ * Entries that a cursor had not reached have expired, or were lost.
  *
- * @see LogConsumer#continueAtCut
+ * @see LogConsumer#skipExpired
  * @since 1.0.0
  */
 public final class CursorExpiredException extends RefusedException {
@@ -22,7 +22,7 @@ public final class CursorExpiredException extends RefusedException {
     this.first = first;
   }
 
-  /** The cursor before the first unread entry that still exists. */
+  /** The cursor with which to go on without those entries. */
   public String first() {
     return first;
   }

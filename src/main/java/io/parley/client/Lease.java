@@ -73,6 +73,11 @@ record Lease(
     return sentAt - time > 0;
   }
 
+  /** Whether the group parks an entry that keeps failing. Otherwise its partition waits. */
+  boolean parks() {
+    return maxTries < Integer.MAX_VALUE;
+  }
+
   boolean holds(int partition) {
     return partitions.contains(partition) || revoked.contains(partition);
   }

@@ -14,7 +14,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Gives an application the entries of a {@link LogView}. Each entry comes after all entries that
  * its writer had seen. If a node is down or behind the cursor, the consumer continues at another.
- * It skips entries without a payload. Only one thread may call {@link #run}.
+ * It skips erased entries. Only one thread may call {@link #run}.
+ *
+ * <p>Rather than give wrong results, it ends at a correction that it does not follow, and if
+ * entries have expired before it has read them. See {@link #skipCorrections} and {@link
+ * #skipExpired}. A new consumer begins with the entries that have not expired.
  *
  * @since 1.0.0
  */
@@ -44,7 +48,6 @@ public final class LogConsumer implements Runnable, AutoCloseable {
   private final @Nullable Consumer<List<EventChange>> changeHandler;
   private final @Nullable ConsumerClaim claim;
   private final CountDownLatch closed = new CountDownLatch(1);
-  private final AbsentEntries absent = new AbsentEntries(LogConsumer::warn);
 
   /**
    * The cursor that {@link #lag} measures from, which may be ahead of the stored one. It is null
@@ -58,7 +61,8 @@ public final class LogConsumer implements Runnable, AutoCloseable {
   private volatile String start = "";
 
   private volatile boolean includesAbsent;
-  private volatile boolean continuesAtCut;
+  private volatile boolean skipsCorrections;
+  private volatile boolean skipsExpired;
 
   private record Page(List<JsonObject> entries, String next, boolean more) {}
 
@@ -91,7 +95,7 @@ public final class LogConsumer implements Runnable, AutoCloseable {
 
   /**
    * Makes the handler also get entries that have an {@link Entry#absence}, and returns this
-   * consumer.
+   * consumer. It then ends at expired entries only if they were cut from the log.
    */
   public LogConsumer includeAbsent() {
     includesAbsent = true;
@@ -99,12 +103,36 @@ public final class LogConsumer implements Runnable, AutoCloseable {
   }
 
   /**
-   * Makes this consumer log a warning and go on if unread entries were cut from the log, and
-   * returns it. By default, {@link #run} throws {@link CursorExpiredException}.
+   * Makes this consumer leave out corrections, so that it keeps the original values, and returns
+   * it. By default it ends at one, unless it is a {@link LogView#changeConsumer}.
+   *
+   * @since 2.0.0
    */
-  public LogConsumer continueAtCut() {
-    continuesAtCut = true;
+  public LogConsumer skipCorrections() {
+    skipsCorrections = true;
     return this;
+  }
+
+  /**
+   * Makes this consumer log a warning and go on if unread entries have expired or were lost, and
+   * returns it. By default, {@link #run} throws {@link CursorExpiredException}.
+   *
+   * @since 2.0.0
+   */
+  public LogConsumer skipExpired() {
+    skipsExpired = true;
+    return this;
+  }
+
+  /**
+   * The same as {@link #skipExpired}.
+   *
+   * @deprecated Use {@link #skipExpired}.
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // The client depends on no annotations of Error Prone.
+  public LogConsumer continueAtCut() {
+    return skipExpired();
   }
 
   /**
@@ -192,21 +220,18 @@ public final class LogConsumer implements Runnable, AutoCloseable {
 
   private Page read(String cursor) {
     try {
-      JsonObject page = Outcome.of(log.feed(cursor, PAGE, changeHandler != null));
-      if (page.isTrue("skippedCorrections")) {
-        absent.skippedCorrections();
-      }
+      LogView view = skipsCorrections ? log.skipCorrections() : log;
+      JsonObject page = Outcome.of(view.feed(cursor, PAGE, changeHandler != null, includesAbsent));
       return new Page(
           page.objects("items", Function.identity()), page.text("next"), page.isTrue("more"));
     } catch (CursorExpiredException e) {
-      if (!continuesAtCut) {
-        throw e;
+      if (!skipsExpired) {
+        throw ConsumerStops.reworded(e);
       }
-      LOG.log(
-          System.Logger.Level.WARNING,
-          "A consumer of the log continues at the cut: {0}",
-          e.getMessage());
+      warn("skips entries that have expired or were lost before it has read them");
       return new Page(List.of(), e.first(), true);
+    } catch (RefusedException e) {
+      throw ConsumerStops.reworded(e);
     }
   }
 
@@ -230,7 +255,7 @@ public final class LogConsumer implements Runnable, AutoCloseable {
   }
 
   private boolean isWanted(Entry entry) {
-    return includesAbsent || !absent.skips(entry);
+    return includesAbsent || entry.hasPayload();
   }
 
   private static void warn(String warning) {
@@ -270,7 +295,7 @@ public final class LogConsumer implements Runnable, AutoCloseable {
     try {
       return log.lag(cursor.isEmpty() ? start : cursor);
     } catch (CursorExpiredException e) {
-      if (!continuesAtCut) {
+      if (!skipsExpired) {
         throw e;
       }
       return log.lag(e.first());

@@ -19,31 +19,49 @@ public class LogView {
   final Nodes nodes;
   final LogFilter filter;
 
+  private final boolean skipsCorrections;
+
   LogView(Nodes nodes, LogFilter filter) {
+    this(nodes, filter, false);
+  }
+
+  private LogView(Nodes nodes, LogFilter filter, boolean skipsCorrections) {
     this.nodes = nodes;
     this.filter = filter;
+    this.skipsCorrections = skipsCorrections;
+  }
+
+  private LogView with(LogFilter narrower) {
+    return new LogView(nodes, narrower, skipsCorrections);
+  }
+
+  /**
+   * The same entries, for a reader that wants their original values. By default, {@link #read} and
+   * a {@link #consumer} fail at a correction.
+   *
+   * @since 2.0.0
+   */
+  public LogView skipCorrections() {
+    return new LogView(nodes, filter, true);
   }
 
   /** Only the entries with this key. */
   public LogView ofKey(String key) {
-    return new LogView(
-        nodes,
+    return with(
         new LogFilter(
             filter.patterns(), Arguments.attribute("key", key), filter.from(), filter.to()));
   }
 
   /** Only the entries written at or after this time. */
   public LogView from(Instant time) {
-    return new LogView(
-        nodes,
+    return with(
         new LogFilter(
             filter.patterns(), filter.key(), Objects.requireNonNull(time, "from"), filter.to()));
   }
 
   /** Only the entries written before this time. */
   public LogView to(Instant time) {
-    return new LogView(
-        nodes,
+    return with(
         new LogFilter(
             filter.patterns(), filter.key(), filter.from(), Objects.requireNonNull(time, "to")));
   }
@@ -88,7 +106,8 @@ public class LogView {
    *
    * @param cursor {@link Page#next} of the page before, from any node; empty: the beginning
    * @param max entries, 1 to 1,000
-   * @throws CursorExpiredException if entries after the cursor were cut from the log
+   * @throws CursorExpiredException if entries after the cursor have expired, or were lost
+   * @throws RefusedException if the next entry is a correction; see {@link #skipCorrections}
    */
   public Page read(String cursor, int max) {
     return Outcome.of(readAsync(cursor, max));
@@ -96,13 +115,26 @@ public class LogView {
 
   /** As {@link #read}, without waiting. */
   public CompletableFuture<Page> readAsync(String cursor, int max) {
-    return feed(cursor, max, false).thenApply(LogView::page);
+    return feed(cursor, max, false, false)
+        .thenApply(LogView::page)
+        .exceptionallyCompose(
+            failure ->
+                CompletableFuture.failedFuture(
+                    Calls.cause(failure) instanceof RefusedException refusal
+                            && !(refusal instanceof CursorExpiredException)
+                        ? ConsumerStops.reworded(refusal)
+                        : failure));
   }
 
-  CompletableFuture<JsonObject> feed(String cursor, int max, boolean changes) {
+  /** With {@code partial}, the page has the headers of unread entries that have expired. */
+  CompletableFuture<JsonObject> feed(String cursor, int max, boolean changes, boolean partial) {
+    String path =
+        "log/feed?limit="
+            + limit(max)
+            + (changes ? "&changes=true" : skipsCorrections ? "&corrections=false" : "")
+            + (partial ? "&partial=true" : "");
     return nodes
-        .readAfter(
-            filter.addTo("log/feed?limit=" + limit(max) + (changes ? "&changes=true" : "")), cursor)
+        .readAfter(filter.addTo(path), cursor)
         .thenApply(Calls::object)
         .thenApply(nodes.losses::check);
   }

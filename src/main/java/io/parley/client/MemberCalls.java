@@ -65,16 +65,14 @@ final class MemberCalls {
       JsonObject cursors,
       Set<String> replayed,
       boolean more,
-      boolean overrun,
-      boolean skippedCorrections) {
+      boolean overrun) {
     static Page of(JsonObject json) {
       return new Page(
           json.objects("items", Item::of).stream().collect(Collectors.groupingBy(Item::partition)),
           json.object("cursors"),
           json.items("replayed").stream().map(Json::text).collect(Collectors.toSet()),
           json.isTrue("more"),
-          json.isTrue("overrun"),
-          json.isTrue("skippedCorrections"));
+          json.isTrue("overrun"));
     }
   }
 
@@ -234,10 +232,30 @@ final class MemberCalls {
             + "/poll?limit="
             + limit
             + (wait ? "&wait=" + POLL_WAIT : "")
-            + (options.changeHandler() == null ? "" : "&changes=true");
+            + (options.changeHandler() != null
+                ? "&changes=true"
+                : options.skipsCorrections() ? "&corrections=false" : "")
+            + (options.skipsExpired() || options.includesAbsent() ? "&partial=true" : "");
     return node.send(request("POST", path, body), nodes.timeout().plus(POLL_WAIT))
         .thenApply(Calls::object)
         .thenApply(Page::of);
+  }
+
+  /** Makes the group's status show that a partition waits at an entry. */
+  void reportFailure(String epoch, StoredPartition.Parked failure) throws InterruptedException {
+    String body =
+        Json.object(
+            Map.of(
+                "epoch",
+                Json.quoted(epoch),
+                "ref",
+                Json.quoted(failure.ref()),
+                "error",
+                Json.quoted(failure.error())));
+    nodes
+        .calls()
+        .recordCursor(
+            await(node.send(request("POST", member + "/failures", body), nodes.timeout())));
   }
 
   CompletableFuture<StoredPartition> restore(int partition) {

@@ -88,6 +88,11 @@ final class OwnedPartition {
     return unit == null ? stopped : unit.full();
   }
 
+  /** As {@link #failure}, or why it waits at an entry. */
+  @Nullable ProcessorException problem() {
+    return unit != null && unit.waiting() != null ? unit.waiting() : failure();
+  }
+
   boolean needsRestore() {
     return unit == null && stopped == null;
   }
@@ -182,10 +187,22 @@ final class OwnedPartition {
     }
     try {
       unit.handleNext(lease, stopping);
+      report(unit.takeUnreported());
     } catch (RuntimeException e) {
       stop(e);
     }
     return true;
+  }
+
+  private void report(StoredPartition.@Nullable Parked failure) throws InterruptedException {
+    if (failure != null) {
+      try {
+        context.calls().reportFailure(epoch, failure);
+      } catch (ParleyException e) {
+        // Only the status depends on it, and a partition that still waits reports again.
+        context.events().warn("cannot report a failure to the group: " + e.getMessage(), null);
+      }
+    }
   }
 
   void checkpointIfDue() throws InterruptedException {

@@ -18,9 +18,10 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A partition's cursor, states and parked entries, which a checkpoint stores as one unit. An entry
- * is <b>parked</b> when the handler has failed on it too often, and an administrator can then have
- * it <b>replayed</b> or discarded. For one thread.
+ * A partition's cursor, states and parked entries, which a checkpoint stores as one unit. If the
+ * handler fails, the partition <b>waits</b> and tries the entry again. In a group that asks for it,
+ * the entry is <b>parked</b> after some tries, and an administrator can then have it
+ * <b>replayed</b> or discarded. For one thread.
  *
  * <p>Entries arrive in <b>pages</b>, and a cursor exists only for the end of a page. So the three
  * parts agree only between pages, and a page is finished or undone before a checkpoint. That is why
@@ -38,6 +39,12 @@ final class PartitionUnit {
    * the renewals of leases are writes too, but storing that is not urgent.
    */
   private static final int MAX_IDLE_INTERVALS = 16;
+
+  /** The least first pause of a partition that waits, which would otherwise spin without end. */
+  private static final Duration MIN_WAIT = Duration.ofMillis(10);
+
+  /** How often a partition that waits tells the log and the node of it. */
+  private static final Duration REPORT_INTERVAL = Duration.ofSeconds(30);
 
   private final ProcessorOptions options;
   private final ProcessorEvents events;
@@ -73,6 +80,14 @@ final class PartitionUnit {
   private int smallPageEntries;
 
   private @Nullable ProcessorException full;
+
+  /** The handler's last failure on the first entry of {@link #page}, if the partition waits. */
+  private @Nullable ProcessorException waiting;
+
+  /** The failure that the node should hear of next. */
+  private @Nullable Parked unreported;
+
+  private long nextReport = System.nanoTime();
 
   private String storedCursor;
   private long storedAt = System.nanoTime();
@@ -126,6 +141,17 @@ final class PartitionUnit {
   /** Returns the failure that says that the parked list is full, or null if it has room. */
   @Nullable ProcessorException full() {
     return full;
+  }
+
+  @Nullable ProcessorException waiting() {
+    return waiting;
+  }
+
+  /** Returns a failure to report, only once. */
+  @Nullable Parked takeUnreported() {
+    Parked failure = unreported;
+    unreported = null;
+    return failure;
   }
 
   boolean wantsPage(Lease lease) {
@@ -231,10 +257,30 @@ final class PartitionUnit {
       replayed(item, failure, lease);
     } else if (failure == null) {
       advance();
+    } else if (!lease.parks()) {
+      waitAt(item, failure);
     } else if (++tries < lease.maxTries()) {
       retryAt = System.nanoTime() + Retries.backoffNanos(options.backoff(), tries, MAX_BACKOFF);
     } else {
       park(item, failure);
+    }
+  }
+
+  private void waitAt(Item item, Throwable failure) {
+    Duration first = options.backoff().compareTo(MIN_WAIT) < 0 ? MIN_WAIT : options.backoff();
+    retryAt = System.nanoTime() + Retries.backoffNanos(first, ++tries, MAX_BACKOFF);
+    waiting =
+        new ProcessorException(
+            options.group(),
+            number(),
+            "It waits at entry %s, whose try %d has failed with %s. To park such entries and go on, set maxTries"
+                .formatted(item.ref(), tries, failure),
+            failure);
+    if (System.nanoTime() - nextReport >= 0) {
+      nextReport = System.nanoTime() + REPORT_INTERVAL.toNanos();
+      events.waits(waiting);
+      // The node books a failure to the entry's own partition, which a change may not have.
+      unreported = item.json().has("changes") ? null : Parked.after(failure, item.ref(), tries);
     }
   }
 
@@ -313,6 +359,9 @@ final class PartitionUnit {
 
   private void advance() {
     page.remove();
+    // The group's status shows the wait until the next checkpoint.
+    urgent |= waiting != null;
+    waiting = null;
     tries = 0;
     smallPageEntries = Math.max(0, smallPageEntries - 1);
     if (page.isEmpty()) {
@@ -336,6 +385,7 @@ final class PartitionUnit {
     page.clear();
     parkedInPage.clear();
     correctedInPage.clear();
+    waiting = null;
     tries = 0;
     retryAt = System.nanoTime();
     drainedAt = OptionalLong.empty();

@@ -145,10 +145,11 @@ final class Poller {
       MemberCalls.Page page = MemberCalls.await(poll.response());
       retries.reset();
       archiveFailures = 0;
-      if (page.skippedCorrections()) {
-        context.events().skippedCorrections();
-      }
       if (page.overrun()) {
+        // A handler that takes absent entries gets none for those that were cut.
+        if (context.options().includesAbsent() && !context.options().skipsExpired()) {
+          throw ConsumerStops.expired();
+        }
         context.events().warn("continues at the cut; retention dropped unhandled entries", null);
       }
       lastEmptyPoll = page.items().isEmpty() && !page.more() ? poll : null;

@@ -39,7 +39,8 @@ public final class Processor implements AutoCloseable {
   @FunctionalInterface
   public interface Handler {
     /**
-     * If it throws, its changes to the states are undone, and the entry is retried, then parked.
+     * If it throws, its changes to the states are undone, and the partition waits while the entry
+     * is retried. See {@link ProcessorBuilder#maxTries} for parking it instead.
      */
     void handle(Entry entry, Partition partition) throws Exception;
   }
@@ -110,8 +111,8 @@ public final class Processor implements AutoCloseable {
   }
 
   /**
-   * Says why it has ended or has no lease, or which of its partitions have stopped. Empty if it is
-   * working.
+   * Says why it has ended or has no lease, or which of its partitions have stopped or wait at an
+   * entry that fails. Empty if it is working.
    *
    * @since 1.1.0
    */
@@ -189,7 +190,8 @@ public final class Processor implements AutoCloseable {
   /**
    * Waits until it or its client is closed, or its executor interrupts it.
    *
-   * @throws ProcessorException if it ends otherwise, for example because the group was deleted
+   * @throws ProcessorException if it ends otherwise, for example because the group was deleted, or
+   *     at a correction that it does not follow
    */
   public void await() throws InterruptedException {
     requireOtherThread();

@@ -35,6 +35,8 @@ public final class ProcessorBuilder {
   private Duration backoff = Duration.ofMillis(100);
   private boolean rebuild;
   private boolean includesAbsent;
+  private boolean skipsCorrections;
+  private boolean skipsExpired;
   private Processor.Listener listener = new Processor.Listener() {};
   private Executor executor;
 
@@ -78,7 +80,10 @@ public final class ProcessorBuilder {
     return define("lease", Json.quoted(lease.toString()));
   }
 
-  /** Sets after how many failures the group parks an entry. The default is 5. */
+  /**
+   * Makes the group <b>park</b> an entry after this many failures, so that later entries overtake
+   * it. The default is {@link Integer#MAX_VALUE}: the partition waits until the handler succeeds.
+   */
   public ProcessorBuilder maxTries(int tries) {
     return define("maxTries", tries);
   }
@@ -140,11 +145,33 @@ public final class ProcessorBuilder {
   }
 
   /**
-   * Makes the handler also get entries that have an {@link Entry#absence}. By default they count as
-   * handled.
+   * Makes the handler also get entries that have an {@link Entry#absence}. By default it skips
+   * erased entries, and the processor ends at the others.
    */
   public ProcessorBuilder includeAbsent() {
     includesAbsent = true;
+    return this;
+  }
+
+  /**
+   * Leaves out corrections, so that the states keep the original values. By default the processor
+   * ends at one, unless it is started {@link #withCorrections}.
+   *
+   * @since 2.0.0
+   */
+  public ProcessorBuilder skipCorrections() {
+    skipsCorrections = true;
+    return this;
+  }
+
+  /**
+   * Logs a warning and goes on if entries have expired or were lost before they were handled. By
+   * default the processor ends.
+   *
+   * @since 2.0.0
+   */
+  public ProcessorBuilder skipExpired() {
+    skipsExpired = true;
     return this;
   }
 
@@ -245,6 +272,8 @@ public final class ProcessorBuilder {
             backoff,
             rebuild,
             includesAbsent,
+            skipsCorrections,
+            skipsExpired,
             handler,
             changeHandler,
             listener));

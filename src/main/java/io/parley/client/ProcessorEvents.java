@@ -11,8 +11,8 @@ final class ProcessorEvents {
   private static final Duration WARNING_INTERVAL = Duration.ofSeconds(30);
 
   private final ProcessorOptions options;
-  private final AbsentEntries absent = new AbsentEntries(warning -> warn(warning, null));
   private long nextWarning = System.nanoTime();
+  private long nextSkipWarning = System.nanoTime();
   private @Nullable Throwable lastRetried;
 
   ProcessorEvents(ProcessorOptions options) {
@@ -34,11 +34,20 @@ final class ProcessorEvents {
 
   /** Whether the handler is not to get this entry. Only for the handler's thread. */
   boolean skips(Entry entry) {
-    return !options.includesAbsent() && absent.skips(entry);
+    Absence absence = options.includesAbsent() ? null : entry.absence().orElse(null);
+    if (absence != null
+        && absence.cause() != Absence.Cause.ERASED
+        && options.skipsExpired()
+        && System.nanoTime() - nextSkipWarning >= 0) {
+      nextSkipWarning = System.nanoTime() + WARNING_INTERVAL.toNanos();
+      warn("skips entries of stream %s (%s)".formatted(entry.stream(), absence), null);
+    }
+    return absence != null;
   }
 
-  void skippedCorrections() {
-    absent.skippedCorrections();
+  synchronized void waits(ProcessorException failure) {
+    lastRetried = failure;
+    LOG.log(System.Logger.Level.WARNING, failure.getMessage(), failure.getCause());
   }
 
   void released(int partition) {

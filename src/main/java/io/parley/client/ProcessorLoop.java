@@ -62,8 +62,11 @@ final class ProcessorLoop implements Runnable {
 
   private volatile OptionalLong closingSince = OptionalLong.empty();
 
-  /** The failure message of each partition that has stopped. */
+  /** The failure message of each partition that has stopped or waits. */
   private volatile List<String> stopped = List.of();
+
+  /** Why the loop has closed itself, if a node has stopped it; see {@link ConsumerStops}. */
+  private @Nullable RefusedException stoppedBy;
 
   private volatile boolean aborted;
   private @Nullable Thread thread;
@@ -136,6 +139,9 @@ final class ProcessorLoop implements Runnable {
       }
       // This throws if the membership has failed, so that its failure becomes the processor's.
       context.membership().ended().getNow(true);
+      if (stoppedBy != null) {
+        throw stoppedBy;
+      }
     } catch (InterruptedException e) {
       context.events().warn("ended by an interrupt", null);
       Thread.currentThread().interrupt();
@@ -185,7 +191,7 @@ final class ProcessorLoop implements Runnable {
     }
     follow(lease);
     restore(lease);
-    Set<PartitionUnit> behind = poller.receive(lease, wantingPages(lease));
+    Set<PartitionUnit> behind = receive(lease);
     for (OwnedPartition partition : List.copyOf(owned.values())) {
       PartitionUnit unit = partition.unit();
       if (unit != null && behind.contains(unit)) {
@@ -202,9 +208,23 @@ final class ProcessorLoop implements Runnable {
     // The node may hold the poll only if it covers every working partition, no partition is moving,
     // and no caller waits. Otherwise the poll would soon have to be abandoned.
     boolean allWantPages =
-        units.size() >= owned.values().stream().filter(one -> one.failure() == null).count();
+        units.size() >= owned.values().stream().filter(one -> one.problem() == null).count();
     poller.send(lease, units, allWantPages && lease.isSettled() && requests.isEmpty());
     return closingSince.isEmpty() || !owned.isEmpty();
+  }
+
+  private Set<PartitionUnit> receive(Lease lease) throws InterruptedException {
+    try {
+      return poller.receive(lease, wantingPages(lease));
+    } catch (RefusedException e) {
+      if (!ConsumerStops.includes(e)) {
+        throw e;
+      }
+      // Closing stores the work so far, which each new start would otherwise repeat.
+      stoppedBy = ConsumerStops.reworded(e);
+      close();
+      return Set.of();
+    }
   }
 
   private boolean isLeaving(OwnedPartition partition, Lease lease) {
@@ -320,7 +340,7 @@ final class ProcessorLoop implements Runnable {
   private void publishRunning() {
     stopped =
         owned.values().stream()
-            .flatMap(one -> Stream.ofNullable(one.failure()))
+            .flatMap(one -> Stream.ofNullable(one.problem()))
             .map(failure -> String.valueOf(failure.getMessage()))
             .toList();
     running =

@@ -26,6 +26,8 @@ record ProcessorOptions(
     Duration backoff,
     boolean rebuild,
     boolean includesAbsent,
+    boolean skipsCorrections,
+    boolean skipsExpired,
     Processor.@Nullable Handler handler,
     Processor.@Nullable ChangeHandler changeHandler,
     Processor.Listener listener) {}

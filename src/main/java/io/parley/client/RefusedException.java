@@ -46,7 +46,9 @@ public class RefusedException extends ParleyException {
   /** As the subclass for its type, if there is one. */
   RefusedException typed(JsonObject problem) {
     return switch (type) {
-      case CursorExpiredException.TYPE -> new CursorExpiredException(this, problem.text("first"));
+      // A group's poll is refused with this type too, but has no cursor to continue with.
+      case CursorExpiredException.TYPE ->
+          problem.has("first") ? new CursorExpiredException(this, problem.text("first")) : this;
       case BelowFloorException.TYPE -> new BelowFloorException(this);
       // An erasure that keeps credits is refused with this type too, but cannot be confirmed.
       case ConfirmationRequiredException.TYPE ->

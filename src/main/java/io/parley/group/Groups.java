@@ -35,11 +35,11 @@ public final class Groups {
   public static final Duration MAX_LEASE = Duration.ofHours(1);
 
   /**
-   * All streams from the beginning, in 16 partitions, with a lease of 15 s. An entry is parked
-   * after 5 tries, and 3 checkpoints are kept.
+   * All streams from the beginning, in 16 partitions, with a lease of 15 s. No entry is parked, and
+   * 3 checkpoints are kept.
    */
   public static final GroupDefinition DEFAULTS =
-      new GroupDefinition(List.of("**"), 16, 0, 15_000_000, 5, 3);
+      new GroupDefinition(List.of("**"), 16, 0, 15_000_000, GroupDefinition.MAX_TRIES, 3);
 
   /**
    * What a caller asks of a group. Null keeps the present value, or takes the default.

@@ -116,7 +116,10 @@ public final class Progress {
     return failed;
   }
 
-  /** Counts a failure in a partition without state, and parks the entry at the group's limit. */
+  /**
+   * Counts a failure, and parks the entry at the group's limit. In a partition with state, only a
+   * checkpoint can park an entry.
+   */
   public FailedEntry fail(EntryRef ref, String error) {
     return fail(ref, Optional.empty(), error);
   }
@@ -126,7 +129,7 @@ public final class Progress {
    * archive, so the caller passes an archived entry as {@code known}, which gives its partition.
    */
   public FailedEntry fail(EntryRef ref, Optional<Entry> known, String error) {
-    Partition partition = stateless(partitionOf(ref, known));
+    Partition partition = group.partition(partitionOf(ref, known));
     group.requireOwner(member, partition.number());
     VersionVector cursor = partition.latest().cursor();
     SortedMap<EntryRef, FailedEntry> failed = stillFailed(partition, cursor);
@@ -140,7 +143,12 @@ public final class Progress {
             || (before != null && before.parked());
     FailedEntry next = FailedEntry.of(ref, tries, error, batch.now(), parked);
     failed.put(ref, next);
-    store(partition, cursor, List.of(), failed, 0);
+    store(
+        parked ? stateless(partition.number()) : partition,
+        cursor,
+        partition.latest().states(),
+        failed,
+        0);
     return next;
   }
 

@@ -184,13 +184,10 @@ final class FeedReader {
 
   /** A consumer that has not asked for corrections would take one for a new event. */
   private boolean isUnwanted(Entry entry) {
-    if (options != null
-        && !options.corrections()
-        && Corrections.isCorrection(entry.mediaType(), entry.attributes().writer())) {
-      options.skippedCorrection();
-      return true;
-    }
-    return isHidden(entry);
+    return (options != null
+            && !options.corrections()
+            && Corrections.isCorrection(entry.mediaType(), entry.attributes().writer()))
+        || isHidden(entry);
   }
 
   /**

@@ -10,13 +10,13 @@ import java.util.List;
  *
  * @param streams patterns, sorted and distinct
  * @param from the least timestamp of its entries; 0: the beginning
- * @param maxTries after this many failures an entry is parked
+ * @param maxTries after this many failures an entry is parked; with {@link #MAX_TRIES}, never
  * @param keep the number of checkpoints that each partition keeps
  */
 public record GroupDefinition(
     List<String> streams, int partitions, long from, long leaseMicros, int maxTries, int keep) {
   public static final int MAX_STREAMS = 64;
-  public static final int MAX_TRIES = 1_000_000;
+  public static final int MAX_TRIES = Integer.MAX_VALUE;
   public static final int MAX_KEEP = 10;
 
   /** Refuses values out of bounds with an {@link IllegalArgumentException}. */

@@ -7,11 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.parley.cli.remote.Fields;
 import io.parley.cli.support.Terminal;
+import io.parley.client.EventLog;
+import io.parley.client.Parley;
 import io.parley.it.Tier;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -50,6 +53,20 @@ class TailCommandTest extends CommandFixture {
     cluster.advance(Duration.ofDays(1));
     String error = parley("tail --cursor-file", cursor).expect(6, "expired").err().strip();
     parley("tail --after", error.substring(error.lastIndexOf(' ') + 1)).expect(0, "(expired)");
+  }
+
+  @Test
+  void aCursorStopsAtACorrectionUnlessItIsToldWhatToDo() {
+    piped("1\n", "append s").expect(0);
+    try (Parley client = Parley.at(URI.create(cluster.url("n1"))).login("test", "test").connect()) {
+      EventLog stream = client.stream("s");
+      stream.eventAt(stream.list("", 1).entries().get(0).id()).markVoid("wrong");
+    }
+    piped("2\n", "append s").expect(0);
+    assertEquals("1\n2\n", payloads());
+    Run stopped = resume("s --from-beginning").expect(6, "--skip-corrections");
+    assertEquals("1\n", stopped.out());
+    assertEquals("2\n", resume("s --skip-corrections").expect(0).out());
   }
 
   @Test

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.parley.access.Logged;
 import io.parley.client.testing.InMemoryCluster;
 import io.parley.it.support.Eventually;
 import java.time.Duration;
@@ -66,7 +65,7 @@ class EventChangeTest {
     String cursor = "";
 
     int catchUp(LogView log, int max) {
-      JsonObject page = log.feed(cursor, max, true).join();
+      JsonObject page = log.feed(cursor, max, true, false).join();
       page.objects("items", item -> EventChange.in(item, ref -> false, warnings::add)).stream()
           .flatMap(List::stream)
           .forEach(
@@ -104,31 +103,6 @@ class EventChangeTest {
     assertEquals(Optional.of("a"), replacement.identity().flatMap(EntryIdentity::id));
     assertEquals(original.timestamp(), replacement.id().timestamp());
     assertEquals(Optional.of("swapped"), got.get(1).correction().flatMap(Correction::reason));
-  }
-
-  @Test
-  void thoseThatDoNotAskAreToldOnce() throws Exception {
-    List<Entry> got = new CopyOnWriteArrayList<>();
-    try (Logged logged = new Logged();
-        LogConsumer consumer = sales.log().consumer(CursorStore.inMemory(), got::addAll);
-        Processor processor =
-            parley.processor("plain").streams("sales").start((entry, partition) -> {})) {
-      new Thread(consumer).start();
-      for (int i = 0; i < 3; i++) {
-        EventLog corrected = i == 0 ? parley.stream("other") : sales.log();
-        corrected.eventAt(corrected.append(new Sale(1), codec)).markVoid("test");
-        Appended end = sales.append(new Sale(2));
-        processor.awaitCaughtUp(Eventually.DEADLINE);
-        eventually(
-            "read",
-            () ->
-                assertTrue(
-                    got.stream().anyMatch(entry -> entry.id().sequence() == end.sequence())));
-        assertEquals(
-            i == 0 ? 0 : 2,
-            logged.lines().stream().filter(line -> line.contains("skips corrections")).count());
-      }
-    }
   }
 
   @Test

@@ -112,7 +112,7 @@ class OrderedOutboxTest {
   private List<String> history() {
     return orders
         .log()
-        .feed("", 1000, true)
+        .feed("", 1000, true, false)
         .join()
         .objects("items", item -> EventChange.in(item, ref -> false, Assertions::fail).get(0))
         .stream()
@@ -276,7 +276,7 @@ class OrderedOutboxTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"mem:, '', EVERY RESTART", "file:, '', WRITE_DELAY=0", "file:, ;WRITE_DELAY=0,"})
+  @CsvSource({"mem:, '', every restart", "file:, '', WRITE_DELAY=0", "file:, ;WRITE_DELAY=0,"})
   void aDatabaseThatLosesCommitsGetsAWarning(
       String kind, String options, String warning, @TempDir Path folder) throws Exception {
     JdbcConnectionPool pool =

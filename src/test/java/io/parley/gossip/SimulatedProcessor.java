@@ -173,6 +173,10 @@ final class SimulatedProcessor {
             LostWrites.NONE,
             1 + random.nextInt(20),
             100_000);
+    if (faults && !feed.entries().isEmpty() && random.nextInt(10) == 0) {
+      waitAt(feed.entries().get(0));
+      return;
+    }
     for (Entry entry : feed.entries()) {
       Unit unit = units.get(Partitions.of(entry, PARTITIONS));
       if (faults && random.nextInt(10) == 0) {
@@ -184,6 +188,21 @@ final class SimulatedProcessor {
       }
     }
     feed.cursors().forEach((number, cursor) -> units.get(number).cursor = cursor);
+  }
+
+  /** Reports a failure, which writes the partition's checkpoint again, and handles nothing. */
+  private void waitAt(Entry entry) {
+    String epoch = group.epoch().toString();
+    SimulatedNode at = node;
+    owner.ask(
+        at,
+        batch -> {
+          new Progress(batch, at.store().index(), GROUP, epoch, name)
+              .fail(EntryRef.of(entry), "failed");
+          world.count("waited");
+          return () -> {};
+        },
+        () -> {});
   }
 
   private void checkpoint(int number) {

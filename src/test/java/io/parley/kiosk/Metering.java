@@ -3,6 +3,7 @@ package io.parley.kiosk;
 import io.parley.client.Codec;
 import io.parley.client.Entry;
 import io.parley.client.Partition;
+import io.parley.client.ProcessorBuilder;
 import io.parley.client.State;
 import io.parley.client.cdi.Processes;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -14,7 +15,7 @@ import java.util.Objects;
  * twice counts once, and one that this bean cannot read is parked.
  */
 @ApplicationScoped
-public class Metering {
+public class Metering implements Processes.Configurer {
   static final String GROUP = "metering";
   static final State<Long> UNITS = State.of("units", Codec.longs());
   private static final Codec<Event> EVENTS = Codec.json(Event.class);
@@ -22,6 +23,12 @@ public class Metering {
   public record Event(Reading data) {}
 
   public record Reading(Long units) {}
+
+  @Override
+  public void configure(ProcessorBuilder processor) {
+    // The handler needs nothing but the event, so another try would fail too.
+    processor.maxTries(1);
+  }
 
   @Processes(group = GROUP, streams = "usage", checkpointInterval = "1s")
   public void meter(Entry entry, Partition partition) {

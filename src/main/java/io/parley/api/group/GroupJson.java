@@ -16,6 +16,7 @@ import io.parley.replica.PartitionCheckpoint;
 import io.parley.replica.StateRef;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObjectBuilder;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -45,7 +46,10 @@ public final class GroupJson {
                 .add("checkpoints", totals.checkpoints())
                 .add("meanCheckpointMillis", totals.meanCheckpointMillis())
                 .add("stateBytes", totals.stateBytes())
-                .add("parked", totals.parked()));
+                .add("parked", totals.parked())
+                .add(
+                    "waiting",
+                    group.partitions().stream().filter(one -> waitingAt(one).isPresent()).count()));
   }
 
   public static JsonObjectBuilder lag(GroupLag.Lag lag) {
@@ -80,9 +84,26 @@ public final class GroupJson {
         .ifPresent(member -> json.add("assigned", member));
     json.add("cursor", FeedCursor.encode(partition.latest().cursor()))
         .add("parked", partition.parked().size());
+    waitingAt(partition)
+        .ifPresent(
+            entry ->
+                json.add(
+                    "waiting",
+                    Json.object()
+                        .add("ref", entry.ref().toString())
+                        .add("error", entry.error())
+                        .add("time", Times.rfc3339(entry.time()))));
     return partition.checkpoints().isEmpty()
         ? json
         : json.add("checkpoint", checkpoint(partition.latest()));
+  }
+
+  /** The entry that has failed, and that the partition has neither parked nor passed. */
+  private static Optional<FailedEntry> waitingAt(Partition partition) {
+    PartitionCheckpoint latest = partition.latest();
+    return latest.failed().stream()
+        .filter(one -> !one.parked() && !one.ref().isCoveredBy(latest.cursor()))
+        .max(Comparator.comparingLong(FailedEntry::time));
   }
 
   /** The response to a renewal. */

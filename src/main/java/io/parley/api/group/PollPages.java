@@ -5,6 +5,7 @@ import io.parley.api.http.JsonFields;
 import io.parley.api.http.Paging;
 import io.parley.api.http.Queries;
 import io.parley.api.log.ChangeJson;
+import io.parley.api.log.FeedPages;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
 import io.parley.api.stream.FeedCursor;
@@ -16,6 +17,7 @@ import io.parley.node.DataServices;
 import io.parley.node.group.EventChanges;
 import io.parley.node.group.Poll;
 import io.parley.node.group.PollService;
+import io.parley.node.state.ConsumerChoices;
 import io.parley.replica.EntryRef;
 import jakarta.json.JsonObjectBuilder;
 import java.time.Duration;
@@ -50,21 +52,27 @@ public final class PollPages {
     // This checks the rights before the body is read. The poll gets the supplier, to check again.
     var unused = group.get();
     PollService.Request request = request(member, query, body);
+    ConsumerChoices choices =
+        FeedPages.choices(query.corrections(), changes != null, query.partial());
     if (changes == null) {
       return data.polls()
-          .withCorrections(FilterQuery.wantsCorrections(query.corrections()))
-          .open(group, request, time);
+          .withCorrections(
+              choices.stopsAtCorrection() || FilterQuery.wantsCorrections(query.corrections()))
+          .open(group, request, choices, time);
     }
     if (request.cursors() == null) {
       throw GroupFields.missing(
           "cursors", "the cursors of the partitions, which changes=true needs");
     }
-    return data.polls().withChanges(changes).open(group, request, time);
+    return data.polls().withChanges(changes).open(group, request, choices, time);
   }
 
-  /** The parameters {@code limit}, {@code wait} and {@code corrections}. */
+  /** The parameters {@code limit}, {@code wait}, {@code corrections} and {@code partial}. */
   public record Query(
-      @Nullable String limit, @Nullable String maxWait, @Nullable String corrections) {}
+      @Nullable String limit,
+      @Nullable String maxWait,
+      @Nullable String corrections,
+      @Nullable String partial) {}
 
   private static PollService.Request request(String member, Query query, GroupFields.Body body) {
     JsonFields fields = body.read(List.of("epoch", "cursors", "replay"));
@@ -87,7 +95,17 @@ public final class PollPages {
 
   /** Reads a page. Fails with {@link ProblemKind#BEHIND} if this node can deliver nothing yet. */
   public static byte[] read(Poll poll) {
-    PollService.Result page = poll.read();
+    PollService.Result page;
+    try {
+      page = poll.read();
+    } catch (ConsumerChoices.Stopped e) {
+      throw e.isGap()
+          ? new RequestException(
+              ProblemKind.CURSOR_EXPIRED,
+              e.getMessage()
+                  + ". To go on without them, poll with partial=true, or rewind the group.")
+          : FeedPages.unhandledCorrection(e);
+    }
     if (page.behind() && page.items().isEmpty()) {
       throw new RequestException(
           ProblemKind.BEHIND,
@@ -107,9 +125,6 @@ public final class PollPages {
             .add("cursors", cursors)
             .add("replayed", Json.strings(replayed))
             .add("more", page.more());
-    if (poll.hasSkippedCorrections()) {
-      fields.add("skippedCorrections", true);
-    }
     return Paging.bytes(
         page.items(), PollPages::item, poll.isOverrun() ? fields.add("overrun", true) : fields);
   }

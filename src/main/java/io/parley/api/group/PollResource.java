@@ -50,6 +50,7 @@ public class PollResource {
       @QueryParam("wait") @Nullable String wait,
       @QueryParam("corrections") @Nullable String corrections,
       @QueryParam("changes") @Nullable String changes,
+      @QueryParam("partial") @Nullable String partial,
       InputStream body,
       @Context HttpHeaders headers,
       @Context HttpServletRequest request) {
@@ -63,7 +64,7 @@ public class PollResource {
             caller.rights(),
             group,
             member,
-            new PollPages.Query(limit, wait, corrections),
+            new PollPages.Query(limit, wait, corrections, partial),
             GroupFields.body(body, headers));
     try {
       Response first = page(call, poll);

@@ -164,17 +164,13 @@ public final class EntryJson {
 
   /** A page of the feed. */
   public static byte[] feed(Feed feed) {
-    return feed(feed, Json.object());
+    return feed(
+        feed, Json.object().add("next", FeedCursor.encode(feed.next())).add("more", feed.more()));
   }
 
-  /** The same, with further fields. */
+  /** The same, with these fields after the items. */
   static byte[] feed(Feed feed, JsonObjectBuilder fields) {
-    return Paging.bytes(
-        feed.entries(), entry -> of(entry, feed), continuation(feed).addAll(fields));
-  }
-
-  static JsonObjectBuilder continuation(Feed feed) {
-    return Json.object().add("next", FeedCursor.encode(feed.next())).add("more", feed.more());
+    return Paging.bytes(feed.entries(), entry -> of(entry, feed), fields);
   }
 
   /**

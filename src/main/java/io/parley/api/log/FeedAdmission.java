@@ -1,5 +1,6 @@
 package io.parley.api.log;
 
+import io.parley.api.http.QueryFlag;
 import io.parley.api.route.RequestContext;
 import io.parley.api.stream.FeedCursor;
 import io.parley.api.stream.FilterQuery;
@@ -34,6 +35,7 @@ public class FeedAdmission implements ContainerRequestFilter {
   public void filter(ContainerRequestContext request) {
     var query = request.getUriInfo().getQueryParameters();
     FilterQuery.wantsCorrections(query.getFirst("corrections"));
+    QueryFlag.of("partial", query.getFirst("partial"));
     FeedPages.requireUncut(
         data.get().feed(),
         FeedCursor.position(

@@ -16,6 +16,7 @@ import io.parley.api.session.Sessions;
 import io.parley.api.stream.EventStreamAdmission;
 import io.parley.api.stream.EventStreams;
 import io.parley.api.stream.FeedCursor;
+import io.parley.api.stream.FeedPosition;
 import io.parley.api.stream.FilterQuery;
 import io.parley.crdt.VersionVector;
 import io.parley.node.DataServices;
@@ -24,10 +25,10 @@ import io.parley.node.Service;
 import io.parley.node.config.LimitSettings;
 import io.parley.node.config.Settings;
 import io.parley.node.group.EventChanges;
+import io.parley.node.state.ConsumerChoices;
 import io.parley.node.state.FeedService;
 import io.parley.persistence.query.LogReader;
 import io.parley.replica.EntryFilter;
-import io.parley.replica.Feed;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -84,6 +85,7 @@ public class FeedResource {
       @QueryParam("to") String to,
       @QueryParam("corrections") @Nullable String corrections,
       @QueryParam("changes") @Nullable String changes,
+      @QueryParam("partial") @Nullable String partial,
       @QueryParam("separator") @Nullable String separator,
       @QueryParam("raw") @Nullable String raw,
       @Context HttpServletRequest request) {
@@ -91,7 +93,9 @@ public class FeedResource {
     RequestContext call = RequestContext.of(request);
     EntryFilter filter = new FilterQuery(stream, key, from, to).readableBy(call.caller());
     Optional<CsvRequest> csv = CsvRequest.of(call.accept(), separator, raw);
-    if (QueryFlag.of("changes", changes)) {
+    boolean wantsChanges = QueryFlag.of("changes", changes);
+    ConsumerChoices choices = FeedPages.choices(corrections, wantsChanges, partial);
+    if (wantsChanges) {
       if (csv.isPresent()
           || call.accept().prefers(CloudEventFeed.MEDIA_TYPE, MediaType.APPLICATION_JSON)) {
         throw RequestException.invalid(
@@ -108,24 +112,33 @@ public class FeedResource {
                       FeedPages.changes(
                           data.get().feed(),
                           eventChanges.get(),
-                          FeedCursor.decode(after),
+                          FeedPosition.parse(after),
                           filter,
+                          choices,
                           max)));
     }
-    FeedService feed = feedService(corrections);
     if (csv.isPresent()
         && call.accept().prefers(CsvRequest.MEDIA_TYPE, CloudEventFeed.MEDIA_TYPE)) {
       FeedCsv table =
           new FeedCsv(
-              feed,
-              FeedCursor.decode(after),
+              feedService(corrections),
+              FeedPosition.parse(after).cursor(),
               node.state().version(),
               filter,
               limit == null ? Paging.MAX : max);
       downloads.respond(request, csv.get().download("feed", table));
       return null;
     }
-    return whenCaughtUp(request, after, () -> feedPage(feed, call, after, filter, max));
+    FeedService feed = FeedPages.forConsumer(data.get().feed(), corrections);
+    return whenCaughtUp(
+        request,
+        after,
+        () ->
+            feedPage(
+                feed,
+                call,
+                after,
+                () -> FeedPages.consume(feed, FeedPosition.parse(after), filter, choices, max)));
   }
 
   /**
@@ -143,7 +156,7 @@ public class FeedResource {
       }
     }
     responses.when(
-        sessions.catchUp(FeedCursor.decode(after), call.caller().name()),
+        sessions.catchUp(FeedPosition.parse(after).cursor(), call.caller().name()),
         request,
         waited -> {
           try {
@@ -161,8 +174,10 @@ public class FeedResource {
   }
 
   private Response feedPage(
-      FeedService feed, RequestContext call, @Nullable String after, EntryFilter filter, int max) {
-    Supplier<Feed> read = () -> FeedPages.read(feed, FeedCursor.decode(after), filter, max);
+      FeedService feed,
+      RequestContext call,
+      @Nullable String after,
+      Supplier<FeedPages.Page> read) {
     Response page =
         call.accept().prefers(CloudEventFeed.MEDIA_TYPE, MediaType.APPLICATION_JSON)
             ? cloudEvents(call, after, read)
@@ -175,17 +190,18 @@ public class FeedResource {
    * A page as CloudEvents. The feed is read inside the memory budget's callback, and is handed out
    * through an array because the response's headers need its cursor.
    */
-  private Response cloudEvents(RequestContext call, @Nullable String after, Supplier<Feed> read) {
-    Feed[] feed = new Feed[1];
+  private Response cloudEvents(
+      RequestContext call, @Nullable String after, Supplier<FeedPages.Page> read) {
+    FeedPages.Page[] feed = new FeedPages.Page[1];
     Response page =
         page(
             call,
             after,
             () -> {
               feed[0] = read.get();
-              return CloudEventFeed.batch(feed[0]);
+              return CloudEventFeed.batch(feed[0].feed());
             });
-    return CloudEventFeed.response(page, FeedCursor.encode(feed[0].next()), feed[0].more());
+    return CloudEventFeed.response(page, feed[0].next().text(), feed[0].feed().more());
   }
 
   /** How far a consumer with this cursor is behind this node. */
@@ -206,7 +222,7 @@ public class FeedResource {
         RequestContext.of(request),
         after,
         () -> {
-          VersionVector cursor = FeedCursor.decode(after);
+          VersionVector cursor = FeedPosition.parse(after).cursor();
           return FeedPages.lag(
               data.get().wholeLog(),
               feedService(corrections),
@@ -232,6 +248,7 @@ public class FeedResource {
       @QueryParam("to") String to,
       @QueryParam("corrections") @Nullable String corrections,
       @QueryParam("changes") @Nullable String changes,
+      @QueryParam("partial") @Nullable String partial,
       @QueryParam("separator") @Nullable String separator,
       @QueryParam("raw") @Nullable String raw,
       InputStream body,
@@ -246,6 +263,7 @@ public class FeedResource {
         to,
         corrections,
         changes,
+        partial,
         separator,
         raw,
         request);
@@ -300,6 +318,7 @@ public class FeedResource {
       @QueryParam("from") String from,
       @QueryParam("to") String to,
       @QueryParam("corrections") @Nullable String corrections,
+      @QueryParam("partial") @Nullable String partial,
       @HeaderParam(HttpHeaders.LAST_EVENT_ID_HEADER) String lastEventId,
       @Context SseEventSink sink,
       @Context Sse sse,
@@ -309,7 +328,11 @@ public class FeedResource {
     streams.openLog(
         sink,
         sse,
-        new LogEvents(feedService(corrections), FeedCursor.position(after, lastEventId), filter),
+        new LogEvents(
+            FeedPages.forConsumer(data.get().feed(), corrections),
+            FeedPosition.parse(after, lastEventId),
+            filter,
+            FeedPages.choices(corrections, false, partial)),
         request);
   }
 
@@ -325,9 +348,11 @@ public class FeedResource {
       @QueryParam("from") String from,
       @QueryParam("to") String to,
       @QueryParam("corrections") @Nullable String corrections,
+      @QueryParam("partial") @Nullable String partial,
       @HeaderParam(HttpHeaders.LAST_EVENT_ID_HEADER) String lastEventId) {
     // These calls only validate, so that a HEAD refuses the same parameters as the GET.
-    FeedCursor.position(after, lastEventId);
+    FeedPosition.parse(after, lastEventId);
+    QueryFlag.of("partial", partial);
     new FilterQuery(stream, key, from, to).parse();
     FilterQuery.wantsCorrections(corrections);
     return Response.ok().type(MediaType.SERVER_SENT_EVENTS_TYPE).build();

@@ -2,14 +2,17 @@ package io.parley.api.log;
 
 import io.parley.api.problem.Problems;
 import io.parley.api.stream.EventSource;
+import io.parley.api.stream.FeedPosition;
 import io.parley.api.text.Json;
 import io.parley.archive.ArchiveException;
 import io.parley.crdt.VersionVector;
+import io.parley.node.state.ConsumerChoices;
 import io.parley.node.state.CursorExpiredException;
 import io.parley.node.state.FeedService;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.Feed;
+import jakarta.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +31,10 @@ public final class LogEvents implements EventSource {
 
   private final FeedService feed;
   private final EntryFilter filter;
+  private final ConsumerChoices choices;
+
+  /** See {@link FeedPosition#began}. */
+  private long began;
 
   /** How far the feed has been read, including what the filter left out. */
   private VersionVector position;
@@ -39,10 +46,16 @@ public final class LogEvents implements EventSource {
   private boolean toldOfLoss;
 
   public LogEvents(FeedService feed, VersionVector after, EntryFilter filter) {
+    this(feed, FeedPosition.of(after), filter, ConsumerChoices.GOES_ON);
+  }
+
+  LogEvents(FeedService feed, FeedPosition after, EntryFilter filter, ConsumerChoices choices) {
     this.feed = feed;
     this.filter = filter;
-    this.position = after;
-    this.lastId = after;
+    this.choices = choices;
+    this.began = after.began();
+    this.position = after.cursor();
+    this.lastId = position;
   }
 
   @Override
@@ -54,6 +67,14 @@ public final class LogEvents implements EventSource {
       String name = e.isForked() ? "cursor-forked" : "cursor-expired";
       return new EventPage(
           List.of(new Event(null, FeedPages.first(e)::toString, name)), false, true);
+    } catch (ConsumerChoices.Stopped e) {
+      // This event has no id either, so a client that reconnects gets it again.
+      JsonObject data =
+          e.isGap()
+              ? FeedPages.skipping(position)
+              : Json.object().add("detail", FeedPages.unhandledCorrection(e).getMessage()).build();
+      String name = e.isGap() ? "cursor-expired" : "unhandled-correction";
+      return new EventPage(List.of(new Event(null, data::toString, name)), false, true);
     } catch (ArchiveException e) {
       // The status has been sent. A client reconnects by itself, from its last id.
       String problem = Json.object().add("detail", Problems.of(e).detail()).build().toString();
@@ -66,7 +87,16 @@ public final class LogEvents implements EventSource {
     // An event's id is a cursor. Begin it at the cut of every origin or later, or it would count as
     // expired when the client resumes from it.
     VersionVector at = feed.corrected(position).merge(feed.first(filter));
-    Feed page = feed.read(position, filter, PAGE);
+    FeedPages.Page read =
+        FeedPages.upToStop(
+            max -> feed.read(position, filter, max),
+            feed,
+            new FeedPosition(position, began),
+            filter,
+            choices,
+            PAGE);
+    Feed page = read.feed();
+    began = read.next().began();
     List<Event> events = new ArrayList<>();
     for (Entry entry : page.entries()) {
       at = at.with(entry.origin(), entry.version());

@@ -54,12 +54,8 @@ public final class FeedCursor {
     throw Cursor.notOne(text);
   }
 
-  /**
-   * The start position. The last event id wins, because a reconnecting client repeats its original
-   * query.
-   */
+  /** The cursor at which an event stream starts. */
   public static VersionVector position(String after, String lastEventId) {
-    VersionVector begin = decode(after);
-    return lastEventId == null || lastEventId.isEmpty() ? begin : decode(lastEventId);
+    return FeedPosition.parse(after, lastEventId).cursor();
   }
 }

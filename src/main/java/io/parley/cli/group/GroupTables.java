@@ -36,13 +36,15 @@ public final class GroupTables {
     facts.row("streams", String.join(",", group.texts("streams")));
     facts.row("start", Units.time(group.text("start")));
     facts.row("lease", Units.duration(group.text("lease")));
-    facts.row("max tries", group.text("maxTries"));
+    facts.row(
+        "max tries",
+        group.number("maxTries") == Integer.MAX_VALUE ? "no limit" : group.text("maxTries"));
     facts.row("lag", lag(group));
     facts.row("oldest", oldest(group));
     facts.row("parked", Units.number(totals.number("parked")));
     facts.row("state", Units.bytes(totals.number("stateBytes")));
-    if (group.flag("overrun")) {
-      facts.row("problem", OVERRUN);
+    if (!problem(group).isEmpty()) {
+      facts.row("problem", problem(group));
     }
     for (Fields member : group.objects("members")) {
       facts.row("member", member.text("name") + " at " + member.text("node"));
@@ -102,6 +104,13 @@ public final class GroupTables {
   }
 
   private static String problem(Fields part) {
-    return part.flag("overrun") ? OVERRUN : "";
+    if (part.flag("overrun")) {
+      return OVERRUN;
+    }
+    if (part.has("waiting")) {
+      Fields entry = part.object("waiting");
+      return "waits at %s: %s".formatted(entry.text("ref"), entry.text("error"));
+    }
+    return part.object("statistics").number("waiting") > 0 ? "waits at an entry that fails" : "";
   }
 }

@@ -90,6 +90,12 @@ public final class TailCommand extends NodeCommand {
   boolean corrections;
 
   @Option(
+      names = "--skip-corrections",
+      description =
+          "Leave corrections out. With --cursor-file or --after, it otherwise stops at one.")
+  boolean skipCorrections;
+
+  @Option(
       names = "--raw",
       description =
           "Print only payloads, and leave out entries without one. With --csv, leave texts as they are.")
@@ -189,7 +195,10 @@ public final class TailCommand extends NodeCommand {
     // With a cursor file, --to is applied here and not by the node. The node would move the cursor
     // past the entries after that time, which a later run may want.
     Instant stop = saved == null ? null : end;
-    String filter = query(selection) + (stop == null ? before(end) : "");
+    // A caller that keeps a cursor is a consumer, whose results a correction would make wrong.
+    boolean skips = !corrections && (skipCorrections || (saved == null && after == null));
+    String filter =
+        query(selection) + (skips ? "&corrections=false" : "") + (stop == null ? before(end) : "");
     Backoff idle = new Backoff(Backoff.forever());
     String cursor = start;
     int limit = PAGE;
@@ -240,6 +249,9 @@ public final class TailCommand extends NodeCommand {
     }
     if (!csv && (separator != null || output.path != null)) {
       throw CommandException.usage("--separator and --output need --csv");
+    }
+    if (corrections && skipCorrections) {
+      throw CommandException.usage("give either --corrections or --skip-corrections");
     }
     if (raw && wantsJson()) {
       throw CommandException.usage("give either --raw or --json");
@@ -331,6 +343,14 @@ public final class TailCommand extends NodeCommand {
           ? api().retrying(Backoff.forever(), this::reportRetry, call)
           : api().retrying(call);
     } catch (ApiException e) {
+      if (e.is("unhandled-correction")) {
+        // The node's first sentence names the entry.
+        throw new CommandException(
+            e.exit,
+            e.problem.text("detail").split("\\. ", 2)[0]
+                + ". Add --corrections to print corrections, or --skip-corrections to leave them out",
+            e);
+      }
       if (!e.is("cursor-expired")) {
         throw e;
       }

@@ -16,6 +16,9 @@ import java.lang.annotation.Target;
  * share the work among them, use {@link Processes}. When the method throws, the same entries come
  * again after a while.
  *
+ * <p>The method stops at a correction that it does not follow, and if entries have expired before
+ * it has read them. See {@link SkipCorrections} and {@link SkipExpired}.
+ *
  * @since 1.0.0
  */
 @Retention(RetentionPolicy.RUNTIME)
@@ -31,8 +34,8 @@ public @interface Consumes {
   String[] streams() default {};
 
   /**
-   * The JNDI name of the database that the method writes to. WildFly's default one is in memory, so
-   * with it each restart handles the whole log again.
+   * The JNDI name of the database that the method writes to. The deployment fails if it is in
+   * memory, as WildFly's default one is.
    */
   String dataSource() default "java:comp/DefaultDataSource";
 }

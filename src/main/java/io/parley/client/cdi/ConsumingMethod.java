@@ -8,7 +8,9 @@ import io.parley.client.LogConsumer;
 import io.parley.client.LogView;
 import io.parley.client.Parley;
 import io.parley.client.ParleyException;
+import io.parley.client.RefusedException;
 import io.parley.client.internal.HostServer;
+import io.parley.client.internal.MemoryDatabases;
 import jakarta.transaction.UserTransaction;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -18,6 +20,7 @@ import javax.sql.DataSource;
 
 /** A bean's method that consumes the log, in a thread of its own until it is closed. */
 final class ConsumingMethod extends BackgroundTask {
+  private static final String CORRECTION = "urn:parley:problem:unhandled-correction";
 
   private final BeanCalls bean;
   private final Method method;
@@ -33,6 +36,7 @@ final class ConsumingMethod extends BackgroundTask {
     this(bean, method, parley, cursors(method));
   }
 
+  @SuppressWarnings("deprecation") // ContinueAtCut still works.
   ConsumingMethod(BeanCalls bean, Method method, Parley parley, CursorStore cursors) {
     this.bean = bean;
     this.method = method;
@@ -49,8 +53,12 @@ final class ConsumingMethod extends BackgroundTask {
     if (method.isAnnotationPresent(IncludeAbsent.class)) {
       consumer.includeAbsent();
     }
-    if (method.isAnnotationPresent(ContinueAtCut.class)) {
-      consumer.continueAtCut();
+    if (method.isAnnotationPresent(SkipCorrections.class)) {
+      consumer.skipCorrections();
+    }
+    if (method.isAnnotationPresent(SkipExpired.class)
+        || method.isAnnotationPresent(ContinueAtCut.class)) {
+      consumer.skipExpired();
     }
   }
 
@@ -66,6 +74,7 @@ final class ConsumingMethod extends BackgroundTask {
               .formatted(method, how.dataSource()),
           e);
     }
+    MemoryDatabases.refuse(database);
     UserTransaction transaction = InitialContext.doLookup("java:comp/UserTransaction");
     return new DatabaseCursors(how.group(), database, transaction);
   }
@@ -111,12 +120,9 @@ final class ConsumingMethod extends BackgroundTask {
     try {
       consumer.run();
       return true;
-    } catch (CursorExpiredException e) {
-      LOG.log(
-          System.Logger.Level.ERROR,
-          "{0} has stopped, because retention has cut entries that it had not read. Add @ContinueAtCut to go on without them",
-          method);
-      return true;
+    } catch (RefusedException e) {
+      // Only a change of the method gets it past these.
+      return e instanceof CursorExpiredException || e.type().equals(CORRECTION);
     } catch (RuntimeException e) {
       return false;
     }

@@ -6,11 +6,12 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Makes a {@link Consumes} method go on if retention has cut entries that it had not read. By
- * default it stops, and logs an error.
+ * The same as {@link SkipExpired}, for a {@link Consumes} method.
  *
+ * @deprecated Use {@link SkipExpired}.
  * @since 1.0.0
  */
+@Deprecated
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
 public @interface ContinueAtCut {}

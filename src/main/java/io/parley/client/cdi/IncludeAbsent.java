@@ -7,7 +7,7 @@ import java.lang.annotation.Target;
 
 /**
  * Makes a {@link Consumes} or {@link Processes} method also get the entries that have an {@link
- * io.parley.client.Entry#absence}. By default they are skipped.
+ * io.parley.client.Entry#absence}. By default it skips erased entries, and stops at the others.
  *
  * @since 1.0.0
  */

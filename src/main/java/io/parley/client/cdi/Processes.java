@@ -19,8 +19,9 @@ import java.lang.annotation.Target;
  * }
  * </pre>
  *
- * <p>To follow corrections, take an {@link io.parley.client.EventChange} in place of the entry. A
- * processor that fails starts again, unless its group was deleted.
+ * <p>To follow corrections, take an {@link io.parley.client.EventChange} in place of the entry.
+ * Otherwise the processor ends at one, unless the method is {@link SkipCorrections}. A processor
+ * that fails starts again, unless its group was deleted.
  *
  * <p>Each call has a request context and no transaction. Each entry affects the states exactly
  * once; other effects happen at least once. For exactly once in a database, use {@link Consumes}.

@@ -110,6 +110,12 @@ record ProcessingMethod(Class<?> beanClass, Method method, Processes options) {
       if (method.isAnnotationPresent(IncludeAbsent.class)) {
         builder.includeAbsent();
       }
+      if (method.isAnnotationPresent(SkipCorrections.class)) {
+        builder.skipCorrections();
+      }
+      if (method.isAnnotationPresent(SkipExpired.class)) {
+        builder.skipExpired();
+      }
       if (Processes.Configurer.class.isAssignableFrom(beanClass)) {
         bean.call(
             Processes.Configurer.class.getMethod("configure", ProcessorBuilder.class), builder);

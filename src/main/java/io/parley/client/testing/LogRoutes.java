@@ -10,10 +10,11 @@ import io.parley.api.log.EntryJson;
 import io.parley.api.log.FeedPages;
 import io.parley.api.log.PayloadHeaders;
 import io.parley.api.log.StreamJson;
-import io.parley.api.stream.FeedCursor;
+import io.parley.api.stream.FeedPosition;
 import io.parley.api.stream.FilterQuery;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.node.state.ConsumerChoices;
 import io.parley.node.state.FeedService;
 import io.parley.persistence.query.LogPage;
 import io.parley.persistence.query.LogPosition;
@@ -36,13 +37,17 @@ final class LogRoutes {
 
   static Reply feed(MemoryNode node, Call call) {
     int max = Paging.limit(call.parameter("limit"));
-    if (QueryFlag.of("changes", call.parameter("changes"))) {
+    boolean changes = QueryFlag.of("changes", call.parameter("changes"));
+    String corrections = call.parameter("corrections");
+    ConsumerChoices choices = FeedPages.choices(corrections, changes, call.parameter("partial"));
+    if (changes) {
       return Reply.json(
           FeedPages.changes(
-              node.data().feed(), node.corrections(), cursor(call), filter(call), max));
+              node.data().feed(), node.corrections(), position(call), filter(call), choices, max));
     }
-    FeedService feed = feedService(node, call);
-    return Reply.json(FeedPages.json(feed, FeedPages.read(feed, cursor(call), filter(call), max)));
+    FeedService feed = FeedPages.forConsumer(node.data().feed(), corrections);
+    return Reply.json(
+        FeedPages.json(feed, FeedPages.consume(feed, position(call), filter(call), choices, max)));
   }
 
   private static FeedService feedService(MemoryNode node, Call call) {
@@ -52,7 +57,7 @@ final class LogRoutes {
   }
 
   static Reply lag(MemoryNode node, Call call) {
-    VersionVector cursor = cursor(call);
+    VersionVector cursor = position(call).cursor();
     EntryFilter filter = filter(call);
     return Reply.json(
         FeedPages.lag(
@@ -168,8 +173,8 @@ final class LogRoutes {
     return FilterQuery.of(call.query()).parse();
   }
 
-  private static VersionVector cursor(Call call) {
+  private static FeedPosition position(Call call) {
     String text = call.body().length > 0 ? new String(call.body(), UTF_8) : call.parameter("after");
-    return text == null ? VersionVector.EMPTY : FeedCursor.decode(text);
+    return FeedPosition.parse(text);
   }
 }

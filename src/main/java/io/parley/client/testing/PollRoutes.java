@@ -23,7 +23,10 @@ final class PollRoutes {
             call.segment(1),
             call.segment(3),
             new PollPages.Query(
-                call.parameter("limit"), call.parameter("wait"), call.parameter("corrections")),
+                call.parameter("limit"),
+                call.parameter("wait"),
+                call.parameter("corrections"),
+                call.parameter("partial")),
             GroupFields.body(call.body()));
     Reply first = page(poll);
     return poll.shouldWait() ? first.waitingFor(poll) : first;

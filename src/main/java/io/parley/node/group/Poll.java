@@ -3,8 +3,10 @@ package io.parley.node.group;
 import io.parley.crdt.VersionVector;
 import io.parley.group.Group;
 import io.parley.node.group.PollService.Assignment;
+import io.parley.node.group.PollService.Item;
 import io.parley.node.group.PollService.Request;
 import io.parley.node.group.PollService.Result;
+import io.parley.node.state.ConsumerChoices;
 import io.parley.replica.ReplicaState;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -27,6 +29,7 @@ public final class Poll {
 
   private final PollService service;
   private final Request request;
+  private final ConsumerChoices choices;
   private final LongSupplier time;
   private final Supplier<Group> groups;
 
@@ -54,9 +57,15 @@ public final class Poll {
 
   private long nextExpiry;
 
-  Poll(PollService service, Request request, LongSupplier time, Supplier<Group> groups) {
+  Poll(
+      PollService service,
+      Request request,
+      ConsumerChoices choices,
+      LongSupplier time,
+      Supplier<Group> groups) {
     this.service = service;
     this.request = request;
+    this.choices = choices;
     this.time = time;
     this.groups = groups;
     // Taken before the cells are read, so that the checks miss no commit.
@@ -71,7 +80,11 @@ public final class Poll {
     this.reached = start.cursors();
   }
 
-  /** Reads a page. From the second time on, it checks the group again. */
+  /**
+   * Reads a page. From the second time on, it checks the group again.
+   *
+   * @throws ConsumerChoices.Stopped if the member has not said how to treat what comes next
+   */
   public synchronized Result read() {
     if (wasRead) {
       PollStart now = PollStart.of(groups.get(), request);
@@ -79,16 +92,38 @@ public final class Poll {
       start = now;
     }
     wasRead = true;
-    return scan(request.max());
+    Result page = scan(request.max());
+    // Asked after the read, because a cut may happen during it.
+    if (choices.stopsAtGap() && service.areCursorsOverrun(opened, start)) {
+      throw ConsumerChoices.Stopped.atGap();
+    }
+    return beforeStop(page);
+  }
+
+  /** Reads a shorter page if need be, because only the end of a page has cursors. */
+  private Result beforeStop(Result page) {
+    List<Item> items = page.items();
+    for (int i = 0; i < items.size(); i++) {
+      Item item = items.get(i);
+      if (!item.replay() && choices.stopsAt(item.entry(), opened.cell().began())) {
+        if (i == 0) {
+          throw ConsumerChoices.Stopped.at(item.entry());
+        }
+        return beforeStop(scan(i));
+      }
+    }
+    return new Result(
+        page.epoch(),
+        items.stream().filter(item -> !choices.hides(item.entry())).toList(),
+        page.replayed(),
+        page.cursors(),
+        page.more(),
+        page.behind());
   }
 
   /** Whether the last {@link #read} has skipped entries that were cut, or expired during a load. */
   public synchronized boolean isOverrun() {
     return service.isOverrun(opened, start);
-  }
-
-  public boolean hasSkippedCorrections() {
-    return service.hasSkippedCorrections();
   }
 
   private Result scan(int max) {

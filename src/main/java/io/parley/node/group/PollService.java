@@ -4,6 +4,7 @@ import io.parley.crdt.InvalidInputException;
 import io.parley.crdt.VersionVector;
 import io.parley.group.Group;
 import io.parley.group.Placement;
+import io.parley.node.state.ConsumerChoices;
 import io.parley.node.state.EventLog;
 import io.parley.node.state.ForkedEnds;
 import io.parley.node.writer.FeedRules;
@@ -115,7 +116,6 @@ public final class PollService {
   private final boolean everyCopy;
   private final boolean corrections;
   private final @Nullable EventChanges changes;
-  private volatile boolean skippedCorrections;
 
   public PollService(Writes writer, Store store, LogIndex index) {
     this(writer, store, index, false, false, null);
@@ -151,11 +151,6 @@ public final class PollService {
     return new PollService(writer, store, index, everyCopy, true, source);
   }
 
-  /** Whether any poll of this instance has left out a correction. */
-  boolean hasSkippedCorrections() {
-    return skippedCorrections;
-  }
-
   /**
    * Begins a poll.
    *
@@ -163,9 +158,16 @@ public final class PollService {
    * @param time the node's, in microseconds
    */
   public Poll open(Supplier<Group> groups, Request request, LongSupplier time) {
+    return open(groups, request, ConsumerChoices.GOES_ON, time);
+  }
+
+  /** The same for a member that may have to stop. */
+  public Poll open(
+      Supplier<Group> groups, Request request, ConsumerChoices choices, LongSupplier time) {
     return new Poll(
         this,
         request,
+        choices,
         time,
         () -> {
           Group group = groups.get();
@@ -279,12 +281,7 @@ public final class PollService {
             cursors,
             partitions,
             filter,
-            new FeedRules(
-                writer.lostWrites(),
-                everyCopy,
-                corrections,
-                changes != null,
-                () -> skippedCorrections = true),
+            new FeedRules(writer.lostWrites(), everyCopy, corrections, changes != null),
             max - items.size(),
             bytes);
     if (ends.stopBefore(state.version())) {
@@ -333,7 +330,13 @@ public final class PollService {
   boolean isOverrun(Group group, PollStart start) {
     VersionVector cuts = index.cuts(store.visible(writer.state()), start.definition().filter());
     return start.replay().stream().anyMatch(ref -> ref.isCoveredBy(cuts))
-        || new Overruns(store).anySinceLoad(group, start.cursors().values())
+        || areCursorsOverrun(group, start);
+  }
+
+  /** As {@link #isOverrun}, without the replays. */
+  boolean areCursorsOverrun(Group group, PollStart start) {
+    VersionVector cuts = index.cuts(store.visible(writer.state()), start.definition().filter());
+    return new Overruns(store).anySinceLoad(group, start.cursors().values())
         || new Overruns(store)
             .any(
                 group,

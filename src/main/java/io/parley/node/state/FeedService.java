@@ -6,6 +6,7 @@ import io.parley.node.writer.FeedRules;
 import io.parley.node.writer.Writes;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
+import io.parley.replica.ExpiryCell;
 import io.parley.replica.Feed;
 import io.parley.replica.LogIndex;
 import io.parley.replica.LostWrites;
@@ -49,8 +50,6 @@ public final class FeedService {
   /** Whether this is the feed of {@link #forChanges}. */
   private final boolean changes;
 
-  private volatile boolean skippedCorrections;
-
   /** Reads what the writer has committed to {@code store}. */
   public FeedService(Writes writer, Store store, LogIndex index) {
     this(writer, store, new WholeLog(writer, store, index, null));
@@ -84,11 +83,6 @@ public final class FeedService {
     return new FeedService(writer, store, log, true, true);
   }
 
-  /** Whether any read of this instance has left out a correction. */
-  public boolean hasSkippedCorrections() {
-    return skippedCorrections;
-  }
-
   /**
    * The selected entries after a cursor, with each identity once.
    *
@@ -110,12 +104,7 @@ public final class FeedService {
               state,
               from,
               filter,
-              new FeedRules(
-                  writer.lostWrites(),
-                  false,
-                  corrections,
-                  changes,
-                  () -> skippedCorrections = true),
+              new FeedRules(writer.lostWrites(), false, corrections, changes),
               max,
               EventLog.PAGE_BYTES);
       Feed page = ends.limit(from, whole);
@@ -215,6 +204,15 @@ public final class FeedService {
     }
   }
 
+  /** When entries of the filter's streams after the cursor have last expired; 0 if none have. */
+  public long lastExpiry(VersionVector after, EntryFilter filter) {
+    return store.all(ExpiryCell.KIND).stream()
+        .filter(one -> filter.matchesStream(one.name()) && !one.upTo().isCoveredBy(after))
+        .mapToLong(ExpiryCell::timestamp)
+        .max()
+        .orElse(0);
+  }
+
   /** The first position that exists. */
   public VersionVector first(EntryFilter filter) {
     return log.first(filter);
@@ -228,8 +226,7 @@ public final class FeedService {
     ReplicaState state = writer.state();
     LogIndex index = log.local();
     // These rules declare every missing write lost, so that the read does not wait for any.
-    LostWrites noWait =
-        new FeedRules((origin, from, upTo) -> true, false, corrections, false, () -> {});
+    LostWrites noWait = new FeedRules((origin, from, upTo) -> true, false, corrections, false);
     Feed page = Feed.read(store, index, state, after, filter, noWait, 1, EventLog.PAGE_BYTES);
     if (!page.entries().isEmpty() || !page.more()) {
       return page.entries().stream().findFirst();

@@ -13,23 +13,12 @@ import org.jspecify.annotations.NullMarked;
  * @param everyCopy whether to deliver the duplicates of an identity too
  * @param corrections whether to deliver corrections
  * @param changes whether to deliver every entry that can change an event's value
- * @param onSkippedCorrection runs for each correction that is not delivered
  */
 @NullMarked
-public record FeedRules(
-    LostWrites lost,
-    boolean everyCopy,
-    boolean corrections,
-    boolean changes,
-    Runnable onSkippedCorrection)
+public record FeedRules(LostWrites lost, boolean everyCopy, boolean corrections, boolean changes)
     implements LostWrites, FeedOptions {
   @Override
   public boolean isLost(Origin origin, long after, long upTo) {
     return lost.isLost(origin, after, upTo);
-  }
-
-  @Override
-  public void skippedCorrection() {
-    onSkippedCorrection.run();
   }
 }

@@ -18,7 +18,4 @@ public interface FeedOptions {
   default boolean changes() {
     return false;
   }
-
-  /** Called for each correction that the consumer does not want. */
-  default void skippedCorrection() {}
 }

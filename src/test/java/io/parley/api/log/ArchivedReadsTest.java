@@ -108,7 +108,7 @@ class ArchivedReadsTest {
                     Rights.ALL,
                     "g",
                     "m",
-                    new PollPages.Query("100", null, null),
+                    new PollPages.Query("100", null, null, null),
                     GroupFields.body(bytes(body)))))
         .asJsonObject();
   }

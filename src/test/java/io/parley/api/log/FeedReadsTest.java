@@ -11,6 +11,7 @@ import io.parley.api.problem.RequestException;
 import io.parley.api.stream.EventSource.Event;
 import io.parley.api.stream.EventSource.EventPage;
 import io.parley.api.stream.FeedCursor;
+import io.parley.api.stream.FeedPosition;
 import io.parley.crdt.VersionVector;
 import io.parley.local.LocalNetwork;
 import io.parley.local.LocalNode;
@@ -159,7 +160,9 @@ class FeedReadsTest {
     assertTrue(page.next().covers(cursor));
     String lost =
         "\"lost\":{\"writes\":1,\"next\":\"%s\"}".formatted(FeedCursor.encode(a.state().version()));
-    String json = new String(FeedPages.json(feed, page), UTF_8);
+    String json =
+        new String(
+            FeedPages.json(feed, new FeedPages.Page(page, FeedPosition.of(page.next()))), UTF_8);
     assertTrue(json.contains(lost), json);
     assertEquals(Optional.empty(), FeedPages.loss(feed, a.state().version()));
   }

@@ -17,6 +17,7 @@ import io.parley.api.group.GroupReads;
 import io.parley.api.group.PollPages;
 import io.parley.api.stream.EventSource.EventPage;
 import io.parley.api.stream.FeedCursor;
+import io.parley.api.stream.FeedPosition;
 import io.parley.crdt.VersionVector;
 import io.parley.group.Groups;
 import io.parley.group.Members;
@@ -107,8 +108,8 @@ class PrunedReadsTest {
     String first =
         problem("cursor-expired", () -> FeedPages.read(feed, cursor, EntryFilter.ALL, 1))
             .getString("first");
-    assertEquals(after(entries.get(255)), FeedCursor.decode(first));
-    for (VersionVector valid : List.of(FeedCursor.decode(first), VersionVector.EMPTY)) {
+    assertEquals(after(entries.get(255)), FeedPosition.parse(first).cursor());
+    for (VersionVector valid : List.of(FeedPosition.parse(first).cursor(), VersionVector.EMPTY)) {
       assertEquals(256, feed.read(valid, EntryFilter.ALL, 1).entries().get(0).sequence());
     }
     EntryFilter other = EntryFilter.ALL.inStreams(List.of(new StreamPattern("other")));
@@ -154,7 +155,7 @@ class PrunedReadsTest {
     assertEquals("cursor-expired", page.events().get(0).marker());
     assertNull(page.events().get(0).id());
     assertEquals(
-        "{\"first\":\"" + FeedCursor.encode(after(entries.get(255))) + "\"}",
+        "{\"first\":\"" + FeedCursor.encode(after(entries.get(255))) + ".new\"}",
         page.events().get(0).data().get());
   }
 
@@ -209,6 +210,10 @@ class PrunedReadsTest {
   }
 
   private JsonObject poll(String body) {
+    return poll(body, null);
+  }
+
+  private JsonObject poll(String body, String partial) {
     Poll poll =
         PollPages.open(
             node.data,
@@ -217,7 +222,7 @@ class PrunedReadsTest {
             Rights.ALL,
             "g",
             "m",
-            new PollPages.Query(null, null, null),
+            new PollPages.Query(null, null, null, partial),
             GroupFields.body(bytes(body)));
     return parse(PollPages.read(poll)).asJsonObject();
   }
@@ -241,7 +246,7 @@ class PrunedReadsTest {
   }
 
   @Test
-  void anOverrunGroupContinuesAtTheCutAndSaysSo() {
+  void anOverrunGroupContinuesAtTheCutOnlyOnRequest() {
     join("g", 0);
     join("recent", node.append("s", 2100).get(2095).timestamp());
     assertEquals(2100, lag());
@@ -251,7 +256,8 @@ class PrunedReadsTest {
     assertEquals(2100 - 1280, lag());
     assertEquals(
         List.of(true, false, false), Stream.of("g", "recent", "new").map(this::isOverrun).toList());
-    JsonObject page = poll("");
+    problem("cursor-expired", () -> poll(""));
+    JsonObject page = poll("", "true");
     assertTrue(page.getBoolean("overrun"));
     assertEquals(1280, first(page).getInt("sequence"));
     assertTrue(first(page).containsKey("expired"));

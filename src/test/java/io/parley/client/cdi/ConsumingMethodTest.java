@@ -34,13 +34,13 @@ class ConsumingMethodTest {
     got.addAll(entries);
   }
 
-  @ContinueAtCut
+  @SkipExpired
   @Consumes(group = "g")
   public void continuing(List<Entry> entries) {
     got.addAll(entries);
   }
 
-  @ContinueAtCut
+  @SkipExpired
   @IncludeAbsent
   @Consumes(group = "g")
   public void all(List<Entry> entries) {

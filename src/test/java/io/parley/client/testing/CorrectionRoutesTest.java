@@ -212,12 +212,13 @@ class CorrectionRoutesTest {
   }
 
   @Test
-  void aFeedAndItsLagLeaveCorrectionsOut() {
+  void aFeedStopsAtACorrectionAndItsLagLeavesItOut() {
     String cursor = get("log/feed").getString("next");
     correct(201, "'id':'1'");
     assertEquals(0, get("log/lag?after=" + cursor).getInt("entries"));
     assertEquals(2, items(get("log/feed")).size());
-    assertFalse(get("log/feed?after=" + cursor).getBoolean("more"));
+    is(409, call("GET", "log/feed?after=" + cursor, ""));
+    assertFalse(get("log/feed?corrections=false&after=" + cursor).getBoolean("more"));
   }
 
   @ParameterizedTest
@@ -245,6 +246,11 @@ class CorrectionRoutesTest {
     assertEquals(2, items(is(200, call("POST", poll, ""))).size());
     assertEquals(3, items(is(200, call("POST", poll + "?corrections=true", ""))).size());
     assertEquals(2, get("groups/g").getJsonObject("lag").getInt("entries"));
+
+    JsonObject page = is(200, call("POST", poll, ""));
+    String position = "{'epoch':%s,'cursors':%s}".formatted(page.get("epoch"), page.get("cursors"));
+    assertTrue(is(409, call("POST", poll, position)).getString("detail").contains("changes=true"));
+    assertFalse(is(200, call("POST", poll + "?corrections=false", position)).getBoolean("more"));
   }
 
   @Test

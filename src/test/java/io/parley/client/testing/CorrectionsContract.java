@@ -107,7 +107,7 @@ public interface CorrectionsContract extends ClientContract {
         List.of("refund true", "test true", "typo false"),
         sales().corrections().map(one -> one.reason().orElseThrow() + " " + one.isVoid()).toList());
     assertTrue(client("n1").log().corrections().anyMatch(correction::equals));
-    assertEquals(3, sales().read("", 10).entries().size());
+    assertEquals(3, sales().skipCorrections().read("", 10).entries().size());
   }
 
   @Test

@@ -82,7 +82,7 @@ class GroupRoutesTest {
   void aRepeatedPutKeepsTheStartAndAbsentFields() {
     String fields = "streams partitions start lease maxTries keep";
     JsonObject created = call(201, "PUT G", "{'streams':['b','a.*'],'keep':7}");
-    assertEquals("[a.*,b] 16 beginning PT15S 5 7", at(created, fields));
+    assertEquals("[a.*,b] 16 beginning PT15S 2147483647 7", at(created, fields));
     node = "n2";
     JsonObject changed = call(200, "PUT G", "{'streams':['a.*','b'],'start':'now','lease':'1m'}");
     assertEquals("[a.*,b] 16 beginning PT1M 5 7", at(changed, fields));

@@ -138,7 +138,7 @@ class InMemoryRetentionTest {
     try (LogConsumer consumer = stream.consumer(cursors, got::addAll)) {
       assertThrows(CursorExpiredException.class, consumer::run);
       assertEquals(cursor, cursors.load());
-      assertEquals(stream.lag(first).entries(), consumer.continueAtCut().lag().entries());
+      assertEquals(stream.lag(first).entries(), consumer.skipExpired().lag().entries());
       new Thread(consumer).start();
       assertEquals(fresh, next(got).id());
     }
@@ -211,13 +211,13 @@ class InMemoryRetentionTest {
   }
 
   @Test
-  void aProcessorThatAHardLimitOvertookContinuesAtTheCut() {
+  void aProcessorThatAHardLimitOvertookMayContinueAtTheCut() {
     parley.retention("s").hardLimit(A_DAY);
     for (int round = 0; round < 2; round++) {
       append("n1", 300);
       cluster.advance(TWO_DAYS);
       append("n1", 1);
-      try (Processor processor = processor("g").start(ProcessorsContract::count)) {
+      try (Processor processor = processor("g").skipExpired().start(ProcessorsContract::count)) {
         processor.awaitCaughtUp(WAIT);
       }
     }

@@ -3,8 +3,11 @@ package io.parley.client.testing;
 import static io.parley.client.testing.ProcessorsContract.TOTALS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.client.Processor;
+import io.parley.client.ProcessorException;
 import io.parley.client.RetentionLimits;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
@@ -51,7 +54,7 @@ class LoadOverrunTest extends SavepointFixture {
 
   private JsonObject poll() {
     json(200, call("PUT groups/g/members/m", "{}"));
-    return json(200, call("POST groups/g/members/m/poll?limit=1000", ""));
+    return json(200, call("POST groups/g/members/m/poll?limit=1000&partial=true", ""));
   }
 
   @ParameterizedTest
@@ -64,7 +67,10 @@ class LoadOverrunTest extends SavepointFixture {
     call("DELETE groups/g/members/m", "");
 
     append(1, 10, "ann");
-    run(second, "g", SavepointFixture::sum);
+    assertThrows(ProcessorException.class, () -> run(second, "g", SavepointFixture::sum));
+    try (Processor processor = builder(second, "g").skipExpired().start(SavepointFixture::sum)) {
+      processor.awaitCaughtUp(ProcessorsContract.WAIT);
+    }
     assertEquals(Map.of("ann", 11L), group.read(TOTALS));
     nodes.advance(DAY.multipliedBy(2));
     assertEquals(List.of(true, true), overrunAtBothNodes("g"));
@@ -115,7 +121,9 @@ class LoadOverrunTest extends SavepointFixture {
   @Test
   void aCopyIsOverrunTooUntilItIsRewound() {
     loadDuringAnExpiry("copy", saveAndHandle(3));
-    run(parley, "copy", SavepointFixture::sum);
+    try (Processor processor = builder(parley, "copy").skipExpired().start(SavepointFixture::sum)) {
+      processor.awaitCaughtUp(ProcessorsContract.WAIT);
+    }
     assertEquals(List.of(true, true), overrunAtBothNodes("copy"));
     assertFalse(group.status().overrun());
 

@@ -68,10 +68,10 @@ class ApiGroupIT extends ApiTest {
             assertEquals("0", read(group, "/lag/entries"));
           });
       assertEquals("not text", read(group + "/parked", "/items/0/error"));
-      assertEquals("5", read(group + "/parked", "/items/0/tries"));
+      assertEquals("3", read(group + "/parked", "/items/0/tries"));
       send("POST", group + "/parked/replay", "{'all':true}").is(200);
       eventually(
-          "the replay has failed", () -> read(group + "/parked", "/items/0/tries"), "6"::equals);
+          "the replay has failed", () -> read(group + "/parked", "/items/0/tries"), "4"::equals);
     } finally {
       List<ProcessHandle> children = consumer.descendants().toList();
       consumer.destroy();

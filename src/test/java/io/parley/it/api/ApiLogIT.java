@@ -70,7 +70,8 @@ class ApiLogIT extends ApiTest {
 
   @Test
   void jsonIsUtf8AndShownAsItWasWrittenWhateverItsCharsetSaysAndItsNumbersAre() {
-    String next = api.get("/log/feed?limit=1000").is(200).json().getString("next");
+    String next =
+        api.get("/log/feed?corrections=false&limit=1000").is(200).json().getString("next");
     String json =
         "{\"a\":\"é€\",\"n\":[1e99999999999999,-1.0E-5," + "7".repeat(5_000) + "],\"z\":1e400}";
     for (String charset :
@@ -80,7 +81,7 @@ class ApiLogIT extends ApiTest {
       Answer refused = api.call("POST", "/log/entries", latin, "Content-Type", JSON + charset);
       assertNull(fault(refused, 400, "serialisation"));
     }
-    String feed = api.get("/log/feed?after=" + next).is(200).text();
+    String feed = api.get("/log/feed?corrections=false&after=" + next).is(200).text();
     assertEquals(4, feed.split(Pattern.quote("\"json\":" + json), -1).length - 1, feed);
   }
 

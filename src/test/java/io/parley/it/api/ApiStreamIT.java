@@ -40,7 +40,9 @@ import org.junit.jupiter.api.TestMethodOrder;
 class ApiStreamIT extends ApiTest {
   @Test
   void eventsComeAsTheyAreWrittenAndResumeByTheirIds() throws Exception {
-    String after = "?after=" + api.get("/log/feed?limit=1000").is(200).json().getString("next");
+    String after =
+        "?corrections=false&after="
+            + api.get("/log/feed?corrections=false&limit=1000").is(200).json().getString("next");
     HttpResponse<InputStream> opened = api.stream("/log/events" + after);
     assertEquals(200, opened.statusCode());
     List<String> ids;
@@ -167,7 +169,9 @@ class ApiStreamIT extends ApiTest {
 
   @Test
   void streamsAreBoundedAndThoseThatClientsCloseMakeRoomAtOnce() throws Exception {
-    String after = "?after=" + api.get("/log/feed?limit=1000").is(200).json().getString("next");
+    String after =
+        "?corrections=false&after="
+            + api.get("/log/feed?corrections=false&limit=1000").is(200).json().getString("next");
     List<HttpResponse<InputStream>> open = new ArrayList<>();
     Answer refused = null;
     for (int i = 0; i <= 64 && refused == null; i++) {
@@ -208,7 +212,7 @@ class ApiStreamIT extends ApiTest {
   @Order(Integer.MAX_VALUE)
   @Tag(Tier.FULL)
   void undeployingEndsTheStreams() throws Exception {
-    HttpResponse<InputStream> open = api.stream("/log/events");
+    HttpResponse<InputStream> open = api.stream("/log/events?corrections=false");
     server.deployments().undeploy("parley.war");
     CompletableFuture<Long> end =
         CompletableFuture.supplyAsync(

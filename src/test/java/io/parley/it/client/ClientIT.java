@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.parley.api.stream.FeedCursor;
+import io.parley.api.stream.FeedPosition;
 import io.parley.client.Checkpoint;
 import io.parley.client.Codec;
 import io.parley.client.Counter;
@@ -327,12 +327,12 @@ class ClientIT extends ClusterTest {
     for (int i = 0; i < 5000; i++) {
       earlier.put(new Origin("earlier-" + i, i), 1L);
     }
-    String cursor = FeedCursor.encode(VersionVector.of(earlier));
+    String cursor = new FeedPosition(VersionVector.of(earlier), FeedPosition.NOT_YET).text();
     for (int node = 0; node < 2; node++) {
       try (Parley parley = connect(node)) {
         cluster.client(node).append("{}");
         String next = parley.log().read(cursor, 1).next();
-        assertTrue(FeedCursor.decode(next).size() > earlier.size());
+        assertTrue(FeedPosition.parse(next).cursor().size() > earlier.size());
         assertTrue(parley.log().lag(cursor).entries() > 0);
       }
     }

@@ -112,6 +112,8 @@ class RetentionIT {
     awaitCut(writer, 1792);
     awaitCut(cluster.client(1), 1792);
     assertTrue(read(writer, "/groups/slow").getBoolean("overrun"));
+    send("PUT", "/groups/slow/members/m", "{}").expect(200);
+    send("POST", "/groups/slow/members/m/poll", "{}").expect(410);
     JsonObject page = consume();
     assertTrue(page.getBoolean("overrun"));
     assertEquals(1792, first(page).getInt("sequence"));
@@ -169,7 +171,8 @@ class RetentionIT {
   private JsonObject consume() {
     String member = "/groups/slow/members/m";
     send("PUT", member, "{}").expect(200);
-    JsonObject page = send("POST", member + "/poll?limit=1000", "{}").expect(200).json();
+    JsonObject page =
+        send("POST", member + "/poll?limit=1000&partial=true", "{}").expect(200).json();
     send(
             "POST",
             member + "/acks",

@@ -265,7 +265,8 @@ class AccessIT extends ApiTest {
     assertEquals("{\"name\":\"ann\",\"roles\":[\"parley-reader\"],\"scope\":\"node\"}", shown);
     assertTrue(api.get("/users?limit=1000").is(200).text().contains(shown));
 
-    HttpResponse<InputStream> stream = api.stream("/log/events", Admin.HEADER, ann);
+    HttpResponse<InputStream> stream =
+        api.stream("/log/events?corrections=false", Admin.HEADER, ann);
     assertEquals(200, stream.statusCode());
     CompletableFuture<Integer> ended =
         CompletableFuture.supplyAsync(() -> readToTheEnd(stream.body()));
@@ -355,7 +356,9 @@ class AccessIT extends ApiTest {
     HttpResponse<InputStream> stream =
         eventually(
             "a token arrives before it ends",
-            () -> api.stream("/log/events", Admin.HEADER, Tokens.ending(Role.READER, -20)),
+            () ->
+                api.stream(
+                    "/log/events?corrections=false", Admin.HEADER, Tokens.ending(Role.READER, -20)),
             opened -> opened.statusCode() == 200);
     CompletableFuture.supplyAsync(() -> readToTheEnd(stream.body()))
         .get(Eventually.DEADLINE.toSeconds(), TimeUnit.SECONDS);

@@ -249,7 +249,7 @@ class ApiUsageLimitsIT extends ApiTest {
       api.call("POST", "/log/entries", entry, "Content-Type", "application/octet-stream").is(201);
     }
     String call =
-        "GET BASE/log/feed?limit=1000&after=%s HTTP/1.1\nHost: localhost\nAuthorization: %s\n\n"
+        "GET BASE/log/feed?corrections=false&limit=1000&after=%s HTTP/1.1\nHost: localhost\nAuthorization: %s\n\n"
             .formatted(end, silent);
     for (int i = 0; i < 100; i++) {
       open.add(api.begin(call));
@@ -257,9 +257,12 @@ class ApiUsageLimitsIT extends ApiTest {
   }
 
   private String endOfTheFeed() {
-    JsonObject page = api.get("/log/feed?limit=1000").is(200).json();
+    JsonObject page = api.get("/log/feed?corrections=false&limit=1000").is(200).json();
     while (page.getBoolean("more")) {
-      page = api.get("/log/feed?limit=1000&after=" + page.getString("next")).is(200).json();
+      page =
+          api.get("/log/feed?corrections=false&limit=1000&after=" + page.getString("next"))
+              .is(200)
+              .json();
     }
     return page.getString("next");
   }

@@ -16,7 +16,8 @@ import java.util.Optional;
 
 /** Streams of events that hold one user's places at a node. */
 final class OpenStreams implements Closeable {
-  static final String FROM_START = "GET BASE/log/events HTTP/1.1\nHost: x\nConnection: close\n\n";
+  static final String FROM_START =
+      "GET BASE/log/events?corrections=false HTTP/1.1\nHost: x\nConnection: close\n\n";
 
   private final ApiClient api;
   private final String end;
@@ -24,9 +25,12 @@ final class OpenStreams implements Closeable {
 
   OpenStreams(ApiClient api) {
     this.api = api;
-    JsonObject page = api.get("/log/feed?limit=1000").is(200).json();
+    JsonObject page = api.get("/log/feed?corrections=false&limit=1000").is(200).json();
     while (page.getBoolean("more")) {
-      page = api.get("/log/feed?limit=1000&after=" + page.getString("next")).is(200).json();
+      page =
+          api.get("/log/feed?corrections=false&limit=1000&after=" + page.getString("next"))
+              .is(200)
+              .json();
     }
     this.end = page.getString("next");
   }

@@ -20,7 +20,7 @@ public final class FeedConsumer {
   /** Requests one page, and consumes it unless the response is an error. */
   public NodeClient.Answer poll(NodeClient node, int limit) {
     NodeClient.Answer response =
-        node.call("GET", "/log/feed?limit=" + limit + filter + after, null, null);
+        node.call("GET", "/log/feed?corrections=false&limit=" + limit + filter + after, null, null);
     if (response.status() == 200) {
       JsonObject page = response.json();
       items.addAll(page.getJsonArray("items").getValuesAs(JsonObject.class));

@@ -150,7 +150,7 @@ public final class NodeClient {
   /** One page of the feed. */
   public JsonObject feed(String after, int limit) {
     String cursor = after == null ? "" : "&after=" + encoded(after);
-    return get("/log/feed?limit=" + limit + cursor).expect(200).json();
+    return get("/log/feed?corrections=false&limit=" + limit + cursor).expect(200).json();
   }
 
   /**
@@ -159,7 +159,7 @@ public final class NodeClient {
    * @param lastEventId null: from the beginning
    */
   public EventStream events(String lastEventId) {
-    return stream("/log/events", lastEventId);
+    return stream("/log/events?corrections=false", lastEventId);
   }
 
   /** Opens any stream of server-sent events. */

@@ -101,13 +101,19 @@ public record Recording(Instant time, JsonObject responses, JsonObject keyed) {
         : summary.add("type", type).add("text", response.body()).build();
   }
 
+  /** The recorded feeds have left corrections out, and have the headers of expired entries. */
+  private static Answer repeat(NodeClient node, String path) {
+    String choices = path.contains("corrections=") ? "" : "&corrections=false";
+    return node.call(
+        "GET", path.startsWith("/log/feed?") ? path + choices + "&partial=true" : path, null, null);
+  }
+
   /** Repeats each GET, and lists what is missing or different. New fields do not count. */
   List<String> differences(NodeClient node) {
     List<String> differences = new ArrayList<>();
     responses.forEach(
         (path, recorded) ->
-            compare(
-                path + " $", recorded, summary(node.call("GET", path, null, null)), differences));
+            compare(path + " $", recorded, summary(repeat(node, path)), differences));
     return differences;
   }
 
@@ -120,7 +126,7 @@ public record Recording(Instant time, JsonObject responses, JsonObject keyed) {
     List<String> differences = new ArrayList<>();
     responses.forEach(
         (path, recorded) -> {
-          JsonObject got = summary(node.call("GET", path, null, null));
+          JsonObject got = summary(repeat(node, path));
           compare(path + " $", recorded, own.undo(path, recorded.asJsonObject(), got), differences);
         });
     return differences;

@@ -111,6 +111,7 @@ class ReleasedArchiveApiIT {
     shapes.get("/log/entries?limit=1#expired");
     shapes.get("/tlog");
     shapes.get("/groups/@");
-    shapes.json("POST", "/groups/@/members/a/poll?limit=1", "{}");
+    shapes.json("POST", "/groups/@/members/a/poll?limit=1", "{}").is(410);
+    shapes.json("POST", "/groups/@/members/a/poll?limit=1&partial=true", "{}").is(200);
   }
 }

@@ -1,0 +1,47 @@
+package io.parley.client;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The refusals with which a node stops a consumer or a processor whose results would be wrong. A
+ * node names the remedy for HTTP, so this words them for Java.
+ */
+final class ConsumerStops {
+  private static final String CORRECTION = "urn:parley:problem:unhandled-correction";
+
+  private static final String EXPIRED =
+      "Entries have expired or were lost before they were read, so results would lack them."
+          + " To go on without them, call skipExpired(), or add @SkipExpired to the bean's method";
+
+  private ConsumerStops() {}
+
+  static boolean includes(@Nullable Throwable failure) {
+    return failure instanceof RefusedException refusal
+        && (refusal.type().equals(CORRECTION)
+            || refusal.type().equals(CursorExpiredException.TYPE));
+  }
+
+  static RefusedException expired() {
+    return new RefusedException(Calls.GONE, CursorExpiredException.TYPE, EXPIRED);
+  }
+
+  /** Returns any other refusal as it is. */
+  static RefusedException reworded(RefusedException refusal) {
+    if (refusal.type().equals(CursorExpiredException.TYPE)) {
+      return refusal instanceof CursorExpiredException cursor
+          ? new CursorExpiredException(EXPIRED, cursor.first())
+          : expired();
+    }
+    if (!refusal.type().equals(CORRECTION)) {
+      return refusal;
+    }
+    // The node's first sentence names the entry.
+    return new RefusedException(
+        refusal.status(),
+        CORRECTION,
+        refusal.detail().split("\\. ", 2)[0]
+            + ". To follow corrections, take EventChange in place of Entry, with changeConsumer() or"
+            + " withCorrections(). To leave them out, call skipCorrections(), or add"
+            + " @SkipCorrections to the bean's method");
+  }
+}
