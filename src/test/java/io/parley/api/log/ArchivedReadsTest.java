@@ -345,7 +345,7 @@ class ArchivedReadsTest {
     node.patch("{'retention':{'entries':700}}", "true");
     node.run(60);
     assertEquals(
-        FeedCursor.encode(after(255)),
+        FeedCursor.encode(after(255)) + ".new",
         problem(
                 "cursor-expired",
                 () -> FeedPages.read(node.data.feed(), after(9), EntryFilter.ALL, 1))

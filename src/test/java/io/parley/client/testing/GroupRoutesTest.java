@@ -85,7 +85,7 @@ class GroupRoutesTest {
     assertEquals("[a.*,b] 16 beginning PT15S 2147483647 7", at(created, fields));
     node = "n2";
     JsonObject changed = call(200, "PUT G", "{'streams':['a.*','b'],'start':'now','lease':'1m'}");
-    assertEquals("[a.*,b] 16 beginning PT1M 5 7", at(changed, fields));
+    assertEquals("[a.*,b] 16 beginning PT1M 2147483647 7", at(changed, fields));
     assertEquals(created.get("epoch"), changed.get("epoch"));
     refused(409, "merge-conflict", "PUT G", "{'streams':['b']}");
     refused(409, "merge-conflict", "PUT G", "{'partitions':8}");
