@@ -4,6 +4,12 @@ const BASE = new URL('../api/v1/', import.meta.url);
 const KEY = 'parley.authorization';
 const TIMEOUT = 30_000;
 
+/** A browser cannot send other characters in a header, and a server takes no longer one. */
+const SENDABLE = /^[ -~]{1,16000}$/;
+
+/** How often a write is sent until a load balancer gives it to the right node. */
+const BALANCER_TRIES = 30;
+
 /** An answer that is an error; the message is the API's own sentence. */
 export class Refusal extends Error {
   /** @param {Record<string, any>} [problem] the response's body */
@@ -14,7 +20,7 @@ export class Refusal extends Error {
   }
 }
 
-/** The node did not answer. */
+/** The node did not answer, so a write may have been made. */
 export class Silence extends Error {}
 
 let left = () => {};
@@ -22,6 +28,15 @@ let warned = () => {};
 
 /** @type {string | undefined} */
 let bearer;
+
+/** @type {string | undefined} the node that has last responded at the page's address */
+let serving;
+
+/** @type {Map<string, {body: unknown, headers: Record<string, string>}>} the writes whose outcome is unknown, with the headers that make a repetition count once */
+const unsettled = new Map();
+
+/** @type {WeakMap<AbortSignal, Map<string, Refusal>>} the forbidden reads of each tab. The audit log would record every repetition */
+const forbidden = new WeakMap();
 
 const authorization = () => bearer ?? sessionStorage.getItem(KEY);
 
@@ -47,7 +62,7 @@ export function whenWarned(listener) {
 export function logIn(name, secret) {
   const bytes = new TextEncoder().encode(`${name}:${secret}`);
   const basic = () => `Basic ${btoa(String.fromCharCode(...bytes))}`;
-  sessionStorage.setItem(KEY, name ? basic() : `Bearer ${secret}`);
+  sessionStorage.setItem(KEY, name ? basic() : `Bearer ${secret.trim()}`);
 }
 
 /** Keeps the session after the user has changed their own password. A token is unaffected. */
@@ -93,15 +108,99 @@ export function path(...parts) {
   return parts.map(segment).join('/');
 }
 
+/** Makes the next write a new one, even if it equals one whose response was lost. */
+export function forgetWrites() {
+  unsettled.clear();
+}
+
+/** @typedef {{body?: string | Blob, headers?: Record<string, string>, signal?: AbortSignal, timeout?: number}} Options */
+
+/** @param {string} where */
+const isOwn = where => new URL(where, BASE).origin === BASE.origin;
+
 /**
  * The response to a call; fails with a Refusal or with Silence.
  * @param {string} method
  * @param {string} where
- * @param {{body?: string | Blob, headers?: Record<string, string>, signal?: AbortSignal, timeout?: number}} [options]
+ * @param {Options} [options]
+ * @returns {Promise<Response>}
  */
-export async function call(method, where, {body, headers = {}, signal, timeout = TIMEOUT} = {}) {
+export function call(method, where, options = {}) {
+  if (method === 'GET') {
+    return read(where, options);
+  }
+  const storesNothing = /^(reads$|sign-on\/)|[?&]dryRun=true/.test(where);
+  return (storesNothing ? exchange : write)(method, where, options);
+}
+
+/** @type {(where: string, options: Options) => Promise<Response>} */
+async function read(where, options) {
+  const {signal} = options;
+  const earlier = signal && forbidden.get(signal)?.get(where);
+  if (earlier) {
+    throw earlier;
+  }
+  try {
+    return await exchange('GET', where, options);
+  } catch (failure) {
+    if (signal && failure instanceof Refusal && failure.status === 403) {
+      forbidden.set(signal, (forbidden.get(signal) ?? new Map()).set(where, failure));
+    }
+    throw failure;
+  }
+}
+
+/**
+ * Sends a write under an idempotency key. If its response is lost, the same write gets the same key and goes to the same node.
+ * @type {(method: string, where: string, options: Options) => Promise<Response>}
+ */
+async function write(method, where, options) {
+  const {body} = options;
+  const request = JSON.stringify([method, where, options.headers, body]);
+  const earlier = unsettled.get(request);
+  // Without HTTPS, a page has no randomUUID.
+  const key = crypto.getRandomValues(new Uint32Array(4)).join('-');
+  const headers = earlier && earlier.body === body ? earlier.headers : {'Idempotency-Key': key, ...(serving && isOwn(where) && {'Parley-Target': serving})};
+  for (let tries = 1; ; tries++) {
+    try {
+      const answer = await exchange(method, where, {...options, headers: {...options.headers, ...headers}});
+      if (answer.headers.get('Content-Type')?.startsWith('application/json')) {
+        await answer.clone().arrayBuffer();
+      }
+      // This write may have undone an earlier one, whose repetition must then count.
+      forgetWrites();
+      return answer;
+    } catch (failure) {
+      const type = failure instanceof Refusal ? failure.problem.type : undefined;
+      const isMisrouted = type === 'urn:parley:problem:wrong-node';
+      if (isMisrouted && tries < BALANCER_TRIES) {
+        continue;
+      }
+      // A node's own 503 has changed nothing, but a proxy's may have.
+      const isRejected = failure instanceof Refusal && (failure.status < 500 || (type && failure.status !== 500));
+      if (options.signal?.aborted || (isRejected && !isMisrouted)) {
+        throw failure;
+      }
+      unsettled.set(request, {body, headers});
+      if (isMisrouted) {
+        throw new Silence(`This address no longer leads to ${headers['Parley-Target']}. Reload the page, and check whether the change was made.`);
+      }
+      const cause = failure instanceof Refusal || failure instanceof Silence ? failure.message.replace(/\.?$/, '.') : 'The response was cut off.';
+      throw new Silence(`${cause} The change may have been made. If you repeat it here, it counts once.`);
+    }
+  }
+}
+
+/** @type {(method: string, where: string, options: Options) => Promise<Response>} */
+async function exchange(method, where, {body, headers = {}, signal, timeout = TIMEOUT}) {
   const late = AbortSignal.timeout(timeout);
   const sent = authorization();
+  if (sent && !SENDABLE.test(sent)) {
+    const reason = 'This is not a token. Paste the token again, or enter a username with your password.';
+    logOut();
+    left(reason);
+    throw new Refusal(401, reason);
+  }
   let answer;
   try {
     answer = await fetch(new URL(where, BASE), {
@@ -119,6 +218,9 @@ export async function call(method, where, {body, headers = {}, signal, timeout =
     }
     throw new Silence(late.aborted ? 'The request timed out.' : 'The node is unreachable.');
   }
+  if (isOwn(where)) {
+    serving = answer.headers.get('Parley-Served-By')?.split('~')[0] ?? serving;
+  }
   const warning = answer.headers.get('Parley-Warning');
   if (warning) {
     warned(warning.replace(/^[a-z-]+: /, ''));
@@ -127,8 +229,8 @@ export async function call(method, where, {body, headers = {}, signal, timeout =
     return answer;
   }
   const problem = await answer.json().catch(() => ({}));
-  // A late response to an earlier login must not end the present one.
-  if (answer.status === 401 && sent && sent === authorization()) {
+  // A late response to an earlier login must not end the present one. Nor must another node, which may have another password.
+  if (answer.status === 401 && sent && sent === authorization() && isOwn(where)) {
     logOut();
     left(problem.detail);
   }

@@ -12,20 +12,18 @@ import {manualLink} from './manual/address.js';
 import {currentTab, navigation} from './navigation.js';
 import {matches} from './patterns.js';
 import {button, hint, icon} from './ui.js';
-import {View, messageOf} from './view.js';
+import {View, isForbidden, messageOf} from './view.js';
 import {ROLES} from './views/users.js';
 
 /** @import {User} from './view.js' */
-
-/** @param {unknown} failure */
-const isForbidden = failure => failure instanceof Refusal && failure.status === 403;
+/** @import {Member} from './views/health.js' */
 
 const BOOK = 'M10 5C8 3.5 5 3.5 2.5 4v11.5C5 15 8 15 10 16.5c2-1.5 5-1.5 7.5-1V4C15 3.5 12 3.5 10 5v11.5';
 
 const header = el('header', {hidden: true});
 const banner = el('p', {class: 'banner', role: 'alert', hidden: true});
 
-/** Has a node's warning about a change. It is no toast, because it must outlast the change's own toast and a move to another tab. */
+/** Has a node's warning that it does not reach a peer. It is no toast, because it must outlast the change's own toast and a move to another tab. */
 const warnings = el('div', {class: 'pinned'});
 const main = el('main');
 
@@ -69,10 +67,13 @@ async function start() {
     document.title = `Parley · ${node}`;
     navigate();
   } catch (failure) {
-    if (isForbidden(failure)) {
+    if (!isLoggedIn()) {
+      return;
+    }
+    if (failure instanceof Refusal && failure.status < 500 && ![401, 404, 429].includes(failure.status)) {
       showLogin(messageOf(failure));
-    } else if (isLoggedIn()) {
-      report(messageOf(failure));
+    } else {
+      report(failure);
       setTimeout(start, 2000);
     }
   }
@@ -101,12 +102,37 @@ function navigate() {
 
 /**
  * Shows or hides the outage banner. The last data stays, in grey, until the node responds again.
- * @param {string | null} problem
+ * @param {unknown} failure null hides it
  */
-function report(problem) {
-  banner.hidden = problem === null;
-  show(banner, problem && `${problem.replace(/\.?$/, '.')} ${view ? 'The data below may be out of date. ' : ''}Retrying…`);
-  main.classList.toggle('outdated', problem !== null);
+function report(failure) {
+  banner.hidden = failure === null;
+  const outlook = isForbidden(failure) ? '' : `${view ? 'The data below may be out of date. ' : ''}Retrying…`;
+  show(banner, failure !== null && `${messageOf(failure).replace(/\.?$/, '.')} ${outlook}`);
+  main.classList.toggle('outdated', failure !== null);
+}
+
+/**
+ * Shows a warning until the node has heard from the peers that it names.
+ * @param {string} message
+ */
+async function warn(message) {
+  const warning = el('div', {class: 'notice warning', role: 'alert'}, el('span', {}, `${message}.`), button('×', () => warning.remove(), {'aria-label': 'Dismiss'}));
+  warnings.replaceChildren(warning);
+  const named = message.split(/\. /)[0].split(/,? /);
+  /** @type {Member[] | undefined} */
+  let first;
+  while (warning.isConnected && view) {
+    // The open tab reports an outage.
+    /** @type {{nodes?: Member[]}} */
+    const {nodes} = await get('cluster', {signal: view.signal}).catch(() => ({}));
+    first ??= nodes;
+    // A peer still counts as live during its first seconds of silence.
+    const isBack = (/** @type {Member} */ peer) => peer.state === 'live' && Date.parse(peer.heard ?? '') > 1000 + Date.parse(first?.find(one => one.node === peer.node)?.heard ?? '1970');
+    if (nodes?.every(one => one.self || !named.includes(one.node) || one.state === 'removed' || isBack(one))) {
+      warning.remove();
+    }
+    await new Promise(resolve => setTimeout(resolve, 1000));
+  }
 }
 
 function showLogin(problem = '') {
@@ -116,6 +142,7 @@ function showLogin(problem = '') {
   view = undefined;
   user = undefined;
   report(null);
+  warnings.replaceChildren();
   header.hidden = true;
   showLoginForm(main, problem, start);
 }
@@ -136,10 +163,7 @@ function resume(problem = '') {
 
 document.body.replaceChildren(header, el('div', {class: 'workspace'}, banner, warnings, main));
 whenLoggedOut(showLogin);
-whenWarned((/** @type {string} */ message) => {
-  const dismiss = button('×', () => warnings.replaceChildren(), {'aria-label': 'Dismiss'});
-  warnings.replaceChildren(el('div', {class: 'notice warning', role: 'alert'}, el('span', {}, `${message}.`), dismiss));
-});
+whenWarned(warn);
 acceptDrops(() => user);
 addEventListener('hashchange', navigate);
 if (isReturning()) {

@@ -4,7 +4,7 @@
  * The class View has nothing to do with Parley's views, which add entries up. Modules that deal with both call this one `tab`.
  */
 
-import {Refusal} from './client.js';
+import {Refusal, forgetWrites} from './client.js';
 import {el, show} from './dom.js';
 import {button, toolbar} from './ui.js';
 
@@ -23,6 +23,9 @@ export const messageOf = failure => (failure instanceof Error ? failure.message 
  */
 export const isInvalid = failure => failure instanceof Refusal && failure.status === 400;
 
+/** @param {unknown} failure */
+export const isForbidden = failure => failure instanceof Refusal && failure.status === 403;
+
 /** Ends an action whose confirmation the user has declined. */
 class Declined extends Error {}
 
@@ -30,23 +33,23 @@ class Declined extends Error {}
 export class View {
   #ending = new AbortController();
   #content = el('div', {class: 'content'});
-  #toasts = el('div', {class: 'toasts', role: 'status'});
   #root;
   #report;
 
-  /** @type {Map<unknown, string>} */
+  /** @type {Map<unknown, unknown>} */
   #failures = new Map();
 
   /**
    * @param {HTMLElement} root the element that it fills
    * @param {User} user
-   * @param {(problem: string | null) => void} report is told why the data is out of date, if it is
+   * @param {(failure: unknown) => void} report is told why the data is out of date, or null
    */
   constructor(root, user, report) {
     this.user = user;
     this.#root = root;
     this.#report = report;
-    root.replaceChildren(this.#content, this.#toasts);
+    root.replaceChildren(this.#content, el('div', {class: 'toasts', role: 'status'}));
+    forgetWrites();
   }
 
   /** Aborted when the view closes. */
@@ -73,7 +76,7 @@ export class View {
     if (failure === null) {
       this.#failures.delete(task);
     } else {
-      this.#failures.set(task, messageOf(failure));
+      this.#failures.set(task, failure);
     }
     this.#report([...this.#failures.values()][0] ?? null);
   }
@@ -126,7 +129,7 @@ export class View {
           this.toast('good', message);
         }
       } catch (failure) {
-        if (failure instanceof Declined) {
+        if (failure instanceof Declined || failure === this.signal.reason) {
           return;
         }
         if (form?.isConnected) {
@@ -143,16 +146,24 @@ export class View {
   /**
    * Opens a modal form, which closes once its task succeeds.
    * @param {{title: string, verb: string, danger?: boolean, content: unknown}} form
-   * @param {Task} task
+   * @param {(form: FormData, initial: FormData) => unknown} task also gets the form as it was when it opened
+   * @returns {HTMLDialogElement}
    */
-  dialog({title, verb, danger, content}, task) {
+  dialog(form, task) {
+    forgetWrites();
+    return this.#dialog(form, task);
+  }
+
+  /** @type {View['dialog']} */
+  #dialog({title, verb, danger, content}, task) {
     const onsubmit = this.action(async form => {
-      const message = await task(form);
+      const message = await task(form, initial);
       dialog.close();
       return message;
     });
     const buttons = toolbar(button('Cancel', () => dialog.close()), el('button', {class: danger ? 'primary danger' : 'primary'}, verb));
     const dialog = this.modal(title, el('form', {class: 'form', onsubmit}, el('h2', {}, title), content, buttons));
+    const initial = new FormData(dialog.querySelector('form') ?? undefined);
     return dialog;
   }
 
@@ -164,7 +175,7 @@ export class View {
    */
   confirm(verb, content) {
     return new Promise((resolve, reject) => {
-      const dialog = this.dialog({title: `${verb}?`, verb, danger: true, content}, resolve);
+      const dialog = this.#dialog({title: `${verb}?`, verb, danger: true, content}, resolve);
       dialog.addEventListener('close', () => reject(new Declined()));
     });
   }
@@ -182,14 +193,14 @@ export class View {
   }
 
   /**
-   * Warnings and errors stay until they are dismissed.
+   * Warnings and errors stay until they are dismissed. An outcome that comes after this tab was left is shown in the open one.
    * @param {'good' | 'warning' | 'bad'} tone
    * @param {string} message
    */
   toast(tone, message) {
     const toast = el('div', {class: `notice ${tone}`}, el('span', {}, message));
     toast.append(button('×', () => toast.remove(), {'aria-label': 'Dismiss'}));
-    this.#toasts.replaceChildren(toast);
+    this.#root.querySelector(':scope > .toasts')?.replaceChildren(toast);
     if (tone === 'good') {
       setTimeout(() => toast.remove(), TOAST_MILLIS);
     }

@@ -32,7 +32,13 @@ export function firstSteps(view, draw) {
   /** @type {Counter | undefined} */
   let counter;
 
+  /** @param {'readNames' | 'writeNames'} list */
+  const isIn = list => view.user.rights?.[list].some(prefix => prefix === '*' || COUNTER.startsWith(prefix)) ?? true;
+
   async function poll() {
+    if (!isIn('readNames')) {
+      return;
+    }
     // A failure, such as that of the database, must not grey out the alerts that explain it.
     counter = await get(path('counters', COUNTER), {signal: view.signal}).catch(failure =>
       failure instanceof Refusal && failure.status === 404 ? {name: COUNTER, value: '0'} : undefined,
@@ -48,7 +54,7 @@ export function firstSteps(view, draw) {
   /** @param {Member[]} nodes */
   function replicate(nodes) {
     const {user} = view;
-    const mayAdd = user.may('parley-writer') && (user.rights?.writeNames.some(prefix => prefix === '*' || COUNTER.startsWith(prefix)) ?? true);
+    const mayAdd = user.may('parley-writer') && isIn('writeNames');
     const shares = Object.entries(counter?.byNode ?? {}).map(([node, {increments}]) => `${integer(increments)} added at ${node}`);
     return step(
       'Watch a change replicate',
@@ -59,7 +65,7 @@ export function firstSteps(view, draw) {
         el('div', {role: 'status'}, el('p', {}, code(COUNTER), ' ', el('span', {class: 'figure'}, counter ? integer(counter.value) : '–')), hint(shares.join(', '))),
         mayAdd && button(`Add 1 at ${user.node}`, view.action(add)),
       ),
-      !mayAdd && hint('You may not change this counter, but you see what others add.'),
+      isIn('readNames') ? !mayAdd && hint('You may not change this counter, but you see what others add.') : hint('You may not read this counter.'),
       elsewhere(user, nodes),
     );
   }

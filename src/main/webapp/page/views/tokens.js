@@ -1,6 +1,6 @@
 /** The Tokens tab, which lists, creates and revokes API tokens, and revokes customer links. */
 
-import {get, path, send} from '../client.js';
+import {Silence, get, path, send} from '../client.js';
 import {el} from '../dom.js';
 import {table} from '../table.js';
 import {time} from '../text.js';
@@ -58,10 +58,23 @@ export function tokens(view) {
       rightsFields(view.user.rights),
       field('Expires after', select(LIFETIMES, '90d', {name: 'expiresIn'})),
     ];
+    /** @type {{name: string, earlier: string[]} | undefined} a request whose response was lost, with the ids of the tokens before it */
+    let lost;
     view.dialog({title: 'Create token', verb: 'Create', content}, async form => {
       const name = String(form.get('name')).trim();
       const request = {name, roles: rolesOf(form), rights: rightsOf(form) ?? undefined, expiresIn: form.get('expiresIn')};
-      showToken(view, name, await send('POST', 'tokens', request).finally(refresh));
+      /** @type {{items: Token[]}} */
+      const {items} = await get('tokens');
+      // A node cannot repeat a token's secret, so a token that nobody has received is replaced.
+      for (const {id} of items.filter(one => lost && one.name === lost.name && one.issuer === view.user.name && !lost.earlier.includes(one.id))) {
+        await revoked(id);
+      }
+      try {
+        showToken(view, name, await send('POST', 'tokens', request).finally(refresh));
+      } catch (failure) {
+        lost = failure instanceof Silence ? {name, earlier: items.map(one => one.id)} : lost;
+        throw failure;
+      }
     });
   }
 
@@ -82,7 +95,7 @@ export function tokens(view) {
       if (!/^[a-z0-9]+$/.test(id)) {
         throw new Error('Enter the link’s ID, and not the link itself.');
       }
-      return revoked(id);
+      return revoked(id).then(() => 'A link with exactly this ID no longer works. Nodes do not list links, so open it to check the ID.');
     });
   }
 
@@ -91,6 +104,9 @@ export function tokens(view) {
     view.dialog({title: 'Revoke by issuer', verb: 'Revoke', danger: true, content}, async form => {
       const issuer = String(form.get('issuer')).trim();
       const result = await send('DELETE', `tokens?${new URLSearchParams({issuer})}`).finally(refresh);
+      if (result.revoked === 0) {
+        throw new Error(`Found no token or link of “${issuer}”. Check the spelling. Sessions are not listed, and have ended only if this is the exact name.`);
+      }
       return `Revoked all of ${issuer} (${result.revoked} in the list).`;
     });
   }

@@ -45,7 +45,8 @@ export function adminTools(view, site, onChanged) {
       'New token',
       `New token for ${name}`,
       ['The site’s present token and credential stop working at once. The new token enrols the same shop again, or its replacement under the same name.'],
-      async () => showToken(view, await post('token')),
+      // A repetition after a lost response has no token, because the node does not store it.
+      async () => showToken(view, await post('token').then(result => (result.token ? result : post('token')))),
     ),
     state !== 'revoked' &&
       confirmed(

@@ -61,6 +61,8 @@ class TokensCommandTest extends ScriptedFixture {
     assertEquals(List.of("DELETE /tokens/t1"), requests);
     cluster.next("/tokens", json(200, "{'revoked':2}"));
     parley("tokens revoke-all sso:ann").expect(0, "sso:ann (2 in the list)");
+    cluster.next("/tokens", json(200, "{'revoked':0}"));
+    parley("tokens revoke-all sso:anm").expect(0, "Found no token or link of sso:anm");
   }
 
   @Test

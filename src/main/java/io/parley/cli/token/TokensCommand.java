@@ -162,7 +162,13 @@ public final class TokensCommand extends TokenList {
     @Override
     protected Exit run() {
       Fields result = api().delete("/tokens?issuer=" + Api.encode(issuer));
-      print(result, "Revoked all of %s (%s in the list)".formatted(issuer, result.text("revoked")));
+      String revoked = result.text("revoked");
+      print(
+          result,
+          revoked.equals("0")
+              ? "Found no token or link of %s. Check the spelling. Sessions are not listed, and have ended only if this is the exact name"
+                  .formatted(issuer)
+              : "Revoked all of %s (%s in the list)".formatted(issuer, revoked));
       return Exit.OK;
     }
   }

@@ -132,7 +132,7 @@ class PageAdministrationIT extends ApiTest {
     page.press("Revoke by issuer");
     page.fill("dialog", "Issuer", "sso:leaver");
     page.press("dialog", "Revoke");
-    page.see("Revoked all of sso:leaver (0 in the list)");
+    page.see("dialog", "Found no token or link of “sso:leaver”");
   }
 
   private void administerAs(String name, String password) {

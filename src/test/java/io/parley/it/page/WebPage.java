@@ -125,6 +125,20 @@ final class WebPage implements BeforeEachCallback, AfterEachCallback {
     return (List<?>) browser.executeAsyncScript(LOOK, selector);
   }
 
+  /** Lets the next write reach the node, and drops its response. */
+  void loseNextWrite() {
+    browser.executeScript(
+        """
+        const real = window.fetch;
+        window.fetch = async (url, options) => {
+          const response = await real(url, options);
+          if (options.method === 'GET') return response;
+          window.fetch = real;
+          throw new TypeError('Failed to fetch');
+        };
+        """);
+  }
+
   void emulatePhone() {
     emulateWindow(400, 800);
   }
