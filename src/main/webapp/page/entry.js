@@ -5,6 +5,7 @@ import {eventSummary} from './cloudevent.js';
 import {correctionNote} from './correction/changes.js';
 import {correctButton} from './correction/form.js';
 import {el} from './dom.js';
+import {plainName} from './names.js';
 import {eraseEntryButton} from './erase.js';
 import {download, highlighted, mediaTypeOf} from './payload.js';
 import {capitalised, number, preciseTime, size} from './text.js';
@@ -135,7 +136,7 @@ export function appendButton(view, initial) {
         'JSON or plain text.',
       ),
     ];
-    view.dialog({title: 'Append entry', verb: 'Append', content}, append);
+    view.dialog({title: 'Append entry', verb: 'Append', content}, form => append(form, initial.key));
   }
   return view.user.may('parley-writer') && button('Append entry', open, {class: 'primary'});
 }
@@ -148,11 +149,11 @@ export function requireStreamName(stream) {
   return stream;
 }
 
-/** @param {FormData} form */
-async function append(form) {
+/** @type {(form: FormData, knownKey?: string) => Promise<string>} */
+async function append(form, knownKey) {
   const stream = requireStreamName(String(form.get('stream')).trim());
   const body = String(form.get('text'));
-  const key = encodeURIComponent(String(form.get('key')));
+  const key = encodeURIComponent(plainName(form.get('key'), [knownKey]));
   await call('POST', path('streams', stream, 'entries'), {body, headers: {'Content-Type': mediaTypeOf(body), ...(key && {'Parley-Key': key})}});
   return `Entry appended to ${stream}.`;
 }

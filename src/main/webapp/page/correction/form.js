@@ -15,6 +15,8 @@ import {jsonOf, membersOf, readContent, treeOf} from './content.js';
 /** A larger payload is easier to edit as text. */
 const MAX_MEMBERS = 100;
 
+const CORRECTED = 'Someone has corrected this event since you began to edit. Copy your changes, cancel, and press Correct again.';
+
 /** @type {(view: View, row: Row) => HTMLElement | false} */
 export const correctButton = (view, row) =>
   view.user.may('parley-corrector') && Boolean(view.user.mayAppend?.(row.stream)) && button('Correct', view.action(() => open(view, row)));
@@ -22,15 +24,20 @@ export const correctButton = (view, row) =>
 /** @type {(view: View, row: Row) => Promise<void>} */
 async function open(view, {stream, origin, sequence}) {
   const where = path('streams', stream, 'corrections');
+
   // A dry run finds the event's latest version. The event may have been corrected since the row was read, and editing the
   // row's own payload would take that correction back.
-  /** @type {Outcome} */
-  const state = await send('POST', `${where}?dryRun=true`, {op: 'void', origin, sequence, reason: 'dry run'});
-  if (state.outcome === 'refused' || state.outcome === 'unknown') {
-    throw new Error(state.detail ?? 'This node no longer has the event, so it cannot be corrected. It may have expired or been erased.');
+  async function latest() {
+    /** @type {Outcome} */
+    const state = await send('POST', `${where}?dryRun=true`, {op: 'void', origin, sequence, reason: 'dry run'});
+    if (state.outcome === 'refused' || state.outcome === 'unknown') {
+      throw new Error(state.detail ?? 'This node no longer has the event, so it cannot be corrected. It may have expired or been erased.');
+    }
+    return {state, current: await readContent(state.replaces ?? state)};
   }
+
+  const {state, current} = await latest();
   const isVoided = state.was === 'voided';
-  const current = await readContent(state.replaces ?? state);
   const content = current.isVoid && current.replaces ? await readContent(current.replaces) : current;
   const editor = content.text === undefined ? undefined : payloadEditor(content.text);
 
@@ -39,12 +46,16 @@ async function open(view, {stream, origin, sequence}) {
 
   /** @param {FormData} form */
   async function replace(form) {
-    const text = editor?.text();
+    const text = editor?.applied(content.text);
     const key = String(form.get('key'));
     if (!isVoided && text === content.text && key === current.key) {
       throw new Error('Nothing is changed yet. Edit a value, or press Void.');
     }
-    const replacement = {op: 'replace', text, ...(key !== current.key && {key: key || null})};
+    const now = await latest();
+    if (now.state.was === 'voided' && !isVoided) {
+      throw new Error('Someone has voided this event since you began to edit. Cancel, and check why.');
+    }
+    const replacement = {op: 'replace', text: now.current.isVoid ? text : editor?.applied(now.current.text), ...(key !== current.key && {key: key || null})};
     const {warning, rejections} = await correct(form, replacement, '?dryRun=true');
     if (warning) {
       await view.confirm('Replace anyway', [notice('warning', capitalised(warning)), hint(`${rejections ? 'A rejected entry is in none of the view’s totals. ' : ''}Press Cancel to change it.`)]);
@@ -91,7 +102,7 @@ function payloadEditor(original) {
   const element = el('div', {class: 'stack members'});
   const isJson = treeOf(original) !== undefined;
   const members = membersOf(treeOf(original));
-  let read = () => original;
+  let read = (/** @type {string} */ base) => base;
 
   /** @param {string} text */
   function asText(text) {
@@ -99,7 +110,13 @@ function payloadEditor(original) {
     // A text area normalises line ends. That alone must not count as an edit.
     const shown = area.value;
     element.replaceChildren(field('Payload', area));
-    read = () => (area.value === shown ? text : area.value);
+    read = base => {
+      const edited = area.value === shown ? text : area.value;
+      if (base !== original && edited !== original && edited !== base) {
+        throw new Error(CORRECTED);
+      }
+      return edited === original ? base : edited;
+    };
     area.focus();
   }
 
@@ -111,14 +128,23 @@ function payloadEditor(original) {
     );
     const shown = controls.map(control => control.value);
     const isEdited = (/** @type {number} */ i) => controls[i].value !== shown[i];
-    read = () => {
-      const tree = treeOf(original);
-      membersOf(tree).forEach((member, i) => isEdited(i) && member.set(typed(member, controls[i].value)));
-      return controls.some((_, i) => isEdited(i)) ? jsonOf(tree) : original;
+    read = base => {
+      const tree = treeOf(base);
+      const present = membersOf(tree);
+      for (const [i, {label}] of members.entries()) {
+        const member = base === original ? present[i] : present.find(one => one.label === label);
+        if (isEdited(i)) {
+          if (!member) {
+            throw new Error(CORRECTED);
+          }
+          member.set(typed(member, controls[i].value));
+        }
+      }
+      return controls.some((_, i) => isEdited(i)) ? jsonOf(tree) : base;
     };
     const whole = () => {
       try {
-        asText(read());
+        asText(read(original));
       } catch {
         // An edit does not fit its member's type. Show the original JSON, in which the user can change the type.
         asText(original);
@@ -128,14 +154,18 @@ function payloadEditor(original) {
     element.append(el('div', {class: 'fields'}, members.map(({label}, i) => field(label, controls[i]))), el('div', {}, button('Edit as JSON', whole)));
   }
 
-  function text() {
-    const edited = read();
-    if (isJson && treeOf(edited) === undefined) {
+  /** @param {string} [base] the payload to which the edits are applied */
+  function applied(base) {
+    if (base === undefined) {
+      throw new Error(CORRECTED);
+    }
+    const edited = read(base);
+    if (isJson && edited !== base && treeOf(edited) === undefined) {
       throw new Error('The payload is no longer valid JSON. Check the quotes, commas and brackets that you have edited.');
     }
     return edited;
   }
-  return {element, text};
+  return {element, applied};
 }
 
 /**

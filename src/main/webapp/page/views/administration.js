@@ -3,6 +3,7 @@
 import {get, path, send} from '../client.js';
 import {confirming} from '../confirming.js';
 import {el} from '../dom.js';
+import {savingEdits} from '../edits.js';
 import {table} from '../table.js';
 import {count, number, seconds} from '../text.js';
 import {badge, button, empty, field, footer, heading, input, loading, panel, submit, toolbar} from '../ui.js';
@@ -58,13 +59,16 @@ const merge = (where, patch) => send('PATCH', where, patch, 'application/merge-p
 const secondsInput = (name, duration, attributes) =>
   input(name, {type: 'number', step: 0.001, value: duration && seconds(duration), ...attributes});
 
-/** @type {(form: FormData, name: string) => string | null} */
-const durationOf = (form, name) => (form.get(name) ? `PT${Number(form.get(name))}S` : null);
+/** @type {(form: FormData, name: string) => string | null | undefined} undefined if the field was not edited */
+const durationOf = (form, name) => (form.get(name) ? `PT${Number(form.get(name))}S` : form.has(name) ? null : undefined);
+
+/** @type {(form: FormData, name: string) => number | undefined} */
+const numberOf = (form, name) => (form.has(name) ? Number(form.get(name)) : undefined);
 
 /** @type {(view: View, settings: {interval: string, fanout: number, paused: boolean, statistics: {rounds: number}}, change: Change) => HTMLElement} */
 function gossip(view, settings, change) {
-  const onsubmit = view.action(async form => {
-    await change(() => merge('gossip', {interval: durationOf(form, 'interval'), fanout: Number(form.get('fanout'))}));
+  const listeners = savingEdits(view, async form => {
+    await change(() => merge('gossip', {interval: durationOf(form, 'interval'), fanout: numberOf(form, 'fanout')}));
     return 'Gossip settings saved.';
   });
   const setPaused = async (/** @type {boolean} */ paused) => {
@@ -83,7 +87,7 @@ function gossip(view, settings, change) {
     },
     el(
       'form',
-      {class: 'form', onsubmit},
+      {class: 'form', ...listeners},
       el(
         'div',
         {class: 'fields'},
@@ -101,8 +105,8 @@ function gossip(view, settings, change) {
 
 /** @type {(view: View, rules: {interval?: string, timeout: string, retain: number}, change: Change) => HTMLElement} */
 function policy(view, rules, change) {
-  const onsubmit = view.action(async form => {
-    const patch = {interval: durationOf(form, 'interval'), timeout: durationOf(form, 'timeout'), retain: Number(form.get('retain'))};
+  const listeners = savingEdits(view, async form => {
+    const patch = {interval: durationOf(form, 'interval'), timeout: durationOf(form, 'timeout'), retain: numberOf(form, 'retain')};
     await confirming(view, 'Remove checkpoints', 'checkpoints/policy', where => change(() => merge(where, patch)));
     return 'Checkpoint policy saved.';
   });
@@ -110,7 +114,7 @@ function policy(view, rules, change) {
     {title: 'Checkpoint policy', description: 'Applies to all nodes'},
     el(
       'form',
-      {class: 'form', onsubmit},
+      {class: 'form', ...listeners},
       el(
         'div',
         {class: 'fields'},

@@ -4,6 +4,7 @@ import {Changes} from '../changes.js';
 import {Refusal, get, path, send} from '../client.js';
 import {el} from '../dom.js';
 import {List} from '../list.js';
+import {plainName, visible} from '../names.js';
 import {table} from '../table.js';
 import {integer, seconds, span} from '../text.js';
 import {button, empty, field, heading, input, panel} from '../ui.js';
@@ -15,7 +16,7 @@ import {button, empty, field, heading, input, panel} from '../ui.js';
 
 /** @type {Column<Counter>[]} */
 const COLUMNS = [
-  ['Name', one => one.name, 'fill'],
+  ['Name', one => visible(one.name), 'fill'],
   ['Value', one => el('strong', {}, integer(one.value)), 'number'],
 ];
 
@@ -111,7 +112,7 @@ export function counters(view) {
     function confirm(event) {
       // The click would also expand the row.
       event.stopPropagation();
-      const effect = `“${name}”, now ${integer(value)}, will be deleted on all nodes, and its next write starts it again.`;
+      const effect = `“${visible(name)}”, now ${integer(value)}, will be deleted on all nodes, and its next write starts it again.`;
       const content = el('p', {}, `${effect} Writes that ${view.user.node} has not received yet are kept.`);
       view.dialog({title: kind === 'counters' ? 'Reset counter' : 'Reset maximum', verb: 'Reset', danger: true, content}, async () => {
         await send('DELETE', path(kind, name));
@@ -126,7 +127,7 @@ export function counters(view) {
     const content = [field('Name', input('name')), field('Amount', input('amount', {...WHOLE_NUMBER, value: 1}), 'A negative amount subtracts.')];
     view.dialog({title: 'Add to counter', verb: 'Add', content}, async form => {
       const amount = String(form.get('amount')).trim();
-      const where = path('counters', form.get('name'), amount.startsWith('-') ? 'decrements' : 'increments');
+      const where = path('counters', plainName(form.get('name'), list.items.map(one => one.name)), amount.startsWith('-') ? 'decrements' : 'increments');
       const {value} = await send('POST', where, {by: amount.replace('-', '')});
       list.refresh();
       return outcome(form, value);
@@ -136,7 +137,8 @@ export function counters(view) {
   function raise() {
     const content = [field('Name', input('name')), field('Value', input('value', WHOLE_NUMBER), 'A value below the current one changes nothing.')];
     view.dialog({title: 'Raise maximum', verb: 'Raise', content}, async form => {
-      const {value} = await send('POST', path('maxima', form.get('name')), {value: String(form.get('value')).trim()});
+      const name = plainName(form.get('name'), maxima.items.map(one => one.name));
+      const {value} = await send('POST', path('maxima', name), {value: String(form.get('value')).trim()});
       maxima.refresh();
       return outcome(form, value);
     });

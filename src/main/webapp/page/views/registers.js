@@ -3,7 +3,9 @@
 import {Changes} from '../changes.js';
 import {Refusal, call, get, path} from '../client.js';
 import {el} from '../dom.js';
+import {isSame, withEdits} from '../edits.js';
 import {List} from '../list.js';
+import {plainName, visible} from '../names.js';
 import {download} from '../payload.js';
 import {table} from '../table.js';
 import {origin, size} from '../text.js';
@@ -16,7 +18,7 @@ import {BOOKMARKS, getWithoutBookmarks} from './bookmarks.js';
 
 const MAX_SHOWN_BYTES = 64 * 1024;
 const PARALLEL_READS = 4;
-const CONFLICT = 'This register has changed since you started editing. Copy your text, then discard your changes to see the new value.';
+const CONFLICT = 'This value has changed since you started editing. Copy your text, then discard your changes to see the new value.';
 
 /**
  * Registers and their values, which can be edited in place.
@@ -48,9 +50,14 @@ export function registers(view) {
   /** @type {Map<string, Value>} the value on which each edit is based, so that saving cannot hide a newer one */
   const edits = new Map();
 
+  /** @type {Register[]} the listed registers, and those that left the list while they were edited */
+  let shown = [];
+
+  /** @param {string} name */
+  const isListed = name => list.items.some(one => one.name === name);
+
   async function loadValues() {
-    const listed = new Set(list.items.map(one => one.name));
-    [values, edits].forEach(map => map.forEach((value, name) => listed.has(name) || map.delete(name)));
+    values.forEach((value, name) => isListed(name) || values.delete(name));
     const outdated = list.items.filter(one => values.get(one.name)?.stamp !== one.stamp);
     while (outdated.length > 0) {
       const some = outdated.splice(0, PARALLEL_READS);
@@ -60,14 +67,19 @@ export function registers(view) {
   }
 
   function draw() {
-    changes.see(list.items);
-    const rows = table(list.items, {
+    const kept = shown.filter(one => edits.has(one.name) && !isListed(one.name));
+    const next = [...list.items];
+    // A row that moved would lose the focus.
+    kept.forEach(one => next.splice(shown.indexOf(one), 0, one));
+    shown = next;
+    changes.see(shown);
+    const rows = table(shown, {
       label: 'Registers',
       key: one => one.name,
       details: {open, toggle, content: one => el('div', {class: 'stack'}, editor(one.name), changes.of(one.name))},
       columns: [
-        ['Name', one => one.name, 'name'],
-        ['Value', one => preview(values.get(one.name)), 'fill clip'],
+        ['Name', one => visible(one.name), 'name'],
+        ['Value', one => (isListed(one.name) ? preview(values.get(one.name)) : hint('No longer listed. Your edit is not saved.')), 'fill clip'],
         ['Type', one => one.mediaType.split(';')[0], 'muted optional'],
         ['Size', one => size(one.size), 'number optional'],
         ['Updated', one => timestamp(one.timestamp), 'optional'],
@@ -78,7 +90,7 @@ export function registers(view) {
     const bookmarks = checkbox(`Show the command’s ${BOOKMARKS}… registers`, {name: 'bookmarks', onchange: showBookmarks});
     view.show(
       heading('Registers', 'Named values; the last write wins', mayWrite && button('New register', create, {class: 'primary'})),
-      panel({title: 'Values', tools: [bookmarks, list.filter()]}, list.content(rows, empty('No registers yet', 'Writers create them with New register or parley registers set, for settings, flags and other small values.'))),
+      panel({title: 'Values', tools: [bookmarks, list.filter()]}, kept.length > 0 && list.items.length === 0 ? rows : list.content(rows, empty('No registers yet', 'Writers create them with New register or parley registers set, for settings, flags and other small values.'))),
     );
   }
 
@@ -110,11 +122,7 @@ export function registers(view) {
       return [value.text && el('pre', {tabindex: 0}, value.text), hint('This value cannot be edited here.'), toolbar(tools)];
     }
     const onsubmit = view.action(async form => {
-      const headers = {'Content-Type': value.type, 'If-Match': value.tag, ...expiryHeader(form)};
-      const text = String(form.get('text'));
-      const response = await call('PUT', where, {body: text, headers}).catch(onConflict(CONFLICT));
-      const {expires} = await response.json();
-      values.set(name, {type: value.type, text, expires, tag: response.headers.get('ETag') ?? '', stamp: ''});
+      values.set(name, {...(await saveEdits(view, where, value, form)), stamp: ''});
       edits.delete(name);
       draw();
       list.refresh();
@@ -143,12 +151,13 @@ export function registers(view) {
 
   /** @type {(name: string, value: Value) => void} */
   function remove(name, value) {
-    const content = el('p', {}, `“${name}” will be deleted on all nodes.`);
+    const content = el('p', {}, `“${visible(name)}” will be deleted on all nodes.`);
     view.dialog({title: 'Delete register', verb: 'Delete', danger: true, content}, async () => {
       await call('DELETE', path('registers', name), {headers: {'If-Match': value.tag}}).catch(
         onConflict('This register has changed in the meantime. Check its new value first.'),
       );
       open.delete(name);
+      edits.delete(name);
       list.refresh();
       return `Deleted ${name}.`;
     });
@@ -157,7 +166,7 @@ export function registers(view) {
   function create() {
     const content = [field('Name', input('name')), field('Value', el('textarea', {name: 'text', rows: 5}), 'Stored as plain text.'), expiryField()];
     view.dialog({title: 'New register', verb: 'Create', content}, async form => {
-      const name = form.get('name');
+      const name = plainName(form.get('name'));
       const headers = {'Content-Type': 'text/plain; charset=utf-8', 'If-None-Match': '*', ...expiryHeader(form)};
       await call('PUT', path('registers', name), {body: String(form.get('text')), headers}).catch(onConflict(`“${name}” already exists. Choose another name, or expand its row to edit it.`));
       list.refresh();
@@ -170,8 +179,42 @@ export function registers(view) {
   view.every(2000, () => list.load());
 }
 
+/**
+ * Saves what was edited in the form of a register or a map's entry. It fails if someone else has changed the same field.
+ * @type {(view: View, where: string, base: Value, form: FormData) => Promise<Value>}
+ */
+export async function saveEdits(view, where, base, form) {
+  /** @param {Value} value */
+  const fieldsOf = ({text, type, expires}) => ({content: [text, type], expires: expires ?? ''});
+  const typed = fieldsOf({...base, text: String(form.get('text')), expires: String(form.get('expires')).trim()});
+
+  /** @type {(fields: typeof typed, condition: Record<string, string>) => Promise<Value>} */
+  async function put({content: [text, type = ''], expires}, condition) {
+    const response = await call('PUT', where, {body: text, headers: {'Content-Type': type, ...condition, ...(expires && {'Parley-Expires': expires})}});
+    return {type, text, expires: (await response.json()).expires, tag: response.headers.get('ETag') ?? ''};
+  }
+
+  try {
+    return await put(typed, {'If-Match': base.tag});
+  } catch (failure) {
+    if (!(failure instanceof Refusal && failure.status === 412)) {
+      throw failure;
+    }
+  }
+  const stored = await readValue(where, view.signal).catch(failure => (failure instanceof Refusal && failure.status === 404 ? undefined : Promise.reject(failure)));
+  if (!stored) {
+    await view.confirm('Create it again', el('p', {}, 'This value was deleted or has expired since you started editing.'));
+    return put(typed, {'If-None-Match': '*'}).catch(onConflict(CONFLICT));
+  }
+  const merged = withEdits(fieldsOf(base), typed, fieldsOf(stored));
+  if (stored.text === undefined || stored.count > 1 || !isSame(merged, withEdits(fieldsOf(base), fieldsOf(stored), typed))) {
+    throw new Error(CONFLICT);
+  }
+  return put(merged, {'If-Match': stored.tag}).catch(onConflict(CONFLICT));
+}
+
 /** @param {object} [attributes] */
-const expiryField = attributes =>
+export const expiryField = attributes =>
   field(
     'Expires',
     // A browser refuses other characters in a header.
@@ -203,11 +246,7 @@ async function read(register, signal) {
     return {...listed, note: 'Too large to show'};
   }
   try {
-    const response = await call('GET', path('registers', register.name), {signal});
-    const type = response.headers.get('Content-Type') ?? listed.type;
-    const text = textOf(type, new Uint8Array(await response.arrayBuffer()));
-    const expires = response.headers.get('Parley-Expires');
-    return {tag: response.headers.get('ETag') ?? listed.tag, type, text, expires, note: text === undefined ? 'Binary data' : undefined};
+    return await readValue(path('registers', register.name), signal);
   } catch (failure) {
     // Deleted since it was listed, or a name that the server rejects in a path.
     if (failure instanceof Refusal && [400, 404].includes(failure.status)) {
@@ -215,6 +254,16 @@ async function read(register, signal) {
     }
     throw failure;
   }
+}
+
+/** @type {(where: string, signal: AbortSignal) => Promise<Value & {count: number}>} a map's key has `count` values */
+export async function readValue(where, signal) {
+  const response = await call('GET', where, {signal});
+  const {headers} = response;
+  const type = headers.get('Content-Type') ?? 'application/octet-stream';
+  const text = textOf(type, new Uint8Array(await response.arrayBuffer()));
+  const note = text === undefined ? 'Binary data' : undefined;
+  return {tag: headers.get('ETag') ?? '', type, text, expires: headers.get('Parley-Expires'), note, count: Number(headers.get('Parley-Values') ?? 1)};
 }
 
 /** @type {(type: string, bytes: Uint8Array) => string | undefined} */

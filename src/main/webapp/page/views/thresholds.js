@@ -2,6 +2,8 @@
 
 import {Refusal, get, path, send} from '../client.js';
 import {el} from '../dom.js';
+import {withEdits} from '../edits.js';
+import {plainName} from '../names.js';
 import {table} from '../table.js';
 import {badge, button, empty, field, filter, footer, hint, input, loading, notice, panel, select} from '../ui.js';
 import {exactly, isDuration, rounded, withUnit} from './views/figures.js';
@@ -59,10 +61,21 @@ export function thresholds({tab, query, definition, isReady, draw, signal}) {
       field('Name', input('name', {value: one?.name, readonly: Boolean(one)}), 'Customers see it. It replaces a threshold of the same name.'),
       field('Value', select(choices, one?.value ?? '', {name: 'value', required: true})),
       field('Level', input('at', {value: one?.at, inputmode: 'decimal'}), `Keys that have already reached it in this ${definition.period} get a notice at once.`),
-      field('Key', input('key', {value: one ? one.key : key, required: false}), 'Leave it empty for each key.'),
+      field('Key', input('key', {value: one ? one.key : key, required: false, readonly: Boolean(one)}), 'Leave it empty for each key.'),
     ];
-    tab.dialog({title: one ? `Edit ${one.name}` : 'Add threshold', verb: 'Save', content}, async form => {
-      await send('PUT', path('views', view, 'thresholds', String(form.get('name'))), {value: form.get('value'), at: form.get('at'), key: form.get('key') || undefined});
+    tab.dialog({title: one ? `Edit ${one.name}` : 'Add threshold', verb: 'Save', content}, async (form, initial) => {
+      /** @param {FormData} data */
+      const levelOf = data => ({value: data.get('value'), at: data.get('at'), key: plainName(data.get('key'), [one?.key, key]) || undefined});
+      let level = levelOf(form);
+      if (one) {
+        await poll();
+        const stored = shown.list?.items.find(({name}) => name === one.name);
+        if (!stored) {
+          throw new Error(`Someone has deleted ${one.name} since you began to edit.`);
+        }
+        level = withEdits(levelOf(initial), level, {value: stored.value, at: stored.at, key: stored.key});
+      }
+      await send('PUT', path('views', view, 'thresholds', String(form.get('name'))), level);
       await refresh();
     });
   }

@@ -1,7 +1,8 @@
 /** The Users panel of the Settings tab, and the role fields that it shares with the Tokens tab. */
 
-import {path, renewPassword, send} from '../client.js';
+import {Refusal, get, path, renewPassword, send} from '../client.js';
 import {el} from '../dom.js';
+import {isSame, withEdits} from '../edits.js';
 import {table} from '../table.js';
 import {badge, button, field, input, panel, toolbar} from '../ui.js';
 import {rightsFields, rightsOf} from './rights.js';
@@ -63,7 +64,8 @@ export function users(view, accounts, change) {
     ];
     view.dialog({title: 'Add user', verb: 'Add', content}, async form => {
       const name = String(form.get('name')).trim();
-      if (accounts.some(one => one.name === name)) {
+      // The same request would change a user whom someone else has added since the form was opened.
+      if (await get(path('users', name)).catch(failure => (failure instanceof Refusal && failure.status === 404 ? undefined : Promise.reject(failure)))) {
         throw new Error(`User ${name} already exists. Choose another name, or change that user in the list.`);
       }
       const user = {password: form.get('password'), roles: rolesOf(form), rights: rightsOf(form)};
@@ -92,8 +94,17 @@ export function users(view, accounts, change) {
 
   /** @param {Account} account */
   function editAccess({name, roles, rights}) {
-    view.dialog({title: `Edit access for ${name}`, verb: 'Save', content: [roleFields(roles), rightsFields(rights)]}, async form => {
-      const {warning} = await change(() => send('PUT', path('users', name), {roles: rolesOf(form), rights: rightsOf(form)}));
+    view.dialog({title: `Edit access for ${name}`, verb: 'Save', content: [roleFields(roles), rightsFields(rights)]}, async (form, initial) => {
+      /** @type {(roles: unknown[], rights?: Rights | null) => object} each role is a field of its own */
+      const fields = (granted, limits) => ({roles: Object.fromEntries(granted.map(role => [role, true])), rights: limits ?? null});
+      const [before, after] = [fields(initial.getAll('roles'), rightsOf(initial)), fields(rolesOf(form), rightsOf(form))];
+      if (isSame(before, after)) {
+        return 'Nothing changed.';
+      }
+      /** @type {Account} */
+      const stored = await get(path('users', name));
+      const access = withEdits(before, after, fields(stored.roles, stored.rights));
+      const {warning} = await change(() => send('PUT', path('users', name), {...access, roles: Object.keys(access.roles)}));
       if (warning) {
         return view.toast('warning', `Changed the access for ${name}. Warning: ${warning}.`);
       }

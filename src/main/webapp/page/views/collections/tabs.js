@@ -1,12 +1,14 @@
 /** The tabs of sets and of maps. */
 
-import {call, path} from '../../client.js';
+import {Refusal, call, path} from '../../client.js';
 import {el} from '../../dom.js';
 import {List} from '../../list.js';
+import {plainName, visible} from '../../names.js';
 import {table} from '../../table.js';
 import {count} from '../../text.js';
-import {badge, button, empty, field, heading, input, originName, panel, timestamp, toolbar} from '../../ui.js';
-import {Conflicts, choices, whenChanged} from './conflicts.js';
+import {badge, button, empty, field, heading, input, notice, originName, panel, timestamp, toolbar} from '../../ui.js';
+import {expiryField, readValue, saveEdits} from '../registers.js';
+import {Conflicts, choices} from './conflicts.js';
 import {expiry, getExactly, preview, valuesOf} from './values.js';
 
 /** @import {Column} from '../../table.js' */
@@ -37,7 +39,7 @@ const SETS = {
   about: 'Named sets; an add survives a concurrent removal',
   first: 'A set is created by its first member.',
   columns: [
-    ['Member', keyOf, 'fill'],
+    ['Member', one => visible(keyOf(one)), 'fill'],
     ['Added', one => timestamp(one.timestamp), 'optional'],
     ['Expires', one => expiry(lastExpiry(one)), 'muted optional'],
     ['Origin', one => originName(one.origin), 'optional'],
@@ -55,7 +57,7 @@ const MAPS = {
   about: 'Named maps; concurrent values of a key stay until someone chooses',
   first: 'A map is created by its first entry.',
   columns: [
-    ['Key', keyOf, 'name'],
+    ['Key', one => visible(keyOf(one)), 'name'],
     ['Value', one => [one.values > 1 && [badge('warning', count(one.values, 'value')), ' '], preview(one)], 'fill clip'],
     ['Updated', one => timestamp(one.timestamp), 'optional'],
     ['Expires', one => expiry(one.expires), 'muted optional'],
@@ -102,7 +104,7 @@ function collections(view, kind) {
     const rows = table(list.items, {
       label: kind.title,
       key: one => one.name,
-      columns: [['Name', one => one.name, 'fill']],
+      columns: [['Name', one => visible(one.name), 'fill']],
       details: {open, toggle, content: one => elements(one.name)},
     });
     view.show(
@@ -128,10 +130,41 @@ function collections(view, kind) {
     const rows = table(shown.items.items, {
       label: `Contents of ${name}`,
       key: keyOf,
-      columns: mayWrite ? [...kind.columns, ['Actions', one => removeButton(name, one), 'actions']] : kind.columns,
+      columns: mayWrite ? [...kind.columns, ['Actions', one => [kind === MAPS && [editButton(name, one), ' '], removeButton(name, one)], 'actions']] : kind.columns,
       details: conflicts && {open: shown.open, toggle: toggleEntry, content: one => choices(view, name, one, refresh)},
     });
     return el('div', {class: 'stack'}, toolbar(shown.items.filter()), shown.items.content(rows, empty(`No ${kind.elements}`)));
+  }
+
+  /** @type {(name: string, item: Item) => HTMLElement} */
+  function editButton(name, item) {
+    const key = keyOf(item);
+    const where = path(kind.path, name, kind.elements, key);
+    const edit = view.action(async () => {
+      // A list has parsed values, and only this read has the text as it was written.
+      const value = await readValue(where, view.signal);
+      // A text area would change line ends.
+      if (value.text === undefined || value.text.includes('\r')) {
+        throw new Error('This value cannot be edited here. To replace it, press New entry.');
+      }
+      const content = [
+        value.count > 1 && notice('warning', `This key has ${value.count} values. Saving replaces all of them.`),
+        field('Value', el('textarea', {name: 'text', rows: 5}, value.text)),
+        expiryField({value: value.expires}),
+      ];
+      view.dialog({title: `Edit ${visible(key)}`, verb: 'Save', content}, async form => {
+        await saveEdits(view, where, value, form);
+        refresh();
+        return `Saved ${key}.`;
+      });
+    });
+    /** @param {Event} event */
+    function onclick(event) {
+      // The click would also expand the row.
+      event.stopPropagation();
+      edit(event);
+    }
+    return button('Edit', onclick, {'aria-label': `Edit ${key}`});
   }
 
   /** @type {(name: string, item: Item) => HTMLElement} */
@@ -141,7 +174,7 @@ function collections(view, kind) {
     function confirm(event) {
       // The click would also expand the row.
       event.stopPropagation();
-      const content = el('p', {}, `“${key}” will be removed from “${name}” on all nodes. What was written after this page read it is kept.`);
+      const content = el('p', {}, `“${visible(key)}” will be removed from “${visible(name)}” on all nodes. What was written after this page read it is kept.`);
       view.dialog({title: `Remove ${kind.element}`, verb: 'Remove', danger: true, content}, async () => {
         const response = await call('DELETE', path(kind.path, name, kind.elements, key), {headers: {'Parley-Replaces': item.version}});
         const {values} = await response.json();
@@ -157,14 +190,22 @@ function collections(view, kind) {
       field(kind.one, input('name')),
       field(kind.key, input('key')),
       kind === MAPS && field('Value', el('textarea', {name: 'text', rows: 5}), 'Stored as plain text.'),
-      // A browser refuses other characters in a header.
-      field('Expires', input('expires', {required: false, pattern: '[ -~]*'}), 'A duration such as 30m, or a time such as 2030-01-31T12:00:00Z. Empty means never.'),
+      expiryField(),
     ];
     view.dialog({title: `New ${kind.element}`, verb: 'Add', content}, async form => {
-      const [name, key, expires] = ['name', 'key', 'expires'].map(one => String(form.get(one)));
-      const headers = {'If-None-Match': '*', ...(expires.trim() && {'Parley-Expires': expires.trim()})};
-      const request = kind === MAPS ? {body: String(form.get('text')), headers: {...headers, 'Content-Type': 'text/plain; charset=utf-8'}} : {headers};
-      await call('PUT', path(kind.path, name, kind.elements, key), request).catch(whenChanged(`“${name}” already has “${key}”. To replace it, remove it first.`));
+      const name = plainName(form.get('name'), list.items.map(one => one.name));
+      const key = plainName(form.get('key'), open.get(name)?.items.items.map(keyOf));
+      const expires = String(form.get('expires')).trim();
+      const headers = {...(kind === MAPS && {'Content-Type': 'text/plain; charset=utf-8'}), ...(expires && {'Parley-Expires': expires})};
+      /** @param {Record<string, string>} [condition] */
+      const put = condition => call('PUT', path(kind.path, name, kind.elements, key), {body: form.get('text')?.toString(), headers: {...headers, ...condition}});
+      await put({'If-None-Match': '*'}).catch(async failure => {
+        if (!(failure instanceof Refusal && failure.status === 412)) {
+          throw failure;
+        }
+        await view.confirm('Replace', el('p', {}, `“${name}” already has “${key}”. Its ${kind === MAPS ? 'value and ' : ''}expiry will be replaced.`));
+        await put();
+      });
       refresh();
       return `Added ${key} to ${name}.`;
     });

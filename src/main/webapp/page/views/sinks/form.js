@@ -2,6 +2,7 @@
 
 import {get, path, send} from '../../client.js';
 import {el} from '../../dom.js';
+import {withEdits} from '../../edits.js';
 import {checkbox, field, hint, input, select} from '../../ui.js';
 import {startFields, startOf} from '../start.js';
 import {sinkAddress} from './links.js';
@@ -64,11 +65,11 @@ export function create(view) {
 /** @type {(view: View, api: GroupApi, sink: {name: string, streams?: string[], webhook: Webhook}) => void} */
 export function edit(view, api, {name, streams, webhook}) {
   const content = [hint('The sink continues where it is. Its streams cannot change.'), el('div', {class: 'stack sink'}, webhookFields(webhook))];
-  view.dialog({title: `Edit ${name}`, verb: 'Save', content}, async form => {
-    const definition = {streams, webhook: webhookOf(form)};
+  view.dialog({title: `Edit ${name}`, verb: 'Save', content}, async (form, initial) => {
+    const edited = webhookOf(form);
     // Fails if the sink was deleted meanwhile. Saving would create it again, and deliver the whole log.
-    const {park} = (await api.read('')).definition;
-    await api.change('PUT', '', {...definition, park});
+    const {definition} = await api.read('');
+    await api.change('PUT', '', {streams, park: definition.park, webhook: withEdits(webhookOf(initial), edited, definition.webhook)});
     return `Saved ${name}.`;
   });
 }

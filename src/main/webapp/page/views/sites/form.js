@@ -2,6 +2,7 @@
 
 import {get, path, send} from '../../client.js';
 import {el} from '../../dom.js';
+import {isSame, withEdits} from '../../edits.js';
 import {facts, field, select} from '../../ui.js';
 import {nameField, requireNew, ruleFields, rulesOf, textOf} from './rules.js';
 import {ruleFacts} from './status.js';
@@ -25,10 +26,14 @@ export function create(view, templates, onChanged) {
 export function edit(view, {name, definition, rules}, templates, onChanged) {
   const where = path('sites', name);
   const own = definition?.template ? rules : definition;
-  view.dialog({title: `Rules of ${name}`, verb: 'Save', content: definitionFields(templates, definition?.template ?? '', own)}, async form => {
+  view.dialog({title: `Rules of ${name}`, verb: 'Save', content: definitionFields(templates, definition?.template ?? '', own)}, async (form, initial) => {
     // Fails if the site was deleted meanwhile. Saving would create it again.
-    await get(where);
-    await send('PUT', where, definitionOf(form, own)).finally(onChanged);
+    const {definition: stored} = await get(where);
+    const [before, after] = [definitionOf(initial, own), definitionOf(form, own)];
+    if (stored?.template !== definition?.template && !isSame(before, after)) {
+      throw new Error(`Someone has changed the template of ${name} since you began to edit. Cancel, and check its rules.`);
+    }
+    await send('PUT', where, withEdits(before, after, stored) ?? after).finally(onChanged);
     return `Saved the rules of ${name}.`;
   });
 }

@@ -1,7 +1,8 @@
 /** Rules that many sites share. */
 
-import {path, send} from '../../client.js';
+import {get, path, send} from '../../client.js';
 import {el} from '../../dom.js';
+import {withEdits} from '../../edits.js';
 import {table} from '../../table.js';
 import {count, number} from '../../text.js';
 import {button, empty, notice, panel, toolbar} from '../../ui.js';
@@ -56,8 +57,10 @@ function create(view, onChanged) {
 /** @type {(view: View, template: Template, onChanged: () => void) => void} */
 function edit(view, {name, definition, sites}, onChanged) {
   const content = el('div', {class: 'stack site'}, sites > 0 && notice('info', `This changes the rules of ${count(sites, 'site')}.`), ruleFields(definition));
-  view.dialog({title: `Edit ${name}`, verb: 'Save', content}, async form => {
-    await send('PUT', path('site-templates', name), rulesOf(form, definition)).finally(onChanged);
+  view.dialog({title: `Edit ${name}`, verb: 'Save', content}, async (form, initial) => {
+    const where = path('site-templates', name);
+    const rules = rulesOf(form, definition);
+    await send('PUT', where, withEdits(rulesOf(initial, definition), rules, (await get(where)).definition) ?? rules).finally(onChanged);
     return `Saved the template ${name}.`;
   });
 }

@@ -1,8 +1,9 @@
 /** The editor of a view's definition. A form and a JSON text show the same definition, and a dry run tries it on the latest entries. */
 
-import {Refusal, call, get, path} from '../../client.js';
+import {Refusal, call, exact, get, path} from '../../client.js';
 import {confirming} from '../../confirming.js';
 import {el} from '../../dom.js';
+import {isSame, withEdits} from '../../edits.js';
 import {button, empty, field, footer, heading, hint, loading, notice, panel} from '../../ui.js';
 import {messageOf} from '../../view.js';
 import {rethrowReworded} from './advice.js';
@@ -123,7 +124,7 @@ function edit(tab, head, present, streams, proposal) {
   draw();
 }
 
-/** @type {(tab: View, name: string, body: string, present?: Status, from?: string) => Promise<void>} it asks before it replaces any other view than `present` */
+/** @type {(tab: View, name: string, body: string, present?: Status, from?: string) => Promise<void>} it asks before it replaces what someone else has defined */
 export async function saveView(tab, name, body, present, from = '') {
   // Checked here, because a name such as ".." would change the request's path.
   if (!/[^.]/.test(name)) {
@@ -132,11 +133,18 @@ export async function saveView(tab, name, body, present, from = '') {
   }
   /** @type {Status | undefined} */
   const stored = await get(path('views', name)).catch(failure => (failure instanceof Refusal && failure.status === 404 ? undefined : Promise.reject(failure)));
+  let definition = body;
   if (stored && stored.defined !== present?.defined) {
-    const conflict = present ? `Somebody has changed ${name} since you began to edit it.` : `A view named ${name} exists already.`;
-    await tab.confirm('Replace view', el('p', {}, `${conflict} Your definition would take its place.`));
+    const merged = present && withEdits(present.definition, exact(body), stored.definition);
+    // The order of two changes matters only if they are of the same field.
+    if (present && isSame(merged, withEdits(present.definition, stored.definition, exact(body)))) {
+      definition = JSON.stringify(merged);
+    } else {
+      const conflict = present ? `Somebody has changed ${name} since you began to edit it.` : `A view named ${name} exists already.`;
+      await tab.confirm('Replace view', el('p', {}, `${conflict} Your definition would take its place.`));
+    }
   }
-  const request = {body, headers: {'Content-Type': 'application/json'}};
+  const request = {body: definition, headers: {'Content-Type': 'application/json'}};
   await confirming(tab, 'Save anyway', `${path('views', name)}${from && `?${new URLSearchParams({from})}`}`, where => call('PUT', where, request));
 }
 

@@ -2,6 +2,7 @@
 
 import {get, path, send} from '../../../client.js';
 import {el} from '../../../dom.js';
+import {withEdits} from '../../../edits.js';
 import {button, checkbox, field, hint, input, submit} from '../../../ui.js';
 import {comparisons, derivedName} from '../derived.js';
 import {quoted} from '../formulas.js';
@@ -13,6 +14,9 @@ import {option} from './menus.js';
 /** @import {StoredFormula} from '../derived.js' */
 /** @import {Question} from './line.js' */
 /** @import {Menus} from './menus.js' */
+
+/** @param {FormData} form */
+const fieldsOf = form => ({formula: form.get('formula'), label: form.get('label') || undefined, unit: form.get('unit') || undefined});
 
 /** @type {(tab: View, menus: Menus, question: Question, stored: StoredFormula[]) => HTMLElement} */
 export function calculateMenu(tab, menus, {definition, query, ask}, stored) {
@@ -48,11 +52,19 @@ export function calculateMenu(tab, menus, {definition, query, ask}, stored) {
         field('Unit, if stored', input('unit', {value: old?.unit, required: false})),
       ],
     ];
-    tab.dialog({title: 'Formula over totals', verb: old ? 'Save' : 'Add', content}, async form => {
+    tab.dialog({title: 'Formula over totals', verb: old ? 'Save' : 'Add', content}, async (form, initial) => {
       const [name, formula] = [String(form.get('name')).trim(), form.get('formula')];
       const next = without(name);
-      if (old || form.has('store')) {
-        await send('PUT', storedAt(name), {formula, label: form.get('label') || undefined, unit: form.get('unit') || undefined});
+      if (old) {
+        /** @type {{formulas?: StoredFormula[]}} */
+        const {formulas = []} = await get(path('views', query.get('view')));
+        const now = formulas.find(one => one.name === name);
+        if (!now) {
+          throw new Error(`Someone has deleted ${name} since you began to edit.`);
+        }
+        await send('PUT', storedAt(name), withEdits(fieldsOf(initial), fieldsOf(form), {formula: now.formula, label: now.label, unit: now.unit}));
+      } else if (form.has('store')) {
+        await send('PUT', storedAt(name), fieldsOf(form));
       } else {
         next.append('derive', `${name}=${formula}`);
         // A mistake is shown while the formula can still be edited.

@@ -84,7 +84,7 @@ class PageIT extends ClusterTest {
       """;
 
   /** The log of a cluster that tests share is never empty. */
-  private static final String EMPTY_LOG =
+  static final String EMPTY_LOG =
       """
       const realFetch = window.fetch;
       window.fetch = async (url, options) => {
@@ -372,6 +372,44 @@ class PageIT extends ClusterTest {
     page.see("All nodes have converged");
     cluster.awaitEqual();
     awaitNode("n3", "Connected");
+  }
+
+  @Test
+  @Tag(Tier.FULL)
+  void disconnectedNodesAreApartAndTheWarningEndsWithTheSplit() {
+    page.logIn(cluster.server(0));
+    page.open("split", "Partition demo");
+    cluster.servers().forEach(server -> awaitNode(server.name(), "Connected"));
+    try {
+      for (String node : List.of("n3", "n2")) {
+        page.press(keyed(node), "Disconnect");
+        awaitNode(node, "Disconnected");
+      }
+      awaitNode("n1", "Disconnected");
+      page.press("Write on n2");
+      awaitNode("n3", "Lag: ");
+      assertTrue(cluster.client(2).call("GET", "/gossip", null, null).body().contains("\"n2\""));
+
+      page.open("cluster", "n3 is unreachable");
+      page.open("storage", "Set retention");
+      page.press("Set retention");
+      page.fill("dialog", "Stream", "during-a-split");
+      page.press("Continue");
+      page.click("[name=uncorrectable]");
+      page.press("dialog", "Save");
+      page.see(".pinned", "does not reach");
+      page.open("split", "Disconnected");
+    } finally {
+      for (Server server : cluster.servers()) {
+        server
+            .client()
+            .call("PATCH", "/gossip", "application/merge-patch+json", "{\"splitFrom\":[]}")
+            .expect(200);
+      }
+    }
+    awaitNode("n2", "Connected");
+    page.seeMatch(".pinned", "");
+    cluster.awaitEqual();
   }
 
   @Test
