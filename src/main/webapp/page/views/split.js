@@ -3,10 +3,10 @@
  * converges again.
  */
 
-import {call, exact, get, send} from '../client.js';
+import {Refusal, call, exact, get, send} from '../client.js';
 import {el} from '../dom.js';
 import {count, preciseTime} from '../text.js';
-import {badge, button, footer, heading, hint, loading, notice, panel, toolbar} from '../ui.js';
+import {badge, button, footer, heading, hint, keyed, loading, notice, panel, toolbar} from '../ui.js';
 
 /** @import {View} from '../view.js' */
 
@@ -15,7 +15,8 @@ import {badge, button, footer, heading, hint, loading, notice, panel, toolbar} f
  * @typedef {object} Replica
  * @property {string} base the address of its API
  * @property {string} name
- * @property {string[]} splitFrom
+ * @property {string[]} splitFrom the nodes whose messages it drops
+ * @property {boolean} paused
  * @property {string[]} entries the node that wrote each
  * @property {{value: string, byNode: Record<string, {increments: string}>}} counter
  * @property {{text: string, at: string | null} | null} register
@@ -41,8 +42,11 @@ export function split(view) {
   /** @type {Map<string, Replica>} */
   const replicas = new Map();
 
-  /** @type {string[] | undefined} the nodes that this page has disconnected */
-  let chosen;
+  /** @type {Set<string>} the addresses that refuse the login. They are not called again, because a node would lock the user out */
+  const refusing = new Set();
+
+  /** @type {string[]} the nodes that this page has disconnected */
+  let chosen = [];
   let caption = 'Disconnect a node, write on both sides, then reconnect it. Run demo plays these steps for you.';
 
   const nodes = () => [...replicas.values()].sort((one, other) => (one.name < other.name ? -1 : 1));
@@ -50,9 +54,14 @@ export function split(view) {
 
   async function poll() {
     await Promise.all(
-      view.user.playground.map(async address => {
+      view.user.playground.filter(address => !refusing.has(address)).map(async address => {
         const last = replicas.get(address);
-        const replica = await read(`${address}/parley/api/v1/`, view.signal).catch(() => last && {...last, unreachable: true});
+        const replica = await read(`${address}/parley/api/v1/`, view.signal).catch(failure => {
+          if (failure instanceof Refusal && [401, 403].includes(failure.status)) {
+            refusing.add(address);
+          }
+          return last && {...last, unreachable: true};
+        });
         if (replica) {
           replicas.set(address, replica);
         }
@@ -61,13 +70,16 @@ export function split(view) {
     draw();
   }
 
-  /** @param {string[]} names one side of the partition; none heals it */
+  /** @param {string[]} names the nodes to cut off from all others; none heals the partition */
   async function partition(names) {
+    if (names.length > 0 && refusing.size > 0) {
+      throw new Error('The demo can disconnect a node only if all nodes accept your login.');
+    }
     chosen = names;
     const all = nodes();
     const results = await Promise.allSettled(
       all.map(node => {
-        const splitFrom = all.map(one => one.name).filter(name => names.includes(name) !== names.includes(node.name));
+        const splitFrom = all.map(one => one.name).filter(name => name !== node.name && (names.includes(name) || names.includes(node.name)));
         return send('PATCH', `${node.base}gossip`, {splitFrom}, 'application/merge-patch+json');
       }),
     );
@@ -78,11 +90,35 @@ export function split(view) {
     }
   }
 
-  /** The side that this page chose, or else the smaller one. */
-  function disconnected() {
-    const far = nodes()[0].splitFrom;
-    const near = nodes().map(node => node.name).filter(name => !far.includes(name));
-    return chosen ?? (far.length <= near.length ? far : near);
+  /** @type {(one: Replica, other: Replica) => boolean} */
+  const drops = (one, other) => one.splitFrom.includes(other.name);
+
+  /** @param {Replica} node */
+  const isCutOff = node => node.splitFrom.length > 0 && nodes().every(other => other === node || (drops(node, other) && drops(other, node)));
+
+  /** @param {Replica} node */
+  function toggle(node) {
+    const others = nodes().filter(one => one !== node && chosen.includes(one.name) && isCutOff(one)).map(one => one.name);
+    if (!isCutOff(node)) {
+      return partition([...others, node.name]);
+    }
+    // A node needs another one to connect to.
+    return partition(others.length < replicas.size - 1 ? others : []);
+  }
+
+  /**
+   * The state comes from the nodes, because others may split them too, and a split ends by itself.
+   * @param {Replica} node
+   */
+  function link(node) {
+    const apart = nodes().filter(other => !isCutOff(other) && (drops(node, other) || drops(other, node)));
+    if (isCutOff(node)) {
+      return badge('bad', 'Disconnected');
+    }
+    if (apart.length > 0) {
+      return badge('warning', `Split from ${apart.map(other => other.name).join(', ')}`);
+    }
+    return node.paused ? badge('warning', 'Gossip paused') : badge('good', 'Connected');
   }
 
   /** @param {Replica} node */
@@ -151,6 +187,7 @@ export function split(view) {
         button('Run demo', view.action(() => play().finally(() => partition([]))), {class: 'primary', disabled: replicas.size < 2}),
       ),
       notice('info', caption),
+      refusing.size > 0 && keyed('/refusing', notice('warning', `Your login does not work at ${[...refusing].sort().join(', ')}. A user of one node has a password of its own at each node. Set the same one there, or log in as a user of all nodes, and open this tab again.`)),
       replicas.size > 0 ? el('div', {class: 'replicas'}, nodes().map(card)) : loading(),
     );
   }
@@ -169,13 +206,10 @@ export function split(view) {
   /** @param {Replica} node */
   function card(node) {
     const {name, entries, counter, register} = node;
-    const isCut = disconnected().includes(name);
-    const toggle = () => partition(isCut ? disconnected().filter(other => other !== name) : [...disconnected(), name]);
     const chips = entries.map(by => el('code', {class: `writer-${(nodes().findIndex(one => one.name === by) % 4) + 1}`}, by));
     const shares = Object.entries(counter.byNode).map(([by, {increments}]) => `${increments} from ${by}`);
-    const link = isCut ? badge('bad', 'Disconnected') : badge('good', 'Connected');
     return panel(
-      {title: name, tools: node.unreachable ? badge('bad', 'Unreachable') : [lag(node), link]},
+      {title: name, tools: node.unreachable ? badge('bad', 'Unreachable') : [lag(node), link(node)]},
       el(
         'div',
         {class: 'form'},
@@ -188,7 +222,7 @@ export function split(view) {
           register ? [el('code', {}, register.text), hint(`Written at ${preciseTime(register.at)}`)] : hint('Not set'),
         ),
       ),
-      footer(toolbar(button(`Write on ${name}`, view.action(() => write(node))), button(isCut ? 'Reconnect' : 'Disconnect', view.action(toggle)))),
+      footer(toolbar(button(`Write on ${name}`, view.action(() => write(node))), button(isCutOff(node) ? 'Reconnect' : 'Disconnect', view.action(() => toggle(node))))),
     );
   }
 
@@ -212,8 +246,9 @@ async function read(base, signal) {
     const {items} = await get(`${base}${kind}?prefix=${NAME}&limit=1`, options);
     return items[0]?.name === NAME ? call('GET', `${base}${kind}/${NAME}`, options) : null;
   };
-  const [replica, gossip, log, counter, register] = await Promise.all([
-    get(`${base}replica`, options),
+  // This one goes first, so that a wrong password is tried only once.
+  const replica = await get(`${base}replica`, options);
+  const [gossip, log, counter, register] = await Promise.all([
     get(`${base}gossip`, options),
     call('GET', `${base}log/latest?limit=${LATEST}`, options).then(response => response.text()),
     named('counters'),
@@ -226,6 +261,7 @@ async function read(base, signal) {
     base,
     name: replica.node,
     splitFrom: gossip.splitFrom,
+    paused: gossip.paused,
     entries: entries.flatMap(entry => entry.json?.[NAME] ?? []).slice(0, SHOWN).reverse(),
     counter: {value, byNode},
     register: register && {text: await register.text(), at: register.headers.get('Parley-Timestamp')},
