@@ -69,7 +69,9 @@ public class BatchResource {
    */
   @POST
   public void write(
-      @QueryParam("atomic") String atomic, InputStream body, @Context HttpServletRequest request) {
+      @QueryParam("atomic") @Nullable String atomic,
+      InputStream body,
+      @Context HttpServletRequest request) {
 
     boolean all = isAtomic(atomic);
     String mediaType = MediaTypes.ofBody(request.getHeader(HttpHeaders.CONTENT_TYPE));
