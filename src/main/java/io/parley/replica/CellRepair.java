@@ -156,11 +156,30 @@ public final class CellRepair {
     }
     // The remaining copies have no row here. Unless they were replaced or purged, the row is lost.
     copies.values().stream()
-        .filter(copy -> new LateMerge(replica).isMissing(copy))
+        .filter(copy -> new LateMerge(replica).isMissing(copy) && !hasUnseenDamage(copy, has))
         .forEach(this::hold);
     return proved.isEmpty()
         ? Optional.empty()
         : Optional.of(new LateMerge(replica).rewrite(state(), proved, List.of()));
+  }
+
+  /**
+   * Whether the copy's name has a damaged row here that the peer has not received. That row may be
+   * what has replaced the copy, such as its tombstone.
+   */
+  private boolean hasUnseenDamage(NamedCell copy, VersionVector has) {
+    try {
+      replica.store().named(copy.kind(), copy.name());
+      return false;
+    } catch (DamagedException e) {
+      // A damaged key may give a version that does not exist, and a full list may lack an origin.
+      return e.damage().stream()
+          .filter(row -> has.get(row.origin()) > 0 || has.size() < ReplicaState.MAX_LATEST)
+          .anyMatch(
+              row ->
+                  has.get(row.origin())
+                      < Math.min(row.number(), replica.state().version(row.origin())));
+    }
   }
 
   private void hold(NamedCell copy) {

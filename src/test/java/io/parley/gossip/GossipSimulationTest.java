@@ -1,5 +1,6 @@
 package io.parley.gossip;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -50,6 +51,11 @@ class GossipSimulationTest {
                     "written beside another protocol"))
             .flatMap(List::stream)
             .toList());
+  }
+
+  @Test
+  void aRepairTakesNoValueThatADamagedTombstoneHasDeleted() {
+    assertDoesNotThrow(() -> new SimulatedWorld(10_931).run());
   }
 
   @Test
