@@ -213,7 +213,7 @@ class AdminCommandsTest extends CommandFixture {
   @Test
   void aBundleHasNoSecretAndNamesWhatIsMissing() throws IOException {
     Map<String, String> given =
-        Map.of("parley.db.sync", "true", "parley.sinks.urls", "https://hq.test/PLANTED");
+        Map.of("parley.db.sync", "false", "parley.sinks.urls", "https://hq.test/PLANTED");
     Settings settings = Settings.read(name -> Optional.ofNullable(given.get(name)), "n1");
     assertEquals(3, settings.changed().size(), "those two and the node's id");
     String body =

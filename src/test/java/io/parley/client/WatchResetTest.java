@@ -52,7 +52,8 @@ class WatchResetTest {
     try (UnreliableNode node = new UnreliableNode(1, 0);
         Parley parley = connect(node.uri())) {
       String five = page("{\"maximum\":\"m\",\"value\":\"5\"}");
-      node.stream(five + page("{\"maximum\":\"m\",\"deleted\":true}") + five);
+      // Without the resets, a slow listener would get only the last value.
+      node.stream(five + RESET + page("{\"maximum\":\"m\",\"deleted\":true}") + RESET + five);
       List<OptionalLong> told = new CopyOnWriteArrayList<>();
       parley.maximum("m").watch(told::add);
       eventually("three values", () -> told, values -> values.size() >= 3);

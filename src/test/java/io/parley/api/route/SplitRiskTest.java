@@ -26,7 +26,7 @@ class SplitRiskTest {
     "DELETE, users/ann, ACCESS",
     "DELETE, tokens, ACCESS",
     "DELETE, tokens/t1, ACCESS",
-    "DELETE, counters/c, RESET",
+    "DELETE, counters/c,",
     "PUT, groups/g, GROUP",
     "GET, streams/a,",
     "POST, streams/a/entries,",

@@ -1,5 +1,6 @@
 package io.parley.app.product;
 
+import io.parley.api.problem.Confirmation;
 import io.parley.app.sink.service.SinkStatus;
 import io.parley.app.site.LinkException;
 import io.parley.app.site.Wire;
@@ -190,6 +191,7 @@ final class Company implements AutoCloseable {
   void defineView(Server node, int factor, String from) {
     node.commit(
         new ViewType(node.views, node.statements, EntryFilter.ALL)
+            .with(new Confirmation(true))
             .putting(VIEW, definition(factor), from));
   }
 

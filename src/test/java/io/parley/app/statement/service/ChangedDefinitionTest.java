@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.api.problem.Confirmation;
 import io.parley.app.statement.Summary;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.http.ViewType;
@@ -32,6 +33,7 @@ class ChangedDefinitionTest extends SalesFixture {
   private void put(StatementNode at, String json, String from) {
     at.node.write(
         new ViewType(at.node.views, at.statements, EntryFilter.ALL)
+            .with(new Confirmation(true))
             .putting(VIEW, json.replace('\'', '"'), from));
     pass(Duration.ZERO);
   }

@@ -4,6 +4,7 @@ import static io.parley.app.statement.service.StatementNode.VIEW;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.parley.api.problem.Confirmation;
 import io.parley.app.statement.Heading;
 import io.parley.app.statement.Summary;
 import io.parley.app.view.http.ViewType;
@@ -26,7 +27,8 @@ class TimeRulesTest extends SalesFixture {
   }
 
   private ViewType type(@Nullable String from) {
-    return new ViewType(a.node.views, a.statements, EntryFilter.ALL, from);
+    return new ViewType(a.node.views, a.statements, EntryFilter.ALL, from)
+        .with(new Confirmation(true));
   }
 
   private int put(String json, @Nullable String from) {
