@@ -135,7 +135,7 @@ public interface CorrectionsContract extends ClientContract {
     assertTrue(view.defineFrom("2020-04", changed).definition().contains("/shop"));
     assertEquals(0, view.period("2020-03").unbilled());
     assertTrue(view.defineIfAbsent(billing("")).definition().contains("/shop"));
-    List<String> dropped = view.define(billing("")).warnings();
+    List<String> dropped = view.confirmed().define(billing("")).warnings();
     assertTrue(dropped.get(0).contains("fields.shop"), dropped::toString);
     assertEquals(dropped, view.period("2020-04").warnings());
     assertEquals(dropped, view.closePeriod("2020-04").warnings());

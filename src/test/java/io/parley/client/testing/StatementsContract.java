@@ -117,7 +117,7 @@ public interface StatementsContract extends ClientContract {
     thresholds.delete("plan");
     assertEquals(List.of("a b"), thresholds.list().map(one -> one.key().orElseThrow()).toList());
     assertThrows(RefusedException.class, () -> thresholds.set("x", "model", BigDecimal.ONE));
-    view("n1").delete();
+    view("n1").confirmed().delete();
   }
 
   @Test

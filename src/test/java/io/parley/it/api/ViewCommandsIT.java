@@ -199,7 +199,7 @@ class ViewCommandsIT extends ApiTest {
           .expect(0);
       parley("verify", file, "--policy", policy).expect(0, "total = 0.3", "added up   yes");
     } finally {
-      parley("views", "delete", name).expect(0);
+      parley("views", "delete", name, "--yes").expect(0);
     }
   }
 
