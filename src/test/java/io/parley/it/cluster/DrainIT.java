@@ -93,8 +93,8 @@ class DrainIT extends ClusterTest {
     } finally {
       byte[] file = api(2).get("/replica/export").is(200).body();
       api(0).call("POST", "/replica/import", file).is(200);
-      cluster.awaitEqual();
       eventually("n2 lets it return", () -> call(cluster.client(1), "PUT", "/peers/n3"));
+      cluster.awaitEqual();
     }
     assertEquals("only at n3", peer.register("unsent").orElseThrow());
   }
