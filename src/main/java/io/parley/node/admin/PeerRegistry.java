@@ -5,7 +5,6 @@ import io.parley.gossip.Peer;
 import io.parley.node.config.Limit;
 import io.parley.node.error.LimitReachedException;
 import io.parley.node.error.MergeConflictException;
-import io.parley.node.monitor.RemovedMembers;
 import io.parley.persistence.admin.StoredPeer;
 import io.parley.persistence.admin.StoredPeers;
 import io.parley.replica.Limits;
@@ -113,7 +112,7 @@ public final class PeerRegistry {
     }
     Peer before = places(gossip).get(node);
     if (before != null && before.admission().unsent() > 0) {
-      throw new MergeConflictException(RemovedMembers.refusal(before));
+      throw new MergeConflictException(before.admission().refusal(node));
     }
     boolean returns =
         gossip.screened().contains(node)
