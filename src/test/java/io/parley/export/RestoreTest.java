@@ -340,8 +340,11 @@ class RestoreTest {
     node.start().sell("ann");
     node.sell("bob");
     node.sell("cleo");
+    assertTrue(RestorePlan.list(folder, "", bytes -> {}).intact());
     Files.write(files("/000002").get(0), new byte[99]);
-    List<String> lines = RestorePlan.list(folder, "", bytes -> {});
+    RestorePlan.Listing listing = RestorePlan.list(folder, "", bytes -> {});
+    assertFalse(listing.intact());
+    List<String> lines = listing.lines();
     assertHas(series(node), lines.get(0));
     assertHas("000002 is damaged", lines.get(1));
     String[] range = lines.get(1).strip().split(" to |: ", 3);
@@ -411,8 +414,9 @@ class RestoreTest {
     node.start();
     assertHas("is encrypted; give its passphrase", refusalOf(folder, ""));
     assertHas("another passphrase", refusalOf(folder, "guess"));
-    assertHas("it needs its passphrase", RestorePlan.list(folder, "", bytes -> {}).get(1));
-    assertHas("another passphrase", RestorePlan.list(folder, "guess", bytes -> {}).get(1));
+    assertHas("it needs its passphrase", RestorePlan.list(folder, "", bytes -> {}).lines().get(1));
+    assertHas("another passphrase", RestorePlan.list(folder, "guess", bytes -> {}).lines().get(1));
+    assertFalse(RestorePlan.list(folder, "guess", bytes -> {}).intact());
   }
 
   private static String refusalOf(Path backups, String passphrase) {

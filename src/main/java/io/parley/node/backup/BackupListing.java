@@ -75,22 +75,28 @@ final class BackupListing {
    * Verifies all chains. Returns a title for each latest series, followed by an indented line for
    * each chain of that series and of those that it succeeds.
    */
-  static List<String> of(Path folder, String passphrase, LongConsumer progress) throws IOException {
+  static RestorePlan.Listing of(Path folder, String passphrase, LongConsumer progress)
+      throws IOException {
     Map<String, Series> all = Series.read(folder, any -> true);
     List<String> lines = new ArrayList<>();
+    boolean intact = true;
     for (Series latest : latest(all)) {
       lines.add(title(latest));
       for (Series series : latest.history(all)) {
         for (RestorePlan.Candidate one : RestorePlan.candidates(series)) {
-          lines.add("  " + times(series, one, passphrase, progress));
+          Times times = times(series, one, passphrase, progress);
+          lines.add("  " + times.text());
+          intact &= times.intact();
         }
       }
     }
-    return lines;
+    return new RestorePlan.Listing(lines, intact);
   }
 
+  private record Times(String text, boolean intact) {}
+
   /** Says which span of time one chain can restore, and names its faults. */
-  private static String times(
+  private static Times times(
       Series series, RestorePlan.Candidate one, String passphrase, LongConsumer progress) {
     Chain chain;
     try {
@@ -99,19 +105,23 @@ final class BackupListing {
       // The passphrase does not fit, so nothing can be verified. The times of the parts are not
       // encrypted, and can still be shown.
       chain = new Chain(one.full(), "");
-      return range(chain, one, chain.claimedTime(chain.lastPart()).orElse(one.began()))
-          + (chain.keyOf(0) == Chain.Key.PLAIN
-              ? ", not checked: it has no passphrase"
-              : ", not checked: it needs "
-                  + (passphrase.isEmpty() ? "its" : "another")
-                  + " passphrase");
+      return new Times(
+          range(chain, one, chain.claimedTime(chain.lastPart()).orElse(one.began()))
+              + (chain.keyOf(0) == Chain.Key.PLAIN
+                  ? ", not checked: it has no passphrase"
+                  : ", not checked: it needs "
+                      + (passphrase.isEmpty() ? "its" : "another")
+                      + " passphrase"),
+          false);
     }
     RestorePlan plan = new RestorePlan(series, chain, one.known());
     plan.extend(Instant.MAX, progress);
-    return Stream.concat(
-            Stream.of(plan.last < 0 ? "nothing" : range(chain, one, plan.time())),
-            plan.faults().stream())
-        .collect(Collectors.joining(": "));
+    String text =
+        Stream.concat(
+                Stream.of(plan.last < 0 ? "nothing" : range(chain, one, plan.time())),
+                plan.faults().stream())
+            .collect(Collectors.joining(": "));
+    return new Times(text, plan.last >= 0 && plan.faults().isEmpty());
   }
 
   private static String range(Chain chain, RestorePlan.Candidate one, Instant end) {

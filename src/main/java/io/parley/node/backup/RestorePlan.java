@@ -89,8 +89,15 @@ public final class RestorePlan {
     return BackupListing.nearby(folder);
   }
 
-  /** Verifies all chains, and returns the lines that say which times can be restored. */
-  public static List<String> list(Path folder, String passphrase, LongConsumer progress)
+  /**
+   * The lines that say which times can be restored.
+   *
+   * @param intact whether every chain was verified, and has no fault
+   */
+  public record Listing(List<String> lines, boolean intact) {}
+
+  /** Verifies all chains. */
+  public static Listing list(Path folder, String passphrase, LongConsumer progress)
       throws IOException {
     return BackupListing.of(folder, passphrase, progress);
   }

@@ -60,7 +60,7 @@ final class Restore {
   void run() throws IOException, InterruptedException, RunFailure {
     boolean continuous = RestorePlan.exists(asked.folder());
     if (asked.list()) {
-      list(continuous).forEach(System.out::println);
+      list(continuous);
     } else if (!continuous) {
       Path source = databaseCopy();
       replace(false, data -> copyDatabase(source));
@@ -151,22 +151,26 @@ final class Restore {
     }
   }
 
-  private List<String> list(boolean continuous) throws IOException, RunFailure {
-    List<String> lines =
+  private void list(boolean continuous) throws IOException, RunFailure {
+    RestorePlan.Listing listing =
         continuous
             ? RestorePlan.list(asked.folder(), passphrase(), this::progress)
-            : databaseCopies().stream()
-                .map(
-                    one ->
-                        RestoreSettings.SHOWN_TIME.format(
-                                one.taken().plusMillis(999).atZone(ZoneId.systemDefault()))
-                            + ", only the database: "
-                            + one.name())
-                .toList();
-    if (lines.isEmpty()) {
+            : new RestorePlan.Listing(
+                databaseCopies().stream().map(Restore::describe).toList(), true);
+    if (listing.lines().isEmpty()) {
       throw noBackup();
     }
-    return lines;
+    listing.lines().forEach(System.out::println);
+    if (!listing.intact()) {
+      throw new RunFailure("a backup in this list is damaged, or could not be checked");
+    }
+  }
+
+  private static String describe(BackupFolder.Item copy) {
+    return RestoreSettings.SHOWN_TIME.format(
+            copy.taken().plusMillis(999).atZone(ZoneId.systemDefault()))
+        + ", only the database: "
+        + copy.name();
   }
 
   private static void check(RestorePlan plan) throws RunFailure {

@@ -34,7 +34,7 @@ final class BackupDisk {
             office::status,
             text -> text.contains("A new full backup has mended the backup"));
     assertHas(fault, status);
-    assertHas(fault, office.run("parley-server restore $1 --list", office.backup()));
+    assertHas(fault, office.run("! parley-server restore $1 --list", office.backup()));
   }
 
   void endWarning() {
