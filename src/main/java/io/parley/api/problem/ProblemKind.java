@@ -21,7 +21,7 @@ public enum ProblemKind {
   UNHANDLED_CORRECTION("unhandled-correction", 409, "The next entry is a correction"),
   NOT_OWNER("not-owner", 409, "The member does not own the partition"),
   STATE_MISSING("state-missing", 409, "This node lacks the bytes of a state"),
-  CONFIRMATION_REQUIRED("confirmation-required", 409, "The change would drop data at once"),
+  CONFIRMATION_REQUIRED("confirmation-required", 409, "The change must be confirmed"),
   ERASURE_FORBIDDEN("erasure-forbidden", 409, "The stream forbids erasure"),
   PERIOD_OPEN("period-open", 409, "The period has not ended"),
   PERIOD_WAITING("period-waiting", 409, "Not all nodes have reported"),
