@@ -12311,11 +12311,19 @@ components:
     WaitingEntry:
       type: object
       description: An entry that has failed, and that its partition has neither parked nor passed
-      required: [ref, error, time]
+      required: [ref, tries, error, time, origin]
       properties:
         ref: {type: string}
+        tries: {type: integer}
         error: {type: string}
         time: {$ref: '#/components/schemas/Time'}
+        origin: {$ref: '#/components/schemas/Origin'}
+        sequence: {type: integer, format: int64}
+        stream: {$ref: '#/components/schemas/StreamName'}
+        key: {$ref: '#/components/schemas/EntryText'}
+        erased: {$ref: '#/components/schemas/Absence'}
+        expired: {$ref: '#/components/schemas/Absence'}
+        lost: {$ref: '#/components/schemas/Absence'}
     PartitionOwner:
       type: object
       required: [member]

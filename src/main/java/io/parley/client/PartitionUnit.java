@@ -273,8 +273,9 @@ final class PartitionUnit {
         new ProcessorException(
             options.group(),
             number(),
-            "It waits at entry %s, whose try %d has failed with %s. To park such entries and go on, set maxTries"
-                .formatted(item.ref(), tries, failure),
+            "It waits at entry %s/%s, whose try %d has failed with %s. To park such entries and go on, set maxTries"
+                .formatted(
+                    item.entry().id().origin(), item.entry().id().sequence(), tries, failure),
             failure);
     if (System.nanoTime() - nextReport >= 0) {
       nextReport = System.nanoTime() + REPORT_INTERVAL.toNanos();

@@ -84,22 +84,13 @@ public final class GroupJson {
         .ifPresent(member -> json.add("assigned", member));
     json.add("cursor", FeedCursor.encode(partition.latest().cursor()))
         .add("parked", partition.parked().size());
-    waitingAt(partition)
-        .ifPresent(
-            entry ->
-                json.add(
-                    "waiting",
-                    Json.object()
-                        .add("ref", entry.ref().toString())
-                        .add("error", entry.error())
-                        .add("time", Times.rfc3339(entry.time()))));
     return partition.checkpoints().isEmpty()
         ? json
         : json.add("checkpoint", checkpoint(partition.latest()));
   }
 
   /** The entry that has failed, and that the partition has neither parked nor passed. */
-  private static Optional<FailedEntry> waitingAt(Partition partition) {
+  static Optional<FailedEntry> waitingAt(Partition partition) {
     PartitionCheckpoint latest = partition.latest();
     return latest.failed().stream()
         .filter(one -> !one.parked() && !one.ref().isCoveredBy(latest.cursor()))

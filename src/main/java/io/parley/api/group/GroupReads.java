@@ -70,9 +70,15 @@ public record GroupReads(DataServices data, Rights rights) {
                 group.partitions(),
                 one ->
                     withLag(
-                        GroupJson.assignment(group, one),
+                        assignment(group, one),
                         lag.partitions().get(one.number()),
                         overrun.contains(one.number()))));
+  }
+
+  private JsonObjectBuilder assignment(Group group, Partition partition) {
+    JsonObjectBuilder json = GroupJson.assignment(group, partition);
+    GroupJson.waitingAt(partition).ifPresent(entry -> json.add("waiting", json(group, entry)));
+    return json;
   }
 
   /**
@@ -106,17 +112,20 @@ public record GroupReads(DataServices data, Rights rights) {
         one -> Cursor.encode(PARKED, one.entry().ref().toString()));
   }
 
-  /**
-   * Describes a parked entry. A member can park any ref whose entry retention has cut, so the
-   * entry's details are shown only if it is in the group's streams.
-   */
   private JsonObjectBuilder json(Group group, Parked parked) {
-    FailedEntry failed = parked.entry();
+    return json(group, parked.entry())
+        .add("partition", parked.partition().number())
+        .add("replay", parked.partition().toReplay().contains(parked.entry()));
+  }
+
+  /**
+   * Describes an entry that has failed. A member can report any ref whose entry retention has cut,
+   * so the entry's details are shown only if it is in the group's streams.
+   */
+  private JsonObjectBuilder json(Group group, FailedEntry failed) {
     JsonObjectBuilder json =
         GroupJson.failed(failed)
-            .add("partition", parked.partition().number())
             .add("time", Times.rfc3339(failed.time()))
-            .add("replay", parked.partition().toReplay().contains(failed))
             .add("origin", failed.ref().origin().toString());
     // Starting at 0 drops the group's start time, so that the filter checks only the streams.
     Optional<Entry> entry =

@@ -109,7 +109,12 @@ public final class GroupTables {
     }
     if (part.has("waiting")) {
       Fields entry = part.object("waiting");
-      return "waits at %s: %s".formatted(entry.text("ref"), entry.text("error"));
+      String name =
+          entry.has("sequence")
+              ? "%s/%d of %s"
+                  .formatted(entry.text("origin"), entry.number("sequence"), entry.text("stream"))
+              : entry.text("ref");
+      return "waits at %s: %s".formatted(name, entry.text("error"));
     }
     return part.object("statistics").number("waiting") > 0 ? "waits at an entry that fails" : "";
   }

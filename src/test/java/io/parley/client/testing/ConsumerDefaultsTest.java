@@ -102,7 +102,10 @@ class ConsumerDefaultsTest extends SavepointFixture {
     try (Processor processor = processor().backoff(Duration.ZERO).start(handler)) {
       eventually("it is tried often", failures::get, count -> count > 5);
       assertTrue(processor.problems().get(0).contains("the database is down"));
-      assertTrue(partition().getJsonObject("waiting").getString("error").contains("is down"));
+      JsonObject waiting = partition().getJsonObject("waiting");
+      assertTrue(waiting.getString("error").contains("is down"));
+      String name = waiting.getString("origin") + "/" + waiting.getInt("sequence");
+      assertTrue(processor.problems().get(0).contains(name), "as parley correct takes it");
       assertFalse(written.contains("c"));
 
       down.set(false);
