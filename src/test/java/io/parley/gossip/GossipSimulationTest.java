@@ -59,6 +59,11 @@ class GossipSimulationTest {
   }
 
   @Test
+  void theReportOfALateDigestFromADamagedDiskEndsByItself() {
+    assertDoesNotThrow(() -> new SimulatedWorld(391_711_339_805L).run());
+  }
+
+  @Test
   void i15EachConsumerGetsEachIdentityOnce() {
     simulate(seed -> new StreamWorld(seed).run(), StreamWorld.REACHED);
   }

@@ -317,6 +317,8 @@ final class SimulatedWorld {
   private void finish() {
     // A damaged disk is reported like a fork (I6), until a digest from after its repair arrives.
     if (SimulatedDamage.ACTS.stream().anyMatch(this::has)) {
+      // A digest from before the repair may still be in flight.
+      runRounds(1);
       within(
           MAX_ROUNDS, node -> Set.of(TakenOverNode.ID).containsAll(node.gossip().forks().keySet()));
     }
