@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import io.parley.api.stream.FeedPosition;
 import io.parley.client.Checkpoint;
@@ -92,7 +93,8 @@ class ClientIT extends ClusterTest {
           reader
               .log()
               .consumer(
-                  new CursorInMemory(), entries -> entries.forEach(e -> count(e, run, consumed)));
+                  new CursorInMemory(reader.log().end()),
+                  entries -> entries.forEach(e -> count(e, run, consumed)));
       Future<?> consuming = threads.submit(consumer);
       List<Future<?>> writing = new ArrayList<>();
       Runnable append =
@@ -137,10 +139,14 @@ class ClientIT extends ClusterTest {
           "all was consumed",
           () -> {
             synchronized (consumed) {
-              return consumed.keySet().containsAll(answered);
+              return consuming.isDone() || consumed.keySet().containsAll(answered);
             }
           },
           Boolean.TRUE::equals);
+      if (consuming.isDone()) {
+        consuming.get();
+        fail("the consumer has ended");
+      }
       eventually("no lag", consumer::lag, lag -> lag.entries() == 0);
       consumer.close();
       consuming.get();
@@ -305,9 +311,13 @@ class ClientIT extends ClusterTest {
     eventually("writes go on", answered::size, size -> size >= before + more);
   }
 
-  /** The cursor of a consumer that starts over in each test. */
+  /** Begins after the entries of other tests, whose corrections would stop the consumer. */
   private static final class CursorInMemory implements CursorStore {
-    private String kept = "";
+    private String kept;
+
+    CursorInMemory(String start) {
+      kept = start;
+    }
 
     @Override
     public String load() {
