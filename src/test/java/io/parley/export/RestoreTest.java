@@ -397,6 +397,19 @@ class RestoreTest {
   }
 
   @Test
+  void aRestoreNamesASettingThatTheBackupHasAndTheNodeLacks() {
+    node.settings.put("parley.sinks.urls", "https://crm.example.org/");
+    node.start().sell("ann");
+    assertHas(
+        "parley.sinks.urls is not set",
+        assertThrows(IllegalStateException.class, () -> empty(1).restore()).getMessage());
+    assertEquals(List.of("ann"), empty(1).restore("copy").keys());
+    BackedUpNode same = empty(1);
+    same.settings.put("parley.sinks.urls", "https://crm.example.org/");
+    assertEquals(List.of("ann"), same.restore().keys());
+  }
+
+  @Test
   void aDateMeansTheEndOfThatDay() {
     Instant midnight = LocalDate.of(2027, 1, 4).atStartOfDay(ZoneId.systemDefault()).toInstant();
     assertEquals(Optional.of(midnight.minusMillis(1)), RestoreSettings.UNTIL.value("2027-01-03"));

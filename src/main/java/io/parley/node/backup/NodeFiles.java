@@ -140,6 +140,8 @@ public record NodeFiles(SortedMap<String, byte[]> contents) {
         .removeIf(
             one ->
                 one.getKey().matches(HOME + "(n\\d+\\.key|.*passphrase)")
+                    // A copy is meant to have other settings.
+                    || one.getKey().startsWith(VALUE)
                     || keys.stream().anyMatch(key -> Arrays.equals(key, one.getValue())));
     return files;
   }
@@ -180,6 +182,8 @@ public record NodeFiles(SortedMap<String, byte[]> contents) {
       // now, or the launcher runs this restore and brings back its parley.properties itself.
       boolean needsNoReport =
           isOfBackups(setting.name())
+              // Without a file for it, the signing key is restored into the database.
+              || setting.equals(SigningSettings.KEY_FILE)
               || settings.given().containsKey(setting.name())
               || (contents.containsKey(HOME + "parley.properties")
                   && settings.get(RestoreSettings.ONLY));

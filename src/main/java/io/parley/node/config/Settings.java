@@ -100,7 +100,7 @@ public final class Settings {
     if (settings.get(MemberSettings.NODE_ID).isEmpty()) {
       values.put(MemberSettings.NODE_ID, MemberSettings.NODE_ID.value(hostName));
     }
-    return new Settings(values);
+    return settings;
   }
 
   /** Reads all settings from MicroProfile Config. */
