@@ -11884,7 +11884,7 @@ components:
         batch: {type: integer, minimum: 1, maximum: 1000, description: 'The most entries in a request; 1 by default. Above 1, a body of `json` or `cloudevents` is an array'}
         headers: {type: object, additionalProperties: {type: string}, description: 'For each extra header, the name of the secret file with its value'}
         timeout: {type: string, description: From 100 ms to 2 minutes; 15 s by default, example: PT15S}
-        corrections: {type: boolean, description: Whether it also gets the corrections that void or replace entries; false by default}
+        corrections: {type: boolean, description: 'Whether it also gets the corrections that void or replace entries. Without this field, it waits at a correction'}
     SinkTable:
       type: object
       required: [dataSource, table]

@@ -109,7 +109,7 @@ const webhookFacts = ({url, format, batch, secret, headers = {}, timeout, correc
   Format: FORMATS[format] ?? format,
   'Batch size': number(batch),
   Timeout: timeout && `${number(seconds(timeout))} s`,
-  Corrections: corrections ? 'Sent too' : undefined,
+  Corrections: corrections === undefined ? undefined : corrections ? 'Sent too' : 'Left out',
   'Secret file': secret,
   Headers: Object.entries(headers).map(([header, file]) => `${header} from the file ${file}`).join(', ') || undefined,
 });

@@ -14,6 +14,8 @@ import {FORMATS} from './status.js';
 
 const KINDS = {webhook: 'Entries to a webhook', table: 'Entries to a SQL table', view: 'A view’s rows to a SQL table'};
 
+const CORRECTIONS = Object.entries({wait: 'Wait at the first one', true: 'Send them too', false: 'Leave them out'});
+
 /** @type {Webhook} */
 const NEW_WEBHOOK = {url: '', format: 'json', batch: 1, timeout: '15s'};
 
@@ -90,7 +92,7 @@ function webhookFields({url, secret, format, batch, timeout, corrections, header
       el('textarea', {name: 'headers', rows: 2, placeholder: 'Authorization: siem-token', ...VERBATIM}, lines.join('\n')),
       'Optional, one on each line: a header’s name, a colon, and the name of the secret file that has its value',
     ),
-    checkbox('Also send corrections', {name: 'corrections', checked: Boolean(corrections)}),
+    field('Corrections', select(CORRECTIONS, String(corrections ?? 'wait'), {name: 'corrections'})),
   ];
 }
 
@@ -116,7 +118,7 @@ const webhookOf = form => ({
   batch: Number(form.get('batch')),
   timeout: textOf(form, 'timeout'),
   headers: headersOf(textOf(form, 'headers')),
-  corrections: form.has('corrections') || undefined,
+  corrections: form.get('corrections') === 'wait' ? undefined : form.get('corrections') === 'true',
 });
 
 /**

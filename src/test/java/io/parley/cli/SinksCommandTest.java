@@ -115,6 +115,7 @@ class SinksCommandTest extends ScriptedFixture {
           --stream a,b.* --stream c --webhook https://h/in --secret s | {'streams':['a','b.*','c'],'webhook':{'url':'https://h/in','secret':'s'}}
           --stream a --webhook https://h --format splunk --corrections | {'streams':['a'],'webhook':{'url':'https://h','format':'splunk','corrections':true}}
           --stream a --webhook https://h --secret s --format cloudevents --batch 50 --header A=x --header B-C=y --webhook-timeout 1m | {'streams':['a'],'webhook':{'url':'https://h','secret':'s','format':'cloudevents','batch':50,'headers':{'A':'x','B-C':'y'},'timeout':'1m'}}
+          --stream a --webhook https://h --format splunk --skip-corrections | {'streams':['a'],'webhook':{'url':'https://h','format':'splunk','corrections':false}}
           --stream a --data-source d --table t --park | {'streams':['a'],'sql':{'dataSource':'d','table':'t'},'park':true}
           --stream a --data-source jdbc/d --table t --start now | {'streams':['a'],'sql':{'dataSource':'jdbc/d','table':'t'},'start':'now'}
           --view v --data-source d --schema s --table t --start 2027-01-31 --paused | {'view':'v','sql':{'dataSource':'d','schema':'s','table':'t'},'start':'2027-01-31T00:00:00Z','paused':true}

@@ -40,7 +40,7 @@ public record SinkDefinition(
    * @param secret the name of the file with the signing secrets; null: requests are not signed
    * @param batch the most entries in a request
    * @param headers by a header's name, the name of the file with its value
-   * @param corrections whether it gets corrections too
+   * @param corrections whether it gets corrections too; null if nobody has said so
    */
   public record Webhook(
       URI url,
@@ -49,7 +49,7 @@ public record SinkDefinition(
       int batch,
       SortedMap<String, String> headers,
       Duration timeout,
-      boolean corrections)
+      @Nullable Boolean corrections)
       implements Destination {
 
     /** Without the path and query, which may hold a token. */
@@ -131,6 +131,15 @@ public record SinkDefinition(
   public String stored() {
     // A stored sink parks unless it says otherwise, which is the opposite of a request.
     JsonObjectBuilder json = parks ? json().remove("park") : json().add("park", false);
+    if (destination instanceof Webhook webhook && !Boolean.TRUE.equals(webhook.corrections())) {
+      // In the same way, a stored webhook skips corrections unless it says otherwise.
+      JsonObjectBuilder stored = json(webhook);
+      json.add(
+          "webhook",
+          webhook.corrections() == null
+              ? stored.addNull("corrections")
+              : stored.remove("corrections"));
+    }
     return (reads == null ? json : json.add(SinkParser.READS, reads.stored())).build().toString();
   }
 
@@ -155,9 +164,8 @@ public record SinkDefinition(
     if (webhook.secret() != null) {
       json.add("secret", webhook.secret());
     }
-    // Only if it is set, so that the text still equals that of a stored sink without it.
-    if (webhook.corrections()) {
-      json.add("corrections", true);
+    if (webhook.corrections() != null) {
+      json.add("corrections", webhook.corrections());
     }
     return json.add("format", webhook.format().label())
         .add("batch", webhook.batch())

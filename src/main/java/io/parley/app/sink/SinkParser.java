@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -80,8 +81,15 @@ final class SinkParser {
 
   static SinkDefinition stored(String json) {
     Map<String, @Nullable Object> all =
-        DefinitionJson.parse(json, List.of("streams", "view", "webhook", "sql", "park", READS));
+        new HashMap<>(
+            DefinitionJson.parse(
+                json, List.of("streams", "view", "webhook", "sql", "park", READS)));
     boolean parks = !Boolean.FALSE.equals(all.get("park"));
+    if (all.get("webhook") instanceof Map<?, ?> webhook && !webhook.containsKey("corrections")) {
+      Map<Object, @Nullable Object> skipping = new HashMap<>(webhook);
+      skipping.put("corrections", false);
+      all.put("webhook", skipping);
+    }
     return definition(all, parks, name -> ViewDefinition.parse(String.valueOf(all.get(READS))));
   }
 
@@ -132,6 +140,7 @@ final class SinkParser {
             List.of("url", "secret", "format", "batch", "headers", "timeout", "corrections"));
     Format format = format(all.get("format"));
     Object secret = all.get("secret");
+    Object corrections = all.get("corrections");
     return new Webhook(
         url(all.get("url")),
         secret == null && !format.needsSecret() ? null : file("webhook.secret", secret),
@@ -139,7 +148,7 @@ final class SinkParser {
         batch(all.get("batch")),
         headers(all.get("headers")),
         timeout(all.get("timeout")),
-        flag("webhook.corrections", all.get("corrections")));
+        corrections == null ? null : flag("webhook.corrections", corrections));
   }
 
   /** The error does not quote the URL, which may hold a token. */

@@ -59,6 +59,8 @@ public interface Target {
 
   /** What a target does with corrections. */
   enum Corrections {
+    /** Nobody has said what it should do, so it refuses them. */
+    REFUSED,
     SKIPPED,
     /** It gets them like other entries. */
     SENT,

@@ -68,6 +68,11 @@ final class DefinitionOptions {
       description = "Also post the corrections that void or replace entries.")
   boolean corrections;
 
+  @Option(
+      names = "--skip-corrections",
+      description = "Leave corrections out. Otherwise a webhook waits at one.")
+  boolean skipCorrections;
+
   @Option(names = "--table", paramLabel = "TABLE", description = "Write to this SQL table.")
   @Nullable String table;
 
@@ -132,7 +137,10 @@ final class DefinitionOptions {
   }
 
   private boolean forWebhook() {
-    return anyOf(url, secret, format, batch, timeout) || !headers.isEmpty() || corrections;
+    return anyOf(url, secret, format, batch, timeout)
+        || !headers.isEmpty()
+        || corrections
+        || skipCorrections;
   }
 
   private boolean forTable() {
@@ -158,8 +166,11 @@ final class DefinitionOptions {
     json.addProperty("batch", batch);
     json.addProperty("timeout", timeout);
     json.asMap().values().removeIf(JsonElement::isJsonNull);
-    if (corrections) {
-      json.addProperty("corrections", true);
+    if (corrections && skipCorrections) {
+      throw CommandException.usage("give either --corrections or --skip-corrections");
+    }
+    if (corrections || skipCorrections) {
+      json.addProperty("corrections", corrections);
     }
     if (!headers.isEmpty()) {
       json.add("headers", headerFiles());

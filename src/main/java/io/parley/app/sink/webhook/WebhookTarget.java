@@ -29,6 +29,9 @@ import java.util.stream.Collectors;
  * one.
  */
 public final class WebhookTarget implements Target {
+  private static final String UNDECIDED =
+      "The entry is a correction. Define the sink with --corrections (\"corrections\": true) to send such entries, or with --skip-corrections (false) to leave them out";
+
   /** A longer run of refusals is an outage, unless the receiver accepts a later entry. */
   private static final int MAX_RUN = 3;
 
@@ -87,7 +90,10 @@ public final class WebhookTarget implements Target {
     this.isDatadog =
         webhook.format() == SinkDefinition.Format.JSON
             && webhook.headers().keySet().stream().anyMatch("DD-API-KEY"::equalsIgnoreCase);
-    this.corrections = webhook.corrections() ? Corrections.SENT : Corrections.SKIPPED;
+    this.corrections =
+        webhook.corrections() == null
+            ? Corrections.REFUSED
+            : webhook.corrections() ? Corrections.SENT : Corrections.SKIPPED;
     this.endpoint = new Endpoint(webhook, folder, format, poster, time);
     this.time = time;
   }
@@ -116,7 +122,7 @@ public final class WebhookTarget implements Target {
 
   @Override
   public void expect(List<Message> messages, Predicate<Message> erased) {
-    this.page = messages;
+    this.page = messages.stream().filter(one -> !refuses(one)).toList();
     this.erased = erased;
     if (!arrived.isEmpty()) {
       // Forget the entries that are not on this page. Another node may have moved the cursor
@@ -127,6 +133,9 @@ public final class WebhookTarget implements Target {
 
   @Override
   public void send(List<Message> messages, VersionVector cursor, Past past) throws TargetException {
+    if (messages.stream().anyMatch(this::refuses)) {
+      throw TargetException.refused(UNDECIDED, UNDECIDED, null);
+    }
     List<Message> due = messages.stream().filter(one -> !arrived.contains(ref(one))).toList();
     if (!due.isEmpty()) {
       Reply reply = post(due);
@@ -144,6 +153,10 @@ public final class WebhookTarget implements Target {
       }
     }
     messages.forEach(one -> arrived.remove(ref(one)));
+  }
+
+  private boolean refuses(Message message) {
+    return corrections == Corrections.REFUSED && message.isCorrection();
   }
 
   private Reply post(List<Message> messages) throws TargetException {

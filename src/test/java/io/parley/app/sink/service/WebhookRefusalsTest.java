@@ -7,8 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.app.sink.SinkDefinition;
 import io.parley.app.sink.webhook.Poster;
+import io.parley.app.view.Correction;
 import io.parley.local.LocalNetwork;
+import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
+import io.parley.replica.internal.IdWindow;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.IntPredicate;
@@ -87,6 +90,51 @@ class WebhookRefusalsTest {
     refuse(code, n -> false);
     run(61);
     assertEquals(range(0, 10), receiver.numbers());
+  }
+
+  private void correctBetweenEntries() {
+    Entry event = node.node.append("use", "k", "1", "0");
+    node.node.correct(Correction.of(event, IdWindow.UNLIMITED), event, "k", "7");
+    append(1, 3);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1,true,4", "50,true,4", "1,false,3", "50,false,3"})
+  void byDefaultItWaitsAtACorrection(int batch, boolean corrections, int total) {
+    correctBetweenEntries();
+    define(batch, "");
+    run(10);
+    node.restart();
+    run(20);
+    assertEquals(List.of(0), receiver.numbers());
+    String message = sink().failure().message();
+    assertTrue(message.contains("--skip-corrections"), message);
+
+    node.put(
+        SINK,
+        "{'streams':['use'],'webhook':{'url':'%s','secret':'hook','corrections':%s}}"
+            .formatted(SinkNode.URL, corrections));
+    run(61);
+    assertEquals(total, receiver.accepted.size());
+  }
+
+  @Test
+  void aSinkThatParksSetsACorrectionAside() {
+    correctBetweenEntries();
+    define(50);
+    run(20);
+    assertEquals(range(0, 3), receiver.numbers());
+    assertEquals(1, sink().parked());
+  }
+
+  @Test
+  void aStoredWebhookThatSaysNothingSkipsCorrections() {
+    String stored =
+        "{'streams':['use'],'webhook':{'url':'https://h/a','secret':'hook','format':'json','batch':1,'headers':{},'timeout':'PT15S'}}"
+            .replace('\'', '"');
+    SinkDefinition sink = SinkDefinition.read(stored);
+    assertEquals(false, ((SinkDefinition.Webhook) sink.destination()).corrections());
+    assertEquals(stored, sink.stored());
   }
 
   @Test

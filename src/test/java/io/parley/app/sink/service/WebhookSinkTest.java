@@ -113,7 +113,7 @@ class WebhookSinkTest {
   })
   void correctionsComeOnRequestAndNameTheirEvents(
       String format, String id, String corrects, String mark) {
-    a.put(SINK, definition(",'format':'%s'".formatted(format)));
+    a.put(SINK, definition(",'format':'%s','corrections':false".formatted(format)));
     for (Entry event :
         List.of(a.node.append("use", "k", "1", "1"), a.node.append("use", "k", null, "2"))) {
       a.node.correct(Correction.of(event, IdWindow.UNLIMITED), event, "k", "3");
