@@ -157,10 +157,11 @@ class PeerRegistryTest {
     assertEquals(List.of("m0"), nodes(Peer.State.REMOVED));
     assertEquals(PLACES, nodes(Peer.State.STALE).size());
     registry.register(gossip, "m0");
-    assertEquals(List.of("m0"), nodes(Peer.State.LIVE));
+    assertEquals(List.of(), nodes(Peer.State.REMOVED));
+    assertEquals(Set.of("m0"), gossip.screened());
     assertEquals(PLACES, database.peers().all().size(), "one that nobody registered is forgotten");
     start();
-    assertEquals(List.of("m0"), rows(StoredPeer.State.REGISTERED));
+    assertEquals(List.of("m0"), rows(StoredPeer.State.RETURNING));
     assertEquals(PLACES, nodes(Peer.State.STALE).size());
   }
 
