@@ -1,9 +1,8 @@
 package io.parley.client;
 
 import io.parley.client.internal.HostServer;
-import io.parley.client.internal.MemoryDatabases;
+import io.parley.client.internal.LossyDatabases;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.concurrent.ExecutionException;
@@ -89,34 +88,23 @@ enum ApplicationTable {
   }
 
   /**
-   * Refuses a database in memory on an application server, where it is often the default that
-   * nobody chose. Elsewhere, as in a test, the program has built that database itself. It also
-   * warns of a database that can lose its last commits.
+   * Refuses a database that loses commits on an application server, where it is often the default
+   * that nobody chose. Elsewhere, as in a test, the program has built that database itself, and
+   * gets a warning.
    */
   void checkDurability(Connection connection) throws SQLException {
     if (HostServer.isPresent()) {
-      MemoryDatabases.refuse(connection);
+      LossyDatabases.refuse(connection);
     }
     String url = String.valueOf(connection.getMetaData().getURL());
     // The URL goes into the log, so its parameters are cut off: they may hold a password.
     String shown = url.split("[;?]", 2)[0];
-    if (MemoryDatabases.includes(url)) {
+    if (LossyDatabases.isInMemory(url)) {
       warn("is in memory (%s), so every restart loses it".formatted(shown), "Use it only in tests");
-    } else if (url.startsWith("jdbc:h2:") && delaysWrites(connection)) {
+    } else if (LossyDatabases.delaysWrites(connection)) {
       warn(
           "is in %s, which loses its last commits in a crash".formatted(shown),
           "Add ;WRITE_DELAY=0 to the URL");
-    }
-  }
-
-  private static boolean delaysWrites(Connection connection) {
-    try (Statement select = connection.createStatement();
-        ResultSet delay =
-            select.executeQuery(
-                "SELECT 1 FROM INFORMATION_SCHEMA.SETTINGS WHERE SETTING_NAME = 'WRITE_DELAY' AND SETTING_VALUE <> '0'")) {
-      return delay.next();
-    } catch (SQLException olderVersion) {
-      return false;
     }
   }
 

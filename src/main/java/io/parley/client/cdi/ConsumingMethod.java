@@ -10,7 +10,7 @@ import io.parley.client.Parley;
 import io.parley.client.ParleyException;
 import io.parley.client.RefusedException;
 import io.parley.client.internal.HostServer;
-import io.parley.client.internal.MemoryDatabases;
+import io.parley.client.internal.LossyDatabases;
 import jakarta.transaction.UserTransaction;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -74,7 +74,7 @@ final class ConsumingMethod extends BackgroundTask {
               .formatted(method, how.dataSource()),
           e);
     }
-    MemoryDatabases.refuse(database);
+    LossyDatabases.refuse(database);
     UserTransaction transaction = InitialContext.doLookup("java:comp/UserTransaction");
     return new DatabaseCursors(how.group(), database, transaction);
   }

@@ -5,13 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.parley.client.internal.MemoryDatabases;
+import io.parley.client.internal.LossyDatabases;
+import java.nio.file.Path;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class MemoryDatabasesTest {
+class LossyDatabasesTest {
   @ParameterizedTest
   @CsvSource({
     "h2:mem:test;DB_CLOSE_DELAY=-1, true",
@@ -34,7 +36,19 @@ class MemoryDatabasesTest {
     "postgresql://mem:5432/memory, false"
   })
   void theUrlTells(String url, boolean inMemory) {
-    assertEquals(inMemory, MemoryDatabases.includes("jdbc:" + url));
+    assertEquals(inMemory, LossyDatabases.isInMemory("jdbc:" + url));
+  }
+
+  @Test
+  void aFileOfH2MustBeWrittenAtEachCommit(@TempDir Path folder) {
+    JdbcDataSource database = new JdbcDataSource();
+    database.setURL("jdbc:h2:file:" + folder.resolve("shop"));
+    String message =
+        assertThrows(IllegalStateException.class, () -> LossyDatabases.refuse(database))
+            .getMessage();
+    assertTrue(message.contains("Add ;WRITE_DELAY=0"), message);
+    database.setURL(database.getURL() + ";WRITE_DELAY=0");
+    LossyDatabases.refuse(database);
   }
 
   @Test
@@ -42,7 +56,7 @@ class MemoryDatabasesTest {
     JdbcDataSource database = new JdbcDataSource();
     database.setURL("jdbc:h2:mem:refused;MODE=Legacy");
     String message =
-        assertThrows(IllegalStateException.class, () -> MemoryDatabases.refuse(database))
+        assertThrows(IllegalStateException.class, () -> LossyDatabases.refuse(database))
             .getMessage();
     assertTrue(message.contains("parley.client.data-source"), message);
     assertFalse(message.contains("Legacy"), message);
