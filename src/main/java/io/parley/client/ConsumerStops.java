@@ -9,9 +9,12 @@ import org.jspecify.annotations.Nullable;
 final class ConsumerStops {
   private static final String CORRECTION = "urn:parley:problem:unhandled-correction";
 
+  private static final String SKIP_EXPIRED =
+      " To go on anyway, call skipExpired(), or add @SkipExpired to the bean's method";
+
   private static final String EXPIRED =
       "Entries have expired or were lost before they were read, so results would lack them."
-          + " To go on without them, call skipExpired(), or add @SkipExpired to the bean's method";
+          + SKIP_EXPIRED;
 
   private ConsumerStops() {}
 
@@ -25,12 +28,24 @@ final class ConsumerStops {
     return new RefusedException(Calls.GONE, CursorExpiredException.TYPE, EXPIRED);
   }
 
+  /** Stops at a correction whose old value is gone, because a sum would keep that value. */
+  static void requireOldValue(JsonObject item) {
+    if (item.isTrue("incomplete")) {
+      throw new RefusedException(
+          Calls.GONE,
+          CursorExpiredException.TYPE,
+          "Entry %s/%s of stream %s replaces a value that has expired or was lost, so results would keep that value.%s"
+              .formatted(
+                  item.text("origin"), item.number("sequence"), item.text("stream"), SKIP_EXPIRED));
+    }
+  }
+
   /** Returns any other refusal as it is. */
   static RefusedException reworded(RefusedException refusal) {
     if (refusal.type().equals(CursorExpiredException.TYPE)) {
       return refusal instanceof CursorExpiredException cursor
           ? new CursorExpiredException(EXPIRED, cursor.first())
-          : expired();
+          : refusal.detail().endsWith(SKIP_EXPIRED) ? refusal : expired();
     }
     if (!refusal.type().equals(CORRECTION)) {
       return refusal;

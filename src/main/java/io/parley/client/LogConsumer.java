@@ -198,6 +198,9 @@ public final class LogConsumer implements Runnable, AutoCloseable {
       // or the node has more. An idle consumer of the whole log stores nothing.
       boolean skipped =
           !page.next().equals(stored) && (page.more() || !log.filter.equals(LogFilter.ALL));
+      if (!skipsExpired) {
+        page.entries().forEach(ConsumerStops::requireOldValue);
+      }
       if (!page.entries().isEmpty() || (skipped && System.nanoTime() - nextStore >= 0)) {
         nextStore = System.nanoTime() + STORE_INTERVAL.toNanos();
         try {

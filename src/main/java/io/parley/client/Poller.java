@@ -152,6 +152,11 @@ final class Poller {
         }
         context.events().warn("continues at the cut; retention dropped unhandled entries", null);
       }
+      if (!context.options().skipsExpired()) {
+        page.items().values().stream()
+            .flatMap(List::stream)
+            .forEach(item -> ConsumerStops.requireOldValue(item.json()));
+      }
       lastEmptyPoll = page.items().isEmpty() && !page.more() ? poll : null;
       if (lastEmptyPoll != null && poll.waits()) {
         // A node also ends the wait early when it has news for this member, which only a renewal of

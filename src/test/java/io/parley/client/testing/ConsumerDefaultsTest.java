@@ -192,6 +192,32 @@ class ConsumerDefaultsTest extends SavepointFixture {
   }
 
   @Test
+  void readersStopAtACorrectionWhoseOldValueHasExpired() throws InterruptedException {
+    Appended first = add("a");
+    cursors.advance(stream.end(), () -> {});
+    Processor.ChangeHandler ignore = (change, partition) -> {};
+    try (Processor processor = processor().withCorrections().start(ignore)) {
+      processor.awaitCaughtUp(WAIT);
+    }
+    nodes.advance(DAY.multipliedBy(2));
+    stream.eventAt(first).replace("b", TEXT, "wrong");
+    parley.retention("s").confirmed().hardLimit(RetentionLimits.ofAge(DAY));
+    nodes.advance(DAY.dividedBy(2));
+
+    LogConsumer consumer =
+        stream.changeConsumer(
+            cursors, changes -> changes.forEach(one -> got.add(one.after().orElseThrow())));
+    assertStops("replaces a value that has expired", consumer::run);
+    assertGets("b", consumer.skipExpired());
+    try (Processor processor = processor().withCorrections().start(ignore)) {
+      assertStops("replaces a value that has expired", () -> processor.awaitCaughtUp(WAIT));
+    }
+    try (Processor processor = processor().skipExpired().withCorrections().start(ignore)) {
+      processor.awaitCaughtUp(WAIT);
+    }
+  }
+
+  @Test
   void aNewReaderPassesWhatExpiredBeforeItBegan() {
     for (String text : List.of("1", "2", "3")) {
       add("old");
