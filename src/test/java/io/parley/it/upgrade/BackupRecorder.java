@@ -132,7 +132,9 @@ class BackupRecorder {
   }
 
   private static void addLocalRowsAndAState(NodeClient node) {
-    eventually("n2 is removed", () -> node.call("DELETE", "/peers/n2", null, null).expect(200));
+    eventually(
+        "n2 is removed",
+        () -> node.call("DELETE", "/peers/n2?confirm=true", null, null).expect(200));
     String user = "{'password':'%s','roles':['parley-reader']}".formatted(Recording.PASSWORD);
     send(node, "PUT", "/users/trainee", user).expect(201);
     send(node, "POST", "/checkpoints", "{'id':'later','automatic':false,'expectedNodes':['n1']}")

@@ -114,7 +114,9 @@ record SampleViews(NodeClient n1, NodeClient n2) {
   /** The next supplement bills nothing again, and knows the users of the released statements. */
   static void assertBillingContinues(NodeClient node) {
     // A closing would wait for the absent peer.
-    eventually("n2 is removed", () -> node.call("DELETE", "/peers/n2", null, null).expect(200));
+    eventually(
+        "n2 is removed",
+        () -> node.call("DELETE", "/peers/n2?confirm=true", null, null).expect(200));
     call(node, "usage.eu", "acme", 14, "eve", "5000").expect(201);
     List<JsonObject> lines = items(Periods.close(node, PERIOD, 3));
     assertEquals(1, lines.size(), lines::toString);
