@@ -72,7 +72,7 @@ class ManualIT {
           var id = stream.append("x", io.parley.client.Codec.text());
           System.out.println("Injected " + whole.entry(id).orElseThrow().stream());
         }
-        @io.parley.client.cdi.Consumes(group = "late") @io.parley.client.cdi.FromNow
+        @io.parley.client.cdi.Consumes(group = "late") @io.parley.client.cdi.FromNow @io.parley.client.cdi.SkipCorrections
         public void take(java.util.List<io.parley.client.Entry> entries) {
           page.raise(entries.size());
           entries.forEach(entry -> System.out.println("Late " + new String(entry.bytes())));

@@ -67,16 +67,20 @@ class ForkIT extends ClusterTest {
     eventually(
         "the fork is reported", () -> assertTrue(node.problems().contains("/replica/forks")));
 
+    // The peers had confirmed the start before the fork, so the counter's share then was not kept.
     assertEquals(
-        Map.of("entry", 2 * ROUNDS, "register", ROUNDS, "counter", 1), listed(node, origin));
+        Map.of("rewrite entry", 2 * ROUNDS, "rewrite register", ROUNDS, "needs-amount counter", 1),
+        listed(node, origin));
     String resolution = "/replica/forks/" + origin + "/resolution";
     cluster.client(1).call("POST", resolution, NodeClient.JSON, "{}").expect(409);
     node.call("POST", resolution, NodeClient.JSON, "{\"discard\":true}").expect(400);
     node.call("POST", "/replica/forks/nonsense/resolution", NodeClient.JSON, "{}").expect(400);
     node.call("POST", resolution, NodeClient.JSON, "{\"peer\":\"n9\"}").expect(404);
-    JsonObject done = node.call("POST", resolution, NodeClient.JSON, "{}").expect(200).json();
+    node.call("POST", resolution, NodeClient.JSON, "{}").expect(409);
+    String amounts = "{\"amounts\":[{\"name\":\"fork\",\"increments\":%d}]}".formatted(ROUNDS);
+    JsonObject done = node.call("POST", resolution, NodeClient.JSON, amounts).expect(200).json();
     assertEquals(2 * ROUNDS, done.getInt("entries"));
-    assertEquals(done, node.call("POST", resolution, NodeClient.JSON, "{}").expect(200).json());
+    assertEquals(done, node.call("POST", resolution, NodeClient.JSON, amounts).expect(200).json());
 
     cluster.awaitEqual();
     for (Server each : cluster.servers()) {
@@ -163,9 +167,12 @@ class ForkIT extends ClusterTest {
       writes.getJsonArray("items").getValuesAs(JsonObject.class).stream()
           .filter(
               write ->
-                  write.getString("action").equals("rewrite")
+                  Set.of("rewrite", "needs-amount").contains(write.getString("action"))
                       && !write.getString("kind").equals("checkpoint"))
-          .forEach(write -> kinds.merge(write.getString("kind"), 1, Integer::sum));
+          .forEach(
+              write ->
+                  kinds.merge(
+                      write.getString("action") + " " + write.getString("kind"), 1, Integer::sum));
       query =
           writes.containsKey("next")
               ? "?origin=" + origin + "&after=" + writes.getString("next")
