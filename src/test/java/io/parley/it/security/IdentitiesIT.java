@@ -52,7 +52,7 @@ class IdentitiesIT {
           Cluster.started(
               List.of(new Server("n1", setup, containers), new Server("n2", setup, containers)));
       try {
-        signOn(cluster.client(0), provider);
+        signOn(cluster.server(0), provider);
         removeAndChange(cluster);
       } finally {
         cluster.stop();
@@ -66,18 +66,22 @@ class IdentitiesIT {
     return answer.json();
   }
 
-  private static NodeClient.Answer index(NodeClient node, String authorization) {
-    return node.call("GET", "/", null, null, Admin.HEADER, authorization);
+  private static NodeClient.Answer index(Server server, String authorization) {
+    // A whole URL goes without the administrator's login.
+    return server
+        .client()
+        .call("GET", server.url() + "/parley/api/v1/", null, null, Admin.HEADER, authorization);
   }
 
-  private static void signOn(NodeClient node, MockProvider provider) throws Exception {
+  private static void signOn(Server server, MockProvider provider) throws Exception {
+    NodeClient node = server.client();
     String page = "'redirectUri':'http://127.0.0.1/parley/'";
     JsonObject started = send(node, "POST", "/sign-on/start", "{" + page + "}");
     String code = provider.authorize(URI.create(started.getString("url")));
     String finish =
         "{%s,'code':'%s','verifier':'%s'}".formatted(page, code, started.getString("verifier"));
     String token = send(node, "POST", "/sign-on/finish", finish).getString("token");
-    JsonObject caller = index(node, "Bearer " + token).expect(200).json().getJsonObject("caller");
+    JsonObject caller = index(server, "Bearer " + token).expect(200).json().getJsonObject("caller");
     assertEquals("sso:17", caller.getString("name"));
     assertEquals("ann", caller.getString("alias"));
   }
@@ -106,7 +110,7 @@ class IdentitiesIT {
 
   private static void assertLogins(Cluster cluster, int status) {
     for (Server server : cluster.servers()) {
-      index(server.client(), Admin.basic("ann", PASSWORD)).expect(status);
+      index(server, Admin.basic("ann", PASSWORD)).expect(status);
     }
   }
 }
