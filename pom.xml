@@ -18,7 +18,7 @@
   </licenses>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
@@ -28,29 +28,28 @@
     <!-- For WildFly, whose own line 2.20 gets no fixes. The annotations have no patch number. -->
     <wildfly.jackson.line>2.21</wildfly.jackson.line>
     <wildfly.jackson.version>${wildfly.jackson.line}.10</wildfly.jackson.version>
-    <payara.version>6.2025.10</payara.version>
-    <payara7.version>7.2025.1</payara7.version>
+    <payara.version>7.2025.1</payara.version>
     <hibernate.version>6.6.59.Final</hibernate.version>
     <hazelcast.version>5.7.0</hazelcast.version>
-    <flyway.version>13.13.0</flyway.version>
-    <protobuf.version>4.36.2</protobuf.version>
+    <flyway.version>13.15.0</flyway.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <!-- Lucene 10 needs Java 21. -->
     <lucene.version>9.12.3</lucene.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <micrometer.version>1.18.1</micrometer.version>
-    <awssdk.version>2.59.16</awssdk.version>
+    <awssdk.version>2.61.10</awssdk.version>
     <kafka.version>4.4.0</kafka.version>
-    <pekko.version>1.7.0</pekko.version>
-    <slf4j.version>1.7.36</slf4j.version>
+    <pekko.version>1.7.1</pekko.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <picocli.version>4.7.7</picocli.version>
-    <gson.version>2.13.2</gson.version>
+    <gson.version>2.15.0</gson.version>
     <json-api.version>2.1.3</json-api.version>
     <parsson.version>1.1.9</parsson.version>
     <commons-compress.version>1.28.0</commons-compress.version>
-    <commons-lang3.version>3.18.0</commons-lang3.version>
+    <commons-lang3.version>3.22.0</commons-lang3.version>
     <commons-csv.version>1.14.1</commons-csv.version>
-    <commons-io.version>2.21.0</commons-io.version>
-    <commons-codec.version>1.21.0</commons-codec.version>
+    <commons-io.version>2.22.0</commons-io.version>
+    <commons-codec.version>1.23.0</commons-codec.version>
     <!-- Also in src/testing/pom.xml. -->
     <caffeine.version>3.3.1</caffeine.version>
     <h2.version>2.2.224</h2.version>
@@ -62,26 +61,26 @@
     <postgresql.binaries.version>${postgresql.linux.version}</postgresql.binaries.version>
     <!-- The profiles "mac", "linux-arm" and "alpine" choose other binaries, as PostgresArchive does. -->
     <postgresql.platform>linux-amd64</postgresql.platform>
-    <junit.version>5.13.4</junit.version>
-    <surefire.version>3.5.6</surefire.version>
+    <junit.version>6.1.3</junit.version>
+    <surefire.version>3.7.0</surefire.version>
     <jqwik.version>1.9.3</jqwik.version>
-    <archunit.version>1.4.2</archunit.version>
-    <jazzer.version>0.28.0</jazzer.version>
-    <cloudevents.version>4.0.1</cloudevents.version>
-    <selenium.version>4.54.0</selenium.version>
+    <archunit.version>1.5.1</archunit.version>
+    <jazzer.version>0.30.0</jazzer.version>
+    <cloudevents.version>5.1.0</cloudevents.version>
+    <selenium.version>4.55.0</selenium.version>
     <keycloak.version>26.7.3</keycloak.version>
     <uplot.version>1.6.30</uplot.version>
     <marked.version>18.1.3</marked.version>
     <arquillian.version>1.10.2.Final</arquillian.version>
-    <errorprone.version>2.42.0</errorprone.version>
-    <nullaway.version>0.12.15</nullaway.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <jspecify.version>1.0.1</jspecify.version>
 
     <!-- Servers and their nodes; everything lies under target. Runs and tests use this server; the profile "payara" takes the
          other one. -->
     <servers>${project.build.directory}/server</servers>
     <wildfly.home>${servers}/wildfly-${wildfly.version}</wildfly.home>
-    <payara.home>${servers}/payara6</payara.home>
+    <payara.home>${servers}/payara7</payara.home>
     <server.name>wildfly</server.name>
     <server.home>${wildfly.home}</server.home>
     <server.scripts>${project.basedir}/server-config/${server.name}</server.scripts>
@@ -89,8 +88,6 @@
     <payara.skip>false</payara.skip>
     <!-- Which suites of integration tests are run: all. -->
     <it.suites>*Suite</it.suites>
-    <!-- The home of a JDK for Jakarta EE 11 servers. If empty, the tests search for one. -->
-    <it.jdk/>
     <!-- Build information for the web page. -->
     <release.file>io/parley/node/monitor/release.properties</release.file>
     <charts>${project.build.directory}/webjars/META-INF/resources/webjars/uplot/${uplot.version}</charts>
@@ -129,7 +126,8 @@
     <!-- The profile "run" skips what a cluster does not need: sources, Javadoc, the test jar and the bill of materials. -->
     <extras.skip>false</extras.skip>
 
-    <test.jvm>@src/test/jvm.options</test.jvm>
+    <!-- Tests block in asynchronous tasks. On two cores, Java would run all of those on one thread. -->
+    <test.jvm>@src/test/jvm.options -Djava.util.concurrent.ForkJoinPool.common.parallelism=64</test.jvm>
 
     <skipITs>false</skipITs>
     <!-- Keeps the libraries of the tests quiet. -->
@@ -157,7 +155,7 @@
       <dependency>
         <groupId>com.fasterxml.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
-        <version>2.22.4</version>
+        <version>2.23.1</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -176,12 +174,12 @@
       <dependency>
         <groupId>at.yawk.lz4</groupId>
         <artifactId>lz4-java</artifactId>
-        <version>1.14.1</version>
+        <version>1.17.1</version>
       </dependency>
       <dependency>
         <groupId>com.github.luben</groupId>
         <artifactId>zstd-jni</artifactId>
-        <version>1.5.7-29</version>
+        <version>1.6.0-3</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
@@ -209,7 +207,7 @@
     <dependency>
       <groupId>org.eclipse.microprofile.health</groupId>
       <artifactId>microprofile-health-api</artifactId>
-      <version>4.0.1</version>
+      <version>4.0.2</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
@@ -253,7 +251,7 @@
     <dependency>
       <groupId>com.nimbusds</groupId>
       <artifactId>nimbus-jose-jwt</artifactId>
-      <version>10.11.1</version>
+      <version>10.11.2</version>
     </dependency>
     <dependency>
       <groupId>com.nimbusds</groupId>
@@ -358,8 +356,7 @@
     <dependency>
       <groupId>org.apache.httpcomponents.client5</groupId>
       <artifactId>httpclient5</artifactId>
-      <!-- 5.6.5 and 5.6.6 bring HttpCore 5.4.4, which loses a refusal that comes over TLS before the body is sent; see HttpCallsTest. -->
-      <version>5.6.4</version>
+      <version>5.7</version>
     </dependency>
 
     <!-- CSV, in the WAR and in parley-cli.jar. Also in src/cli/THIRD-PARTY.txt. -->
@@ -475,7 +472,7 @@
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5</artifactId>
+      <artifactId>archunit-junit6</artifactId>
       <version>${archunit.version}</version>
       <scope>test</scope>
     </dependency>
@@ -489,7 +486,7 @@
     <dependency>
       <groupId>org.tukaani</groupId>
       <artifactId>xz</artifactId>
-      <version>1.11</version>
+      <version>1.13</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
@@ -507,7 +504,7 @@
     <dependency>
       <groupId>com.zaxxer</groupId>
       <artifactId>HikariCP</artifactId>
-      <version>5.1.0</version>
+      <version>7.1.0</version>
       <scope>test</scope>
     </dependency>
     <!-- Hibernate asks for it outside a server, because the JSON-B API is on the class path. -->
@@ -521,7 +518,7 @@
     <dependency>
       <groupId>com.github.siom79.japicmp</groupId>
       <artifactId>japicmp</artifactId>
-      <version>0.27.0</version>
+      <version>1.1.0</version>
       <scope>test</scope>
       <exclusions>
         <!-- Selenium needs a newer one, and brings it. -->
@@ -535,7 +532,7 @@
     <dependency>
       <groupId>org.yaml</groupId>
       <artifactId>snakeyaml</artifactId>
-      <version>2.5</version>
+      <version>2.7</version>
       <scope>test</scope>
     </dependency>
     <!-- Validates the responses that tests receive against the API's description. -->
@@ -549,7 +546,7 @@
     <dependency>
       <groupId>io.kubernetes</groupId>
       <artifactId>client-java-api</artifactId>
-      <version>25.0.0</version>
+      <version>27.0.1</version>
       <scope>test</scope>
       <exclusions>
         <exclusion>
@@ -666,42 +663,65 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-site-plugin</artifactId>
-          <version>3.21.0</version>
+          <version>3.22.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.9.0</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
-          <version>3.6.2</version>
+          <version>3.9.1</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.4</version>
+          <version>3.8.1</version>
         </plugin>
       </plugins>
     </pluginManagement>
 
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <executions>
+          <execution>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireJavaVersion>
+                  <version>[${maven.compiler.release},)</version>
+                </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>[3.10,)</version>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+
       <!-- The launcher of local clusters, which the tests use too. It is not in the WAR. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
@@ -759,7 +779,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.14.1</version>
+        <version>3.16.0</version>
         <configuration>
           <fork>true</fork>
           <parameters>true</parameters>
@@ -811,7 +831,7 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
+        <version>3.12.0</version>
         <configuration>
           <java>
             <includes>
@@ -819,6 +839,7 @@
               <include>src/example/src/*/java/**/*.java</include>
             </includes>
             <googleJavaFormat>
+              <!-- Later versions have another style, which would rewrite a quarter of the files. -->
               <version>1.28.0</version>
             </googleJavaFormat>
             <removeUnusedImports/>
@@ -856,7 +877,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-war-plugin</artifactId>
-        <version>3.4.0</version>
+        <version>3.5.1</version>
         <configuration>
           <archive>
             <manifest>
@@ -993,7 +1014,7 @@
             </configuration>
           </execution>
           <execution>
-            <id>unpack-servers-of-jakarta-ee-11</id>
+            <id>unpack-wildfly-preview</id>
             <phase>${newer.servers.phase}</phase>
             <goals>
               <goal>unpack</goal>
@@ -1005,12 +1026,6 @@
                   <groupId>org.wildfly</groupId>
                   <artifactId>wildfly-preview-dist</artifactId>
                   <version>${wildfly.version}</version>
-                  <type>zip</type>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>fish.payara.distributions</groupId>
-                  <artifactId>payara</artifactId>
-                  <version>${payara7.version}</version>
                   <type>zip</type>
                 </artifactItem>
               </artifactItems>
@@ -1235,7 +1250,7 @@
       <plugin>
         <groupId>io.smallrye</groupId>
         <artifactId>jandex-maven-plugin</artifactId>
-        <version>3.5.3</version>
+        <version>3.6.0</version>
         <configuration>
           <processDefaultFileSet>false</processDefaultFileSet>
         </configuration>
@@ -1306,7 +1321,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
-        <version>3.1.0</version>
+        <version>3.2.0</version>
         <executions>
           <!-- The string literals of the server, from which a bundle for support knows Parley's words from the user's. -->
           <execution>
@@ -1454,7 +1469,7 @@
               <target>
                 <mkdir dir="${project.build.directory}/core-module"/>
                 <javac srcdir="src/core" destdir="${project.build.directory}/core-module" includeantruntime="false" fork="true">
-                  <compilerarg line="--release 17 --module-version ${project.version} --patch-module"/>
+                  <compilerarg line="--release ${maven.compiler.release} --module-version ${project.version} --patch-module"/>
                   <compilerarg value="io.parley.core=${project.build.outputDirectory}"/>
                 </javac>
                 <jar destfile="${project.build.directory}/parley-core.jar" update="false">
@@ -1505,7 +1520,7 @@
                 <javadoc destdir="${project.build.directory}/core-javadoc" failonerror="true" windowtitle="Parley's core"
                          classpath="${project.build.directory}/parley-core.jar:${org.jspecify:jspecify:jar}">
                   <fileset dir="src/main/java" includes="${core.packages}" excludes="**/internal/**"/>
-                  <arg line="-J-XX:TieredStopAtLevel=1 -quiet -Xdoclint:none -notimestamp --release 17"/>
+                  <arg line="-J-XX:TieredStopAtLevel=1 -quiet -Xdoclint:none -notimestamp --release ${maven.compiler.release}"/>
                 </javadoc>
                 <jar destfile="${project.build.directory}/parley-core-javadoc.jar" basedir="${project.build.directory}/core-javadoc" update="false"/>
                 <jar destfile="${project.build.directory}/parley-client-sources.jar" update="false">
@@ -1514,7 +1529,7 @@
                 <javadoc destdir="${project.build.directory}/client-javadoc" failonerror="true" windowtitle="Parley's client"
                          classpath="${client.unshaded}:${org.jspecify:jspecify:jar}:${jakarta.platform:jakarta.jakartaee-api:jar}:${org.eclipse.microprofile.config:microprofile-config-api:jar}:${org.eclipse.microprofile.health:microprofile-health-api:jar}">
                   <fileset dir="src/main/java" includes="${client.packages}" excludes="io/parley/client/testing/**,io/parley/text/**,**/internal/**"/>
-                  <arg line="-J-XX:TieredStopAtLevel=1 -quiet -Xdoclint:none -notimestamp --release 17"/>
+                  <arg line="-J-XX:TieredStopAtLevel=1 -quiet -Xdoclint:none -notimestamp --release ${maven.compiler.release}"/>
                 </javadoc>
                 <jar destfile="${project.build.directory}/parley-client-javadoc.jar" basedir="${project.build.directory}/client-javadoc" update="false"/>
               </target>
@@ -1680,9 +1695,7 @@
             <it.wildfly.zip>${settings.localRepository}/org/wildfly/wildfly-dist/${wildfly.version}/wildfly-dist-${wildfly.version}.zip</it.wildfly.zip>
             <it.payara.zip>${settings.localRepository}/fish/payara/distributions/payara/${payara.version}/payara-${payara.version}.zip</it.payara.zip>
             <it.preview.home>${servers}/wildfly-preview-${wildfly.version}</it.preview.home>
-            <it.payara7.home>${servers}/payara7</it.payara7.home>
             <it.keycloak.home>${servers}/keycloak-${keycloak.version}</it.keycloak.home>
-            <it.jdk>${it.jdk}</it.jdk>
             <!-- The database for sinks, which the tests' JVM serves, would listen on every address. -->
             <h2.bindAddress>127.0.0.1</h2.bindAddress>
             <it.version>${project.version}</it.version>
@@ -1704,27 +1717,6 @@
   </build>
 
   <profiles>
-    <profile>
-      <id>jdk25</id>
-      <activation>
-        <jdk>[25,)</jdk>
-      </activation>
-      <properties>
-        <!-- Tests block in asynchronous tasks. On two cores, JDK 25 would run all of those on one thread. -->
-        <test.jvm>@src/test/jvm.options -Djava.util.concurrent.ForkJoinPool.common.parallelism=64</test.jvm>
-      </properties>
-    </profile>
-    <profile>
-      <!-- Payara 6 supports no JDK after 21. -->
-      <id>payara7</id>
-      <activation>
-        <jdk>[22,)</jdk>
-      </activation>
-      <properties>
-        <payara.version>${payara7.version}</payara.version>
-        <payara.home>${servers}/payara7</payara.home>
-      </properties>
-    </profile>
     <profile>
       <!-- The tests that CI runs after the default tier: mvn -Pextended verify -->
       <id>extended</id>

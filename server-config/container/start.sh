@@ -124,4 +124,4 @@ fi
 key_store "$server/config/keystore.p12" changeit
 sed -i "s/>-Xm\([sx]\)[0-9]*[kKmMgG]</>-Xm\1${HEAP:=512m}</; $stack" "$server/config/domain.xml"
 export AS_JAVA="$JAVA_HOME"
-run /opt/payara6/bin/asadmin start-domain --verbose --domaindir "$PWD" server
+run /opt/payara7/bin/asadmin start-domain --verbose --domaindir "$PWD" server

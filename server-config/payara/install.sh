@@ -1,9 +1,9 @@
 #!/bin/sh
-# Makes a node on Payara Server 6 ready to start, as root and while it is stopped:
+# Makes a node on Payara Server 7 ready to start, as root and while it is stopped:
 #
 #   install.sh HOME WAR LIBRARIES SETTINGS [BASE [USER]]
 #
-#   HOME       the unpacked Payara Server, for example /opt/payara6; only root may write there
+#   HOME       the unpacked Payara Server, for example /opt/payara7; only root may write there
 #   WAR        parley.war
 #   LIBRARIES  the distribution's lib, or a build's target/server; Hibernate and PostgreSQL's driver are taken from there
 #   SETTINGS   a copy of ../parley.env, readable by root and the node's group alone

@@ -88,7 +88,7 @@
   <target name="repository" depends="files">
     <javadoc destdir="${stage}/javadoc" failonerror="true" windowtitle="Parley's test cluster" classpathref="maven.compile.classpath">
       <fileset dir="src/main/java" includes="io/parley/client/testing/*.java"/>
-      <arg line="-J-XX:TieredStopAtLevel=1 -quiet -Xdoclint:none -notimestamp --release 17"/>
+      <arg line="-J-XX:TieredStopAtLevel=1 -quiet -Xdoclint:none -notimestamp --release 25"/>
     </javadoc>
     <jar destfile="${build}/parley-testing-javadoc.jar" basedir="${stage}/javadoc"/>
     <publish jar="client"/>

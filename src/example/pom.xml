@@ -11,7 +11,7 @@
     <parley.home>${project.basedir}/..</parley.home>
     <parley.version>2.0.0-SNAPSHOT</parley.version>
     <wildfly.version>39.0.1.Final</wildfly.version>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
 
@@ -43,7 +43,7 @@
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
-      <version>5.13.4</version>
+      <version>6.1.3</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -65,15 +65,15 @@
     <plugins>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.14.1</version>
+        <version>3.16.0</version>
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.5.6</version>
+        <version>3.7.0</version>
       </plugin>
       <plugin>
         <artifactId>maven-war-plugin</artifactId>
-        <version>3.4.0</version>
+        <version>3.5.1</version>
         <configuration>
           <!-- The server has its own JSON libraries and H2. WildFly lends H2 only to a WAR that asks for it. -->
           <packagingExcludes>%regex[WEB-INF.lib.(jakarta.json|parsson|yasson).*]</packagingExcludes>
@@ -101,7 +101,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <version>3.5.6</version>
+        <version>3.7.0</version>
         <configuration>
           <systemPropertyVariables>
             <wildfly.home>${project.build.directory}/dependency/wildfly-${wildfly.version}</wildfly.home>

@@ -119,39 +119,30 @@ final class Incoming {
   }
 
   private void handle(Message message, WriteBatch batch) throws RefusedException {
-    if (message instanceof PushMessage push) {
-      deltas.onPush(push, batch);
-      acks.onPush(push, batch);
-    } else if (message instanceof Ack ack) {
-      acks.onAck(ack, batch);
-    } else if (message instanceof AckRequest request) {
-      acks.onRequest(request);
-    } else if (message instanceof PageRequest request) {
-      feeder.onRequest(request);
-    } else if (message instanceof PageMessage page) {
-      deltas.onPage(page, batch);
-    } else if (message instanceof DigestMessage digest) {
-      digests.onDigest(digest, batch);
-    } else if (message instanceof BriefMessage brief) {
-      digests.onBrief(brief, batch);
-    } else if (message instanceof BucketRequest request) {
-      turn.afterCommit(() -> outgoing.answer(request, turn.now()));
-    } else if (message instanceof RepairMessage repair) {
-      if (repair instanceof RepairMessage.Cells cells) {
-        reconciliation.onCells(cells, batch);
-      } else if (repair instanceof RepairMessage.Entries entries) {
-        bodies.onEntries(entries, batch);
+    switch (message) {
+      case PushMessage push -> {
+        deltas.onPush(push, batch);
+        acks.onPush(push, batch);
       }
-      turn.afterCommit(() -> repairs.accept(repair));
-    } else if (message instanceof HeadMessage head) {
-      relays.receive(head, batch);
-    } else if (message instanceof BucketAnswer answer) {
-      digests.onBuckets(answer, batch);
-    } else if (message instanceof ForkMessage fork) {
-      forks.onFork(fork, batch);
-    } else {
-      // Java 17 does not check that every kind of a sealed type has a branch.
-      turn.refuse(Refusal.UNKNOWN_KIND);
+      case Ack ack -> acks.onAck(ack, batch);
+      case AckRequest request -> acks.onRequest(request);
+      case PageRequest request -> feeder.onRequest(request);
+      case PageMessage page -> deltas.onPage(page, batch);
+      case DigestMessage digest -> digests.onDigest(digest, batch);
+      case BriefMessage brief -> digests.onBrief(brief, batch);
+      case BucketRequest request -> turn.afterCommit(() -> outgoing.answer(request, turn.now()));
+      case RepairMessage repair -> {
+        if (repair instanceof RepairMessage.Cells cells) {
+          reconciliation.onCells(cells, batch);
+        } else if (repair instanceof RepairMessage.Entries entries) {
+          bodies.onEntries(entries, batch);
+        }
+        turn.afterCommit(() -> repairs.accept(repair));
+      }
+      case HeadMessage head -> relays.receive(head, batch);
+      case BucketAnswer answer -> digests.onBuckets(answer, batch);
+      case ForkMessage fork -> forks.onFork(fork, batch);
+      default -> turn.refuse(Refusal.UNKNOWN_KIND);
     }
   }
 

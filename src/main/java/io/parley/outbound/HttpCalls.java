@@ -37,8 +37,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The HTTP client for a node's outgoing requests, with pooled connections and one deadline for each
- * whole exchange. It follows no redirect. It uses Apache HttpClient, because Java 17's own client
- * cannot be closed, and {@code HttpURLConnection} cannot abort a response that trickles in.
+ * whole exchange. It follows no redirect. It uses Apache HttpClient, which lets it choose the
+ * addresses, and read a response that comes before the request's end.
  */
 public final class HttpCalls implements Closeable {
   private static final int MAX_LINE_CHARS = 16_384;
@@ -87,10 +87,8 @@ public final class HttpCalls implements Closeable {
             .build();
     this.client =
         HttpClients.custom()
-            .useSystemProperties()
             .setConnectionManager(
                 new PoolBuilder()
-                    .useSystemProperties()
                     .setTlsSocketStrategy(tls == null ? null : new DefaultClientTlsStrategy(tls))
                     .setDnsResolver(addresses)
                     .setConnectionFactory(

@@ -37,8 +37,7 @@ public final class Directories {
 
   /** Copies the files of {@code from}, but not its directories, into {@code to}, which it makes. */
   static void copyFiles(Path from, Path to) throws IOException {
-    // Early versions of JDK 17 fail on a link to a directory.
-    Files.createDirectories(Files.isSymbolicLink(to) ? to.toRealPath() : to);
+    Files.createDirectories(to);
     try (Stream<Path> files = Files.list(from).filter(Files::isRegularFile)) {
       for (Path file : files.toList()) {
         Path copy = to.resolve(file.getFileName());

@@ -25,13 +25,10 @@ record Scripts(List<String> lines) {
   /**
    * Reads the scripts whose names end with {@code suffix}. The folder order is {@code needed}, then
    * {@code dedicated} for a dedicated server, then the folder of a database other than H2, then
-   * that for sinks. Within a folder, files are read in name order. A file such as {@code
-   * 45-http.payara6.asadmin} applies only to the server unpacked as {@code payara6}.
+   * that for sinks. Within a folder, files are read in name order.
    */
   static Scripts read(Path directory, Installation installation, String suffix) throws IOException {
-    String home = installation.home().getFileName().toString();
-    Pattern names =
-        Pattern.compile("[^.]+(\\." + Pattern.quote(home) + ")?" + Pattern.quote(suffix));
+    Pattern names = Pattern.compile("[^.]+" + Pattern.quote(suffix));
     List<String> lines = new ArrayList<>(lines(directory.resolve("needed"), names));
     if (installation.dedicated()) {
       lines.addAll(lines(directory.resolve("dedicated"), names));

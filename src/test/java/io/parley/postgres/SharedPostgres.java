@@ -19,7 +19,7 @@ public final class SharedPostgres implements BeforeAllCallback {
         context
             .getRoot()
             .getStore(Namespace.create(SharedPostgres.class))
-            .getOrComputeIfAbsent(PostgresServer.class, key -> create(), PostgresServer.class);
+            .computeIfAbsent(PostgresServer.class, key -> create(), PostgresServer.class);
   }
 
   private static PostgresServer create() {

@@ -22,7 +22,7 @@ public final class IdleConnections {
    */
   private static final int READ_MILLIS = 20_000;
 
-  /** Java 17's client keeps a connection for 20 minutes. */
+  /** Clients may keep an idle connection for as long as 20 minutes. */
   private static final int IDLE_MILLIS = 21 * 60_000;
 
   private record Undertow(

@@ -2,11 +2,18 @@ package io.parley.cli.support;
 
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.util.Collections;
+import java.util.Set;
+import java.util.WeakHashMap;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 
 /** Starts and stops the JDK's HTTP client without the delays that a short command would notice. */
 public final class HttpClients {
+  /** Weak, because tests run many commands in one process. */
+  private static final Set<HttpClient> CLIENTS =
+      Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
   /** The client follows no redirect, so it never uses the context if the node's URL is http. */
   private static final class NoTls extends SSLContext {
     NoTls() {
@@ -24,19 +31,16 @@ public final class HttpClients {
       builder.sslContext(new NoTls()).sslParameters(new SSLParameters());
     }
     options.tls().ifPresent(builder::sslContext);
-    return builder.build();
+    HttpClient client = builder.build();
+    CLIENTS.add(client);
+    return client;
   }
 
   /**
-   * Stops every client in the process. An exiting JVM waits 300 ms for a thread in native code,
-   * such as a client's selector, and Java 17 has no method that closes a client.
+   * Stops the clients. An exiting JVM waits 300 ms for a thread in native code, such as a client's
+   * selector.
    */
   public static void stopAll() {
-    for (Thread thread : Thread.getAllStackTraces().keySet()) {
-      if (thread.getName().startsWith("HttpClient-")
-          && thread.getName().endsWith("-SelectorManager")) {
-        thread.interrupt();
-      }
-    }
+    CLIENTS.forEach(HttpClient::shutdownNow);
   }
 }

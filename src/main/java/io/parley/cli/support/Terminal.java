@@ -106,9 +106,7 @@ public record Terminal(
   }
 
   public static Optional<Console> console() {
-    // Otherwise Java 22 to 24 have a console even if the output is redirected.
-    System.setProperty("jdk.console", "java.base");
-    return Optional.ofNullable(System.console());
+    return Optional.ofNullable(System.console()).filter(Console::isTerminal);
   }
 
   public void print(String line) {

@@ -17,8 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Posts text with a timeout for the whole exchange. Java 17's {@code HttpClient} cannot be closed,
- * so its thread would outlive an undeployment.
+ * Posts text with a timeout for the whole exchange, on no other threads than the given ones.
  *
  * @param threads run the socket I/O. It cannot be interrupted, so the caller only waits for it
  */

@@ -1,7 +1,6 @@
 package io.parley.it.deploy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.parley.it.Tier;
 import io.parley.it.cluster.Cluster;
@@ -10,9 +9,7 @@ import io.parley.it.server.ServerSetup;
 import io.parley.it.support.CheckpointClient;
 import io.parley.it.support.CheckpointClient.State;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jboss.arquillian.container.test.api.ContainerController;
 import org.jboss.arquillian.container.test.api.RunAsClient;
@@ -34,15 +31,11 @@ class NewerServersIT {
 
   @Test
   void theSameWarRunsOnServersOfJakartaEe11() throws Exception {
-    Optional<Path> jdk = NewerJdk.find();
-    assumeTrue(
-        jdk.isPresent(),
-        () -> "no JDK of version " + NewerJdk.MIN + " or newer was found; name one: -Dit.jdk=");
     cluster =
         started(
             List.of(
-                ServerSetup.of("payara", "payara7", jdk.get()),
-                ServerSetup.of("wildfly", "preview", jdk.get()),
+                ServerSetup.of("payara"),
+                ServerSetup.of("wildfly", "preview"),
                 ServerSetup.of("wildfly")));
     checkThatAllConverge(cluster);
     checkThatCheckpointsComplete(cluster);

@@ -245,7 +245,7 @@ class DistributionIT {
     host.run(
         "mkdir -p java8/bin; echo \"$1\" > java8/bin/java; chmod +x java8/bin/java",
         "#!/bin/sh\necho 'openjdk full version \"1.8.0_402-b06\"' >&2");
-    assertHas("needs Java 17", host.asUser("JAVA_HOME=java8 parley-server").expect(2));
+    assertHas("needs Java 25", host.asUser("JAVA_HOME=java8 parley-server").expect(2));
   }
 
   @Test
@@ -328,14 +328,14 @@ class DistributionIT {
   private static Job startReleasedLauncher(String ports) throws Exception {
     return host.start(
             """
-        cd old
-        "$JAVA_HOME/bin/jar" xf parley.war WEB-INF
-        libraries="WEB-INF/classes:WEB-INF/lib/*:$1"
-        "$JAVA_HOME/bin/javac" -proc:none -cp "$libraries" -d classes $(find src -name '*.java')
-        export JDK_JAVA_OPTIONS=$3
-        exec "$JAVA_HOME/bin/java" -cp "classes:$libraries" -Dparley.run.nodes=1 $2 io.parley.run.Cluster \\
-          "$PWD/wildfly" server-config/wildfly parley.war "$PWD/cluster"
-        """,
+            cd old
+            "$JAVA_HOME/bin/jar" xf parley.war WEB-INF
+            libraries="WEB-INF/classes:WEB-INF/lib/*:$1"
+            "$JAVA_HOME/bin/javac" -proc:none -cp "$libraries" -d classes $(find src -name '*.java')
+            export JDK_JAVA_OPTIONS=$3
+            exec "$JAVA_HOME/bin/java" -cp "classes:$libraries" -Dparley.run.nodes=1 $2 io.parley.run.Cluster \\
+              "$PWD/wildfly" server-config/wildfly parley.war "$PWD/cluster"
+            """,
             System.getProperty("java.class.path"),
             ports,
             BRIEF)
@@ -395,13 +395,13 @@ class DistributionIT {
     Job node =
         host.asUser(
             """
-        set -a
-        . ./parley.env
-        PARLEY_TLOG_KEY_FILE=$PWD/node/key/signing.key
-        RUN_CONF=$PWD/node/server/configuration/standalone.conf
-        LAUNCH_JBOSS_IN_BACKGROUND=1 JDK_JAVA_OPTIONS=$2
-        exec "$1/wildfly/bin/standalone.sh" --read-only-server-config=standalone.xml "-Djboss.server.base.dir=$PWD/node/server"
-        """,
+            set -a
+            . ./parley.env
+            PARLEY_TLOG_KEY_FILE=$PWD/node/key/signing.key
+            RUN_CONF=$PWD/node/server/configuration/standalone.conf
+            LAUNCH_JBOSS_IN_BACKGROUND=1 JDK_JAVA_OPTIONS=$2
+            exec "$1/wildfly/bin/standalone.sh" --read-only-server-config=standalone.xml "-Djboss.server.base.dir=$PWD/node/server"
+            """,
             home,
             BRIEF);
     // WildFly logs these codes when it has started without errors, and with them.

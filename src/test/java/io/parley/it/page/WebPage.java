@@ -79,7 +79,7 @@ final class WebPage implements BeforeEachCallback, AfterEachCallback {
         context
             .getRoot()
             .getStore(ExtensionContext.Namespace.GLOBAL)
-            .getOrComputeIfAbsent(
+            .computeIfAbsent(
                 SharedBrowser.class, key -> SharedBrowser.start(), SharedBrowser.class);
     blankTab = shared.blankTab();
     browser = shared.driver();

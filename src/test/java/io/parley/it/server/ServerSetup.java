@@ -33,10 +33,9 @@ public record ServerSetup(String product, Installation installation, Map<String,
         product, Installation.of(home(product)).withSinks(SinkScripts.folder()), Map.of());
   }
 
-  /** A product of another version, unpacked where {@code it.<home>.home} says, on another JDK. */
-  public static ServerSetup of(String product, String home, Path javaHome) {
-    return new ServerSetup(
-        product, new Installation(home(home), javaHome, Database.H2, true), Map.of());
+  /** A product of another version, unpacked where {@code it.<home>.home} says. */
+  public static ServerSetup of(String product, String home) {
+    return new ServerSetup(product, Installation.of(home(home)), Map.of());
   }
 
   /** The same with a PostgreSQL database. */
