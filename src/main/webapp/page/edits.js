@@ -2,7 +2,10 @@
 
 /** @import {View} from './view.js' */
 
-/** @type {(value: unknown) => value is Record<string, unknown>} */
+/**
+ * @param {unknown} value
+ * @returns {value is Record<string, unknown>}
+ */
 const isObject = value => typeof value === 'object' && value !== null && Object.getPrototypeOf(value) === Object.prototype;
 
 /** @type {(...objects: object[]) => string[]} */

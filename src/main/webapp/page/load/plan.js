@@ -19,7 +19,7 @@ const MAX_CHARACTERS = 80;
 export function countsOf(report) {
   const labels = /** @type {const} */ ({new: 'new', known: 'known', changed: 'changed', repeated: 'repeated', erased: 'erased before', voided: 'voided before'});
   const parts = Object.entries(labels)
-    .map(([name, label]) => ({label, rows: report[/** @type {keyof labels} */ (name)]}))
+    .map(([name, label]) => ({label, rows: report[/** @type {keyof typeof labels} */ (name)]}))
     .filter(({rows}, i) => rows > 0 || i < 3);
   const missing = report.missing ? ` · ${count(report.missing, 'earlier row')} missing` : '';
   return `${count(report.rows, 'row')}${report.compared ? `: ${parts.map(({rows, label}) => `${number(rows)} ${label}`).join(', ')}` : ''}${missing}`;

@@ -136,5 +136,9 @@ export const skewNote = (seconds = 0) =>
   seconds !== 0 &&
   note('/skew', 'warning', `The site’s clock is ${span(Math.abs(seconds))} ${seconds > 0 ? 'ahead of' : 'behind'} that of headquarters`, 'Correct it, because entries can land in the wrong period.');
 
-/** @type {(failure: unknown, ...statuses: number[]) => failure is Refusal} */
+/**
+ * @param {unknown} failure
+ * @param {number[]} statuses
+ * @returns {failure is Refusal}
+ */
 export const isRefusal = (failure, ...statuses) => failure instanceof Refusal && statuses.includes(failure.status);
