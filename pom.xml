@@ -1822,8 +1822,9 @@
             <configuration>
               <compilerArgs combine.children="append">
                 <!-- Warnings fail only this build, because each new JDK adds some. Left out: annotations no processor claims, missing
-                     annotations of third-party class files, and serialVersionUID (nothing here is ever serialized by Java). -->
-                <arg>-Xlint:all,-processing,-classfile,-serial</arg>
+                     annotations of third-party class files, serialVersionUID (nothing here is ever serialized by Java), and fall-through,
+                     which the generated code has. Error Prone checks that for all other code. -->
+                <arg>-Xlint:all,-processing,-classfile,-serial,-fallthrough</arg>
                 <arg>-Werror</arg>
                 <!-- With the checks, the compiler runs long enough for optimised code to pay off. -->
                 <arg>-J-XX:TieredStopAtLevel=4</arg>

@@ -6,6 +6,7 @@ import io.parley.replica.StreamPattern;
 import io.parley.replica.internal.Patterns;
 import io.parley.replica.internal.StatementStreams;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -182,7 +183,7 @@ public record Rights(
         disjoint.add(readable);
       }
     }
-    return disjoint;
+    return Collections.unmodifiableList(disjoint);
   }
 
   /** Refuses to restrict an administrator, who could create an unrestricted user. */

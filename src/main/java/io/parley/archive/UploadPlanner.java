@@ -11,6 +11,7 @@ import io.parley.retention.Archiving;
 import io.parley.retention.OldestEntries;
 import io.parley.tlog.Tile;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -77,7 +78,7 @@ final class UploadPlanner {
       // may catch up at any moment.
       if (entry.version() > input.stable().get(origin)) {
         run.unstable.put(stream, entry.stamp());
-        return upTo;
+        return Collections.unmodifiableMap(upTo);
       }
       upTo.put(new Part(origin, stream), entry.version());
       // requireHeader also asks HeaderUpload for the missing header.
@@ -89,7 +90,7 @@ final class UploadPlanner {
     if (run.wanted.isEmpty()) {
       plans.put(stream, new Plan(policy, totals, input.now(), upTo));
     }
-    return upTo;
+    return Collections.unmodifiableMap(upTo);
   }
 
   /**

@@ -4,6 +4,7 @@ import io.parley.replica.CheckpointCells;
 import io.parley.replica.Limits;
 import io.parley.replica.RemovalCell;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -150,7 +151,7 @@ final class SharedRemovals {
         Map<String, Long> shared = new HashMap<>();
         groups.forEach(
             (ids, group) -> shared.put(ids.isEmpty() ? null : ids + "*", group.getMax()));
-        return shared;
+        return Collections.unmodifiableMap(shared);
       }
       if (i < present.size()) {
         olderIds.add(present.get(i).id());

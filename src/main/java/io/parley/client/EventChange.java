@@ -2,6 +2,7 @@ package io.parley.client;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -59,7 +60,7 @@ public final class EventChange {
             new EventChange(item, before, change.has("after") ? change.object("after") : null));
       }
     }
-    return changes;
+    return Collections.unmodifiableList(changes);
   }
 
   /** The key of both values. */

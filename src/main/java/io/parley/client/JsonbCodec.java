@@ -24,7 +24,7 @@ final class JsonbCodec<T> implements Codec<T> {
     // A Jsonb caches the classes that it has seen. The shared one would keep another class loader
     // alive after its application is undeployed, so such a type gets its own.
     this.jsonb =
-        loader == null || loader == JsonbCodec.class.getClassLoader()
+        loader == null || loader.equals(JsonbCodec.class.getClassLoader())
             ? SHARED
             : JsonbBuilder.create();
   }

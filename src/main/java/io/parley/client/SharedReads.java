@@ -4,6 +4,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
@@ -172,7 +173,7 @@ final class SharedReads {
       List<Wanted> due = new ArrayList<>(waiting);
       waiting.clear();
       openReads += due.size();
-      return due;
+      return Collections.unmodifiableList(due);
     }
     if (!timerSet) {
       timerSet = true;

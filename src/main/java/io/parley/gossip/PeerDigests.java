@@ -7,6 +7,7 @@ import io.parley.replica.DigestPart;
 import io.parley.replica.PartialDigest;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -148,7 +149,7 @@ final class PeerDigests {
               fetch.waiting.forEach(
                   next -> expand(next, own, elapsed, requests).ifPresent(complete::add));
             });
-    return complete;
+    return Collections.unmodifiableList(complete);
   }
 
   private static void ask(BucketFetch fetch, Requests requests) {

@@ -114,6 +114,7 @@ final class MemberKeeper implements AutoCloseable {
     }
   }
 
+  @SuppressWarnings("ReferenceEquality") // Hazelcast's equals compares only the names.
   private synchronized boolean takeOver(HazelcastInstance ended, HazelcastInstance started) {
     if (closed || instance != ended) {
       return false;

@@ -4,6 +4,7 @@ import io.parley.merkle.Hash;
 import io.parley.replica.internal.IdentityIndex;
 import io.parley.replica.internal.SourceNumbers;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -119,7 +120,7 @@ final class IdentityCache {
           .filter(one -> identity.equals(one.header().identity()))
           .forEach(entries::add);
     }
-    return entries;
+    return Collections.unmodifiableList(entries);
   }
 
   /** As {@link #cut}, for an identity whose entry was cut after the lookup. */

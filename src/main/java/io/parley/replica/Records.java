@@ -6,6 +6,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -50,7 +51,7 @@ final class Records {
       reader.end();
       Checks.range("records", values.size(), 1, max);
     } while (in.hasRemaining());
-    return values;
+    return Collections.unmodifiableList(values);
   }
 
   static void writeVector(VersionVector vector, FieldWriter to) {

@@ -8,6 +8,7 @@ import io.parley.replica.Counters;
 import io.parley.replica.NamedCell;
 import io.parley.replica.internal.CounterExpiry;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -102,7 +103,7 @@ final class IdleCounters {
         }
       }
     }
-    return due;
+    return Collections.unmodifiableList(due);
   }
 
   /**

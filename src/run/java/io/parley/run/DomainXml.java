@@ -95,8 +95,9 @@ final class DomainXml {
     for (Element element : find("//*[@port or @value]", document)) {
       for (String name : List.of("port", "value")) {
         String value = element.getAttribute(name);
-        if (value.matches("[0-9]{4,5}") && to.containsKey(Integer.valueOf(value))) {
-          element.setAttribute(name, Integer.toString(to.get(Integer.valueOf(value))));
+        Integer moved = value.matches("[0-9]{4,5}") ? to.get(Integer.valueOf(value)) : null;
+        if (moved != null) {
+          element.setAttribute(name, moved.toString());
         }
       }
     }

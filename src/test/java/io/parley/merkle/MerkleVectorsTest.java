@@ -126,7 +126,7 @@ class MerkleVectorsTest {
   }
 
   private static List<Hash> path(JsonObject vector) {
-    return vector.get("proof") == JsonValue.NULL
+    return JsonValue.NULL.equals(vector.get("proof"))
         ? List.of()
         : vector.getJsonArray("proof").stream().map(MerkleVectorsTest::hash).toList();
   }

@@ -38,6 +38,7 @@ class IntervalTimerTest {
     Object call(String method);
   }
 
+  @SuppressWarnings("ReferenceEquality") // It implements equals for the proxy.
   private static <T> T proxy(Class<T> type, Calls calls) {
     return type.cast(
         Proxy.newProxyInstance(

@@ -5,6 +5,7 @@ import io.parley.app.view.formula.Traits;
 import io.parley.json.Pointer;
 import io.parley.text.internal.Warning;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -82,7 +83,7 @@ public final class TimeRules {
                           "computed.%s: as a text, this view's rules give 1.50 as 1.5. %s"
                               .formatted(name, ADVICE))));
     }
-    return warnings;
+    return Collections.unmodifiableList(warnings);
   }
 
   /** For a view that has rejected entries, a warning if the lack of the time rules may be why. */

@@ -6,6 +6,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -234,7 +235,7 @@ public final class S3Store implements ObjectStore, AutoCloseable {
     } catch (RuntimeException e) {
       throw failed("cannot list", e);
     }
-    return keys;
+    return Collections.unmodifiableList(keys);
   }
 
   @Override

@@ -146,6 +146,6 @@ final class OwnWords {
         IntStream.range(start, from).forEach(indexes::add);
       }
     }
-    return indexes;
+    return Collections.unmodifiableList(indexes);
   }
 }

@@ -16,6 +16,7 @@ final class PayaraHost extends HostServer {
   }
 
   @Override
+  @SuppressWarnings("ReferenceEquality") // It implements equals for the proxy.
   AutoCloseable addStopListener(Runnable listener) throws ReflectiveOperationException {
     Class<?> events = Class.forName("org.glassfish.api.event.Events");
     Class<?> type = Class.forName("org.glassfish.api.event.EventListener");

@@ -36,6 +36,7 @@ import io.parley.outbound.HttpCalls;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -146,7 +147,7 @@ final class Provider {
     if (!user.getSubject().equals(info.getSubject())) {
       throw new SignOnRefusedException("The provider's UserInfo describes another user.");
     }
-    return info.toJSONObject();
+    return Collections.unmodifiableMap(info.toJSONObject());
   }
 
   private static URI secure(String name, @Nullable URI url) throws ParseException {

@@ -16,6 +16,7 @@ import io.parley.replica.ElementCell;
 import io.parley.replica.MaxCell;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -116,6 +117,6 @@ record Undoing(ValueServices data, Rights rights, long now) {
           data.elements()
               .writing(writes.isEmpty() ? all : none, value, new Expiry.At(one.expires())));
     }
-    return writes;
+    return Collections.unmodifiableList(writes);
   }
 }

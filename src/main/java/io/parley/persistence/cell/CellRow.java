@@ -64,6 +64,7 @@ public class CellRow {
     checksum = row.getBytes(7);
   }
 
+  @SuppressWarnings("this-escape") // JPA forbids a final entity, and all fields are set by then.
   public CellRow(int originNo, NamedCell cell) {
     id = OriginKey.of(originNo, cell.version());
     kind = cell.kind().tag();

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -44,7 +45,7 @@ final class ChunkWriter {
                 "select c.hash, c.content from ChunkRow c where c.hash in :names", Object[].class)
             .setParameter("names", fresh.keySet())
             .getResultList()) {
-      Chunk chunk = fresh.remove((String) row[0]);
+      Chunk chunk = Objects.requireNonNull(fresh.remove((String) row[0]));
       if (!Arrays.equals((byte[]) row[1], chunk.bytes())) {
         corrupt.add(chunk);
       }

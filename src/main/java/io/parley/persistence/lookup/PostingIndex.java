@@ -3,6 +3,7 @@ package io.parley.persistence.lookup;
 import io.parley.segment.SegmentIndex;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -55,7 +56,7 @@ final class PostingIndex {
           all.add(one);
         }
       }
-      return all;
+      return Collections.unmodifiableList(all);
     }
   }
 

@@ -15,6 +15,7 @@ import io.parley.replica.OriginState;
 import io.parley.replica.ReplicaState;
 import jakarta.persistence.EntityManager;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -92,7 +93,7 @@ public final class LogReader {
     if (from + entries.size() < to) {
       throw table.damaged(from + entries.size());
     }
-    return entries;
+    return Collections.unmodifiableList(entries);
   }
 
   /**

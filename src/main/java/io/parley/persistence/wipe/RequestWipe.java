@@ -17,6 +17,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -87,7 +88,7 @@ final class RequestWipe {
       while (entry.find()) {
         entries.add(new Range(entry.group("origin"), Long.parseLong(entry.group("sequence")), 1));
       }
-      return entries;
+      return Collections.unmodifiableList(entries);
     }
 
     byte[] wiped() {

@@ -59,6 +59,7 @@ final class Company implements AutoCloseable {
   Consumer<Runnable> aroundTick = Runnable::run;
 
   /** The closings that have not ended, with the node that was asked. */
+  @SuppressWarnings("UndefinedEquals") // A closing is known by its identity.
   final Map<CompletableFuture<?>, Server> closings = new LinkedHashMap<>();
 
   private final Setup setup;

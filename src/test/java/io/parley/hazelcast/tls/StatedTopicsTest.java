@@ -60,7 +60,7 @@ class StatedTopicsTest {
   /** Handles a registration as Hazelcast does after reading it. */
   private boolean takes(Registration one, Address sender) {
     RegistrationOperation operation = new RegistrationOperation(one, 1, 1);
-    return topics.bounded(operation, sender) == operation
+    return operation.equals(topics.bounded(operation, sender))
         && StatedTopics.listener(operation).equals(one);
   }
 

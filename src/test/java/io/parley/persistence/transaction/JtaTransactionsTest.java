@@ -71,6 +71,7 @@ class JtaTransactionsTest {
   }
 
   @Test
+  @SuppressWarnings("ReferenceEquality") // The proxy has no equals of its own.
   void workIsFlushedCommittedAndThenClosed() {
     transactions.run(used -> calls.add(used == em ? "work" : "other"));
     assertEquals(

@@ -23,6 +23,7 @@ import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Definition;
 import io.parley.retention.internal.RowQuery;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -148,7 +149,7 @@ public final class Sinks {
     sinks.values().stream().filter(one -> !next.containsValue(one)).forEach(Sink::retire);
     sinks = next;
     loaded = true;
-    return next;
+    return Collections.unmodifiableMap(next);
   }
 
   private Sink get(String name) {

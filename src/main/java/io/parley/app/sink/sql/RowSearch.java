@@ -11,6 +11,7 @@ import io.parley.replica.EntryRef;
 import io.parley.retention.internal.RowQuery;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -84,7 +85,7 @@ public final class RowSearch {
         }
       }
     }
-    return all;
+    return Collections.unmodifiableList(all);
   }
 
   private List<Stored> withIdentity(Table table, RowQuery query) throws SQLException {

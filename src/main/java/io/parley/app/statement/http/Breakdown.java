@@ -14,6 +14,7 @@ import io.parley.app.view.query.TotalsQuery;
 import io.parley.node.state.EventLog;
 import io.parley.replica.EntryFilter;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -114,7 +115,7 @@ record Breakdown(ViewDefinition view, List<Integer> by, Selection sites) {
                   credits.count(),
                   Sums.net(view.values(), sums, credits)));
         });
-    return items;
+    return Collections.unmodifiableList(items);
   }
 
   private Map<List<@Nullable String>, Sums> sums(Line line, List<Cell> cells) {

@@ -7,6 +7,7 @@ import io.parley.json.Differences;
 import io.parley.node.state.DefinitionConflict;
 import jakarta.json.JsonObject;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +58,7 @@ public final class ViewConflicts {
             Differences.without(lost.json(), named),
             Differences.without(kept.json(), named),
             ViewConflicts::shown));
-    return all;
+    return Collections.unmodifiableList(all);
   }
 
   private static JsonObject shown(JsonObject definition) {
