@@ -1783,9 +1783,10 @@
       <id>lint</id>
       <properties>
         <!-- The checks of the compiler. ArrayRecordComponent: payloads are byte[] on purpose; such records define their own equality.
+             InlineFormatString: a long template, such as a query or a script, reads better under a name.
              Packages that are @NullMarked are checked for null, but not their tests. What a server or the
              JPA provider sets is taken to be there, and so are the messages of exceptions. -->
-        <errorprone.options>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/.* -Xep:ArrayRecordComponent:OFF</errorprone.options>
+        <errorprone.options>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/.* -Xep:ArrayRecordComponent:OFF -Xep:InlineFormatString:OFF</errorprone.options>
         <nullness.fields>-XepOpt:NullAway:ExcludedFieldAnnotations=jakarta.annotation.Resource,jakarta.ejb.EJB,jakarta.inject.Inject,jakarta.persistence.PersistenceUnit,jakarta.ws.rs.core.Context</nullness.fields>
         <nullness.classes>-XepOpt:NullAway:ExcludedClassAnnotations=jakarta.persistence.Embeddable,jakarta.persistence.Entity</nullness.classes>
         <nullness.others>-XepOpt:NullAway:CustomInitializerAnnotations=jakarta.annotation.PostConstruct -XepOpt:NullAway:IgnoreLibraryModelsFor=java.lang.Throwable.getMessage</nullness.others>

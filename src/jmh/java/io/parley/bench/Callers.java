@@ -72,7 +72,7 @@ final class Callers {
   }
 
   private void next() {
-    CompletableFuture<Entry> unused =
+    CompletableFuture<Entry> _ =
         append(writer::submit).whenComplete((entry, thrown) -> answered(thrown));
   }
 

@@ -48,7 +48,7 @@ final class Database implements AutoCloseable {
   JpaStore store() {
     JpaStore store = new JpaStore(factory(), transactions());
     deferred = store.reads().deferred();
-    var unused = upkeep.scheduleWithFixedDelay(store::relieve, 1, 1, TimeUnit.SECONDS);
+    var _ = upkeep.scheduleWithFixedDelay(store::relieve, 1, 1, TimeUnit.SECONDS);
     return store;
   }
 

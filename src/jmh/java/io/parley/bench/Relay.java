@@ -83,12 +83,12 @@ final class Relay implements Closeable {
       for (int length = in.read(buffer); length >= 0; length = in.read(buffer)) {
         count.addAndGet(length);
         byte[] bytes = Arrays.copyOf(buffer, length);
-        var unused = line.schedule(() -> write(to, bytes), oneWayNanos, TimeUnit.NANOSECONDS);
+        var _ = line.schedule(() -> write(to, bytes), oneWayNanos, TimeUnit.NANOSECONDS);
       }
     } catch (IOException e) {
       close(from);
     } finally {
-      var unused = line.schedule(() -> close(to), oneWayNanos, TimeUnit.NANOSECONDS);
+      var _ = line.schedule(() -> close(to), oneWayNanos, TimeUnit.NANOSECONDS);
       line.shutdown();
     }
   }

@@ -51,7 +51,7 @@ final class SimulatedSite {
 
     <M> void await(CompletableFuture<M> response, Consumer<M> then) {
       open = true;
-      var unused =
+      var _ =
           response
               .thenAcceptAsync(then, shared.loop())
               .whenCompleteAsync((none, failure) -> ended(failure), shared.loop());

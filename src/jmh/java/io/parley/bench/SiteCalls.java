@@ -63,7 +63,7 @@ final class SiteCalls implements AutoCloseable {
             .setBody(Wire.encode(body), TYPE)
             .build();
     CompletableFuture<byte[]> result = new CompletableFuture<>();
-    var unused =
+    var _ =
         client.execute(
             request,
             new FutureCallback<SimpleHttpResponse>() {

@@ -38,7 +38,7 @@ final class SiteFleet implements AutoCloseable {
     tokens.forEach(token -> sites.add(new SimulatedSite(shared, token, sites.size())));
     for (int i = 0; i < sites.size(); i++) {
       SimulatedSite site = sites.get(i);
-      Future<?> unused =
+      Future<?> _ =
           loop.scheduleAtFixedRate(
               () -> tick(site), SECOND * i / sites.size(), SECOND, TimeUnit.NANOSECONDS);
     }
@@ -67,7 +67,7 @@ final class SiteFleet implements AutoCloseable {
     calls = fresh;
     for (int i = 0; i < sites.size(); i++) {
       SimulatedSite site = sites.get(i);
-      Future<?> unused =
+      Future<?> _ =
           loop.schedule(
               () -> site.connect(fresh), spread.toNanos() * i / sites.size(), TimeUnit.NANOSECONDS);
     }

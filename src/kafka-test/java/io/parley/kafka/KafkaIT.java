@@ -63,7 +63,7 @@ class KafkaIT extends KafkaFixture {
       String[] pair = header.split("=", 2);
       record.headers().add(pair[0], pair[1].getBytes(UTF_8));
     }
-    var unused = producer.send(record);
+    var _ = producer.send(record);
   }
 
   private List<Pipeline> bothModes(String topic, String view, String more) throws Exception {

@@ -141,7 +141,7 @@ class RecoveryIT {
     Settings settings = settings();
     try (Broker kafka = new Broker(settings)) {
       Binding binding = new Binding(settings, kafka, new ParleyApi(settings));
-      var unused = binding.renew(false);
+      var _ = binding.renew(false);
       return binding.warnings;
     }
   }

@@ -54,7 +54,7 @@ final class CopyReader {
     }
     try {
       // This call only checks the payload, as a node would.
-      var unused = TextBody.payload(RecordReader.JSON, read.payload());
+      var _ = TextBody.payload(RecordReader.JSON, read.payload());
     } catch (RequestException e) {
       throw new InvalidInputException(String.valueOf(e.getMessage()), e);
     }
@@ -86,7 +86,7 @@ final class CopyReader {
 
   boolean isReadable(ConsumerRecord<byte[], byte[]> record) {
     try {
-      var unused = read(record);
+      var _ = read(record);
       return true;
     } catch (IllegalArgumentException e) {
       return false;

@@ -103,7 +103,7 @@ final class DeadLetters {
             String written = Instant.ofEpochMilli(letter.timestamp()).toString();
             headers.add(DeadLetter.TIME, written.getBytes(UTF_8));
           }
-          var unused =
+          var _ =
               producer.send(
                   new ProducerRecord<>(topic, null, letter.key(), letter.value(), headers),
                   (at, error) -> failure.compareAndSet(null, error));

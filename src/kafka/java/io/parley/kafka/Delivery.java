@@ -112,7 +112,7 @@ final class Delivery {
       // The progress must not advance if Parley has lost entries that it had confirmed, as after a
       // restore. With nothing to append, a read with the cursor checks that: it throws if the node
       // lacks those entries.
-      var unused = parley.register(ProducerProgress.registerOf(settings.stream), cursor);
+      var _ = parley.register(ProducerProgress.registerOf(settings.stream), cursor);
     }
     // This appends the placeholders if they are enabled. If they are not, or Parley refuses them,
     // the progress notes that there are dead letters which no statement shows.

@@ -111,7 +111,7 @@ final class EventReader {
 
   boolean isReadable(ConsumerRecord<byte[], byte[]> record) {
     try {
-      var unused = read(record.key(), record.value(), record.headers(), record.timestamp());
+      var _ = read(record.key(), record.value(), record.headers(), record.timestamp());
       return true;
     } catch (IllegalArgumentException e) {
       return false;

@@ -75,7 +75,7 @@ final class ParleyApi {
   }
 
   void put(String name, String json) {
-    var unused = call(write("PUT", RecordReader.JSON, json), pathOf(name), null, Set.of());
+    var _ = call(write("PUT", RecordReader.JSON, json), pathOf(name), null, Set.of());
   }
 
   private static String pathOf(String register) {

@@ -31,7 +31,7 @@ final class RollUpView {
       throw new InvalidInputException("got several versions, want each as parley.view.PERIOD");
     }
     // Deriving the view of the roll-ups throws if that is impossible. The stream is a dummy.
-    var unused = ViewDefinition.parse(of(view, "any").toString());
+    var _ = ViewDefinition.parse(of(view, "any").toString());
     return view;
   }
 

@@ -135,7 +135,7 @@ final class Sender implements AutoCloseable {
     producer.beginTransaction();
     for (ProducerRecord<byte[], byte[]> letter : deadLetters) {
       // The commit fails if this does.
-      var unused = producer.send(letter);
+      var _ = producer.send(letter);
     }
     producer.sendOffsetsToTransaction(offsets, consumer.groupMetadata());
     producer.commitTransaction();

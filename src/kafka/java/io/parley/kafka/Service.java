@@ -47,7 +47,7 @@ final class Service {
         attempt(
             () -> {
               Binding binding = new Binding(settings, broker, parley);
-              var unused = binding.renew(false);
+              var _ = binding.renew(false);
               binding.warnings.forEach(LOG::warning);
               bound.add(binding);
             });

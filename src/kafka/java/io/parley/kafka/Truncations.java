@@ -75,6 +75,6 @@ final class Truncations {
     // A consumer validates a position only if it knows the partition's leader.
     var unusedEnd = probe.endOffsets(List.of(partition));
     probe.seek(partition, next);
-    var unused = probe.position(partition);
+    var _ = probe.position(partition);
   }
 }

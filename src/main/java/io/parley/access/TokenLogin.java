@@ -202,13 +202,19 @@ final class TokenLogin {
   }
 
   private static Optional<JWSVerifier> verifier(JWK key) throws JOSEException {
-    if (key instanceof RSAKey rsa) {
-      return rsa.size() >= MIN_RSA_BITS ? Optional.of(new RSASSAVerifier(rsa)) : Optional.empty();
-    } else if (key instanceof ECKey ec) {
-      return Optional.of(new ECDSAVerifier(ec));
-    } else if (key instanceof OctetKeyPair pair) {
-      return Ed25519.verifier(pair);
+    switch (key) {
+      case RSAKey rsa -> {
+        return rsa.size() >= MIN_RSA_BITS ? Optional.of(new RSASSAVerifier(rsa)) : Optional.empty();
+      }
+      case ECKey ec -> {
+        return Optional.of(new ECDSAVerifier(ec));
+      }
+      case OctetKeyPair pair -> {
+        return Ed25519.verifier(pair);
+      }
+      case null, default -> {
+        return Optional.empty();
+      }
     }
-    return Optional.empty();
   }
 }

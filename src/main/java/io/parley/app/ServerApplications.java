@@ -84,7 +84,7 @@ public class ServerApplications implements Plugin {
 
   private Applications running() {
     // This fails with 503 before the node has started, and once it is stopping.
-    var unused = node.get();
+    var _ = node.get();
     return Objects.requireNonNull(installed);
   }
 }

@@ -84,7 +84,7 @@ final class ArchiveRetention {
 
   /** Run it after the uploads, so that their erased entries are counted in the same commit. */
   void countUploads(Run run) {
-    var unused = countErased(run);
+    var _ = countErased(run);
     erased.publish();
   }
 

@@ -163,7 +163,7 @@ final class CheckedObjects {
     failed.forEach(
         (key, read) -> {
           if (firstSequence.applyAsLong(read.origin()) < read.end()) {
-            var unused = read.retry().get();
+            var _ = read.retry().get();
           }
           failed.remove(key, read);
         });

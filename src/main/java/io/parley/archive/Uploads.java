@@ -118,7 +118,7 @@ final class Uploads {
         present -> {
           if (present != null) {
             // This throws for a damaged object, which is then replaced by its spare.
-            var unused = CheckedObjects.items(objects, key, present);
+            var _ = CheckedObjects.items(objects, key, present);
           }
           // While the object is unchanged, its rewrite may still be under way.
           needed.set(present != null && spare.equals(Layout.spare(key, present)));

@@ -78,7 +78,7 @@ final class AuditState implements AutoCloseable {
   }
 
   private Map<String, KnownLog> section(String archive) {
-    return archives.computeIfAbsent(archive, unused -> new TreeMap<>());
+    return archives.computeIfAbsent(archive, _ -> new TreeMap<>());
   }
 
   private Stream<Map<String, KnownLog>> sections() {

@@ -137,7 +137,7 @@ public final class Counter {
         .watches()
         .add(
             Selector.name(Selector.Kind.COUNTER, name),
-            (unused, event) -> listener.accept(shown(event)));
+            (_, event) -> listener.accept(shown(event)));
   }
 
   static BigInteger shown(Optional<JsonObject> event) {

@@ -71,7 +71,7 @@ final class Download implements BodySubscriber<byte[]> {
 
   private Part next(Duration timeout) throws IOException {
     // Asking for one part at a time is what keeps the memory constant.
-    var unused = subscription.thenAccept(source -> source.request(1));
+    var _ = subscription.thenAccept(source -> source.request(1));
     Part part;
     try {
       part = parts.poll(timeout.toNanos(), TimeUnit.NANOSECONDS);
@@ -91,7 +91,7 @@ final class Download implements BodySubscriber<byte[]> {
   /** Frees the connection, unless the response has ended. */
   private void cancel() {
     if (!ended) {
-      var unused = subscription.thenAccept(Flow.Subscription::cancel);
+      var _ = subscription.thenAccept(Flow.Subscription::cancel);
     }
   }
 

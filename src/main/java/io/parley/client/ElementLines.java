@@ -121,7 +121,7 @@ record ElementLines(Nodes nodes, Type type, String name, String expires) {
               CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
               for (int i = 0; i < all.size(); i += REMOVALS_AT_ONCE) {
                 var some = all.subList(i, Math.min(all.size(), i + REMOVALS_AT_ONCE));
-                done = done.thenCompose(unused -> removeAll(some));
+                done = done.thenCompose(_ -> removeAll(some));
               }
               return done;
             });

@@ -69,7 +69,7 @@ final class Exchanges {
     }
     CompletableFuture<HttpResponse<byte[]>> response = new CompletableFuture<>();
     FutureTask<Boolean> task = new FutureTask<>(() -> exchange(request, response));
-    var unused =
+    var _ =
         response.whenComplete(
             (result, failure) -> {
               free.release();

@@ -91,7 +91,7 @@ record FailoverRead(Nodes nodes, String path, String body, boolean large, long e
    */
   private BooleanSupplier probeIfSlow(Lane lane, Duration limit, AtomicBoolean ended) {
     AtomicBoolean ready = new AtomicBoolean();
-    var unused =
+    var _ =
         nodes
             .calls()
             .after(limit.dividedBy(2))

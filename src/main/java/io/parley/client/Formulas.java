@@ -41,16 +41,21 @@ final class Formulas {
 
   private static String literal(Object argument) {
     Objects.requireNonNull(argument, "filter: got a null argument; write \"is null\" instead");
-    if (argument instanceof CharSequence text) {
-      return "'" + text.toString().replace("'", "''") + "'";
-    } else if (argument instanceof Number number) {
-      return decimal(number);
-    } else if (argument instanceof Boolean) {
-      return argument.toString();
+    switch (argument) {
+      case CharSequence text -> {
+        return "'" + text.toString().replace("'", "''") + "'";
+      }
+      case Number number -> {
+        return decimal(number);
+      }
+      case Boolean _ -> {
+        return argument.toString();
+      }
+      case null, default ->
+          throw new IllegalArgumentException(
+              "filter: got an argument of %s, want a string, a number or a boolean"
+                  .formatted(argument.getClass()));
     }
-    throw new IllegalArgumentException(
-        "filter: got an argument of %s, want a string, a number or a boolean"
-            .formatted(argument.getClass()));
   }
 
   private static String decimal(Number number) {

@@ -131,7 +131,7 @@ final class Health {
   /** Checks for silence, and repeats itself while the node is up and has open requests. */
   private void watch() {
     if (waitsForPeers && isSilent()) {
-      var unused =
+      var _ =
           route
               .probe()
               .whenComplete(
@@ -176,7 +176,7 @@ final class Health {
   }
 
   private void ask() {
-    var unused =
+    var _ =
         route
             .probe()
             .whenComplete(

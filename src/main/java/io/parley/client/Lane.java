@@ -175,7 +175,7 @@ final class Lane {
       if (lanes.all().stream().anyMatch(Lane::isUp)) {
         underWay.values().forEach(OpenRequest::hedgeIfOverdue);
       }
-      var unused = calls.after(Nodes.PAUSE).thenRun(this::hedge);
+      var _ = calls.after(Nodes.PAUSE).thenRun(this::hedge);
     }
   }
 
@@ -187,7 +187,7 @@ final class Lane {
   /** Finds the node before the first write, because a retry must name it. */
   private void identify() {
     if (health.isUp() && identifying.compareAndSet(false, true)) {
-      var unused = route.probe().whenComplete((ready, failure) -> identified(failure));
+      var _ = route.probe().whenComplete((ready, failure) -> identified(failure));
     }
   }
 
@@ -293,7 +293,7 @@ final class Lane {
     long number = requests.incrementAndGet();
     OpenRequest open = new OpenRequest(batch, request);
     underWay.put(number, open);
-    var unused =
+    var _ =
         request.whenComplete(
             (answer, failure) -> {
               underWay.remove(number);

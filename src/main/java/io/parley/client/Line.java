@@ -115,7 +115,7 @@ final class Line {
    */
   CompletableFuture<String> answer() {
     CompletableFuture<String> ended = new CompletableFuture<>();
-    var unused =
+    var _ =
         answer
             .orTimeout(nanosLeft(), TimeUnit.NANOSECONDS)
             .whenComplete(

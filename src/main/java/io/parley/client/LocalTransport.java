@@ -102,7 +102,7 @@ final class LocalTransport {
 
   private void check(URI node) {
     if (bean().isPresent()) {
-      var unused =
+      var _ =
           status
               .apply(node, RECHECK)
               .thenAccept(answer -> origins.put(node, Calls.object(answer).text("origin")));

@@ -85,7 +85,7 @@ public final class Maximum {
         .watches()
         .add(
             Selector.name(Selector.Kind.MAXIMUM, name),
-            (unused, event) -> listener.accept(shown(event)));
+            (_, event) -> listener.accept(shown(event)));
   }
 
   static OptionalLong shown(Optional<JsonObject> event) {

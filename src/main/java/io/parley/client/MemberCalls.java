@@ -203,7 +203,7 @@ final class MemberCalls {
 
   /** Sends further requests to the next node. The application's writes stay where they are. */
   void tryNextNode(Throwable cause) {
-    var unused = node.failOver(node.current(), cause);
+    var _ = node.failOver(node.current(), cause);
   }
 
   void leave(Duration timeout) throws InterruptedException {

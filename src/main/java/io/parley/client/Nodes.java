@@ -256,7 +256,7 @@ final class Nodes {
     }
     Line line = new Line(write, timeLimit, lanes);
     CompletableFuture<String> answer = line.answer();
-    var unused = answer.whenComplete((body, failure) -> room.release(size));
+    var _ = answer.whenComplete((body, failure) -> room.release(size));
     lanes.dispatch(line);
     return answer;
   }

@@ -297,7 +297,7 @@ final class OutboxSender {
   private void search(String node, Lane lane) {
     if (lane.isUp()) {
       // A lane that is down goes on probing by itself.
-      var unused =
+      var _ =
           lane.route()
               .probe()
               .exceptionally(
@@ -362,7 +362,7 @@ final class OutboxSender {
     List<OutboxRow> rows = table.of(node, Set.copyOf(underWay.keySet()), PAGE);
     for (OutboxRow row : rows) {
       underWay.put(row.id(), node);
-      var unused =
+      var _ =
           client
               .write(row.write(node))
               .whenComplete(

@@ -224,7 +224,7 @@ public final class ParleyMap<V> {
       UnaryOperator<Optional<V>> change,
       long end,
       CompletableFuture<Optional<V>> result) {
-    var unused =
+    var _ =
         getAsync(key)
             .thenCompose(read -> writeIfUnchanged(key, read, change))
             .whenComplete(

@@ -112,8 +112,7 @@ final class PartitionStates implements Partition {
   }
 
   void set(StateTable table, String key, byte @Nullable [] value) {
-    beforeEntry.computeIfAbsent(
-        new Place(table, key), unused -> Optional.ofNullable(table.get(key)));
+    beforeEntry.computeIfAbsent(new Place(table, key), _ -> Optional.ofNullable(table.get(key)));
     table.set(key, value);
   }
 

@@ -96,7 +96,7 @@ public final class Processor implements AutoCloseable {
     // Inside an application server, the processor is closed before the server stops, unless it has
     // ended by then.
     Runnable cancel = HostServer.closeBeforeStop(processor);
-    var unused = processor.ended().whenComplete((result, failure) -> cancel.run());
+    var _ = processor.ended().whenComplete((result, failure) -> cancel.run());
     return processor;
   }
 

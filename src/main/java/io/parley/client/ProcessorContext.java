@@ -24,7 +24,7 @@ record ProcessorContext(
 
   /** Makes the end of a request wake the loop, and returns the request. */
   <T> CompletableFuture<T> signalling(CompletableFuture<T> request) {
-    var unused = request.whenComplete((result, failure) -> wakeup.signal());
+    var _ = request.whenComplete((result, failure) -> wakeup.signal());
     return request;
   }
 

@@ -259,7 +259,7 @@ final class ProcessorLoop implements Runnable {
     }
     for (int number : lease.partitions()) {
       owned
-          .computeIfAbsent(number, unused -> new OwnedPartition(number, lease, context))
+          .computeIfAbsent(number, _ -> new OwnedPartition(number, lease, context))
           .finishRestore();
     }
     // Those that have waited longest go first, so that unavailable states hold up no others.

@@ -171,7 +171,7 @@ public final class Register<T> {
         .watches()
         .add(
             Selector.name(Selector.Kind.REGISTER, name),
-            (unused, event) -> listener.accept(event.map(this::shown)));
+            (_, event) -> listener.accept(event.map(this::shown)));
   }
 
   Stored<T> shown(JsonObject event) {

@@ -224,7 +224,7 @@ final class RepeatableCall {
    * is up, there is nothing to gain, and the request stays open.
    */
   private void abandonIfSilent(Lane lane, CompletableFuture<HttpResponse<byte[]>> open) {
-    var unused =
+    var _ =
         nodes
             .calls()
             .after(PROBE_AFTER)

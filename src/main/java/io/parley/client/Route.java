@@ -89,7 +89,7 @@ final class Route {
   /** Probes in the background, unless that was done lately. */
   void refresh() {
     if (System.nanoTime() - nextRefresh >= 0) {
-      var unused = probe();
+      var _ = probe();
     }
   }
 
@@ -103,7 +103,7 @@ final class Route {
       probing = result;
       nextRefresh = System.nanoTime() + REFRESH.toNanos();
     }
-    var unused =
+    var _ =
         search(node.isEmpty() ? given : directory.candidates(node, given))
             .whenComplete(
                 (ready, failure) -> {

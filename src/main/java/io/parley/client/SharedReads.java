@@ -177,7 +177,7 @@ final class SharedReads {
     }
     if (!timerSet) {
       timerSet = true;
-      var unused = nodes.calls().after(LONGEST_WAIT).thenRun(() -> send(take(true)));
+      var _ = nodes.calls().after(LONGEST_WAIT).thenRun(() -> send(take(true)));
     }
     return List.of();
   }
@@ -204,7 +204,7 @@ final class SharedReads {
     // reads in the order of the response, whose items are matched by position.
     long end = reads.get(0).end();
     reads.sort(Comparator.comparing(Wanted::type));
-    var unused =
+    var _ =
         nodes
             .attempt(choice.get(0), "reads", body(reads), end)
             .exceptionally(failure -> new Attempt(null, failure))
@@ -222,7 +222,7 @@ final class SharedReads {
    * @param ended runs before the caller gets the result
    */
   private void sendAlone(Wanted one, List<Lane> choice, int attempts, Runnable ended) {
-    var unused =
+    var _ =
         Nodes.ifKnown(nodes.read(one.item().path(), choice, attempts, one.end()))
             .whenComplete(
                 (response, failure) -> {

@@ -45,7 +45,7 @@ final class StickyNode {
     Object key = new Object();
     open.put(key, result);
     Lane used = current();
-    var unused =
+    var _ =
         sendTo(used.route(), request, timeout)
             .whenComplete(
                 (response, failure) -> {

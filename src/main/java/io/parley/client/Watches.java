@@ -219,7 +219,7 @@ final class Watches {
     CompletableFuture<HttpResponse<byte[]>> answer =
         calls.events(asked, "watch?" + query + "&pages=true", lines);
     lines.of(answer);
-    var unused = answer.whenComplete((end, failure) -> ended(lines, asked, end));
+    var _ = answer.whenComplete((end, failure) -> ended(lines, asked, end));
     checkSilenceLater(lines);
   }
 

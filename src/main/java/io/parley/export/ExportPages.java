@@ -88,9 +88,9 @@ final class ExportPages {
     Map<Hash, List<ErasureCell>> byKey = new HashMap<>();
     for (ErasureCell erasure : removals.pendingErasures()) {
       if (erasure.entry() == null) {
-        byKey.computeIfAbsent(erasure.target(), unused -> new ArrayList<>()).add(erasure);
+        byKey.computeIfAbsent(erasure.target(), _ -> new ArrayList<>()).add(erasure);
       } else {
-        byEntry.computeIfAbsent(erasure.entry(), unused -> new ArrayList<>()).add(erasure);
+        byEntry.computeIfAbsent(erasure.entry(), _ -> new ArrayList<>()).add(erasure);
       }
     }
     return cell -> {

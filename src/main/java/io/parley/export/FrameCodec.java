@@ -39,39 +39,40 @@ final class FrameCodec {
 
   static byte[] encode(Frame frame) {
     RecordWriter out = new RecordWriter();
-    if (frame instanceof Frame.Header header) {
-      write(header, out);
-    } else if (frame instanceof Frame.Cells cells) {
-      write(cells, out);
-    } else if (frame instanceof Frame.State state) {
-      out.add(new CanonicalWriter(STATE).number(state.head().size()).hash(state.head().root()));
-    } else if (frame instanceof Frame.Bytes bytes) {
-      out.add(new CanonicalWriter(BYTES).bytes(bytes.chunk().bytes()));
-    } else if (frame instanceof Frame.Kept kept) {
-      out.add(
-          new CanonicalWriter(KEPT)
-              .text(kept.origin().toString())
-              .number(kept.from())
-              .number(kept.to())
-              .number(kept.stamps().size()));
-      kept.stamps()
-          .forEach(
-              one ->
-                  out.add(new CanonicalWriter(ITEM).number(one.version()).number(one.timestamp())));
-    } else if (frame instanceof Frame.Signed signed) {
-      out.add(
-          new CanonicalWriter(SIGNED)
-              .bytes(PublicKeys.encode(signed.keys()))
-              .number(signed.heads().size()));
-      signed.heads().forEach(head -> out.add(new CanonicalWriter(ITEM).bytes(head.encode())));
-    } else if (frame instanceof Frame.Trailer end) {
-      out.add(
-          new CanonicalWriter(TRAILER)
-              .number(end.missingStates())
-              .number(end.archivedEntries())
-              .flag(end.reconciled()));
-    } else {
-      out.add(new CanonicalWriter(FAILURE).text(((Frame.Failure) frame).cause()));
+    switch (frame) {
+      case Frame.Header header -> write(header, out);
+      case Frame.Cells cells -> write(cells, out);
+      case Frame.State state ->
+          out.add(new CanonicalWriter(STATE).number(state.head().size()).hash(state.head().root()));
+      case Frame.Bytes bytes -> out.add(new CanonicalWriter(BYTES).bytes(bytes.chunk().bytes()));
+      case Frame.Kept kept -> {
+        out.add(
+            new CanonicalWriter(KEPT)
+                .text(kept.origin().toString())
+                .number(kept.from())
+                .number(kept.to())
+                .number(kept.stamps().size()));
+        kept.stamps()
+            .forEach(
+                one ->
+                    out.add(
+                        new CanonicalWriter(ITEM).number(one.version()).number(one.timestamp())));
+      }
+      case Frame.Signed signed -> {
+        out.add(
+            new CanonicalWriter(SIGNED)
+                .bytes(PublicKeys.encode(signed.keys()))
+                .number(signed.heads().size()));
+        signed.heads().forEach(head -> out.add(new CanonicalWriter(ITEM).bytes(head.encode())));
+      }
+      case Frame.Trailer end ->
+          out.add(
+              new CanonicalWriter(TRAILER)
+                  .number(end.missingStates())
+                  .number(end.archivedEntries())
+                  .flag(end.reconciled()));
+      case null, default ->
+          out.add(new CanonicalWriter(FAILURE).text(((Frame.Failure) frame).cause()));
     }
     return out.bytes();
   }

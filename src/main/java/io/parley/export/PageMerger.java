@@ -98,9 +98,7 @@ final class PageMerger {
         .proofs()
         .forEach(
             proof ->
-                proofs
-                    .computeIfAbsent(proof.head().origin(), unused -> new ArrayList<>())
-                    .add(proof));
+                proofs.computeIfAbsent(proof.head().origin(), _ -> new ArrayList<>()).add(proof));
     held = run.awaitsPage(/* forReplacements= */ true) ? run : null;
     if (held == null) {
       commit(run);

@@ -98,7 +98,7 @@ final class Clocks {
   }
 
   private PeerClockBounds bounds(String node) {
-    return peers.computeIfAbsent(node, unused -> new PeerClockBounds());
+    return peers.computeIfAbsent(node, _ -> new PeerClockBounds());
   }
 
   /** Forgets this peer's clock. */

@@ -310,7 +310,7 @@ public final class Heads {
   }
 
   private HeadQueue queue(String peer) {
-    return queues.computeIfAbsent(peer, unused -> new HeadQueue(state(), random.nextLong()));
+    return queues.computeIfAbsent(peer, _ -> new HeadQueue(state(), random.nextLong()));
   }
 
   private static boolean exchangesHeads(Peer peer) {

@@ -192,7 +192,7 @@ final class MissingBodies {
     search.missing = missing;
     Message request = new RepairMessage.Request(replica.state().current(), origin, true, sequence);
     for (String peer : cluster.peers.members()) {
-      Retry retry = search.requests.computeIfAbsent(peer, unused -> new Retry(cluster.trips, peer));
+      Retry retry = search.requests.computeIfAbsent(peer, _ -> new Retry(cluster.trips, peer));
       if (!retry.isPending(0)) {
         retry.sent();
         turn.afterCommit(() -> outgoing.send(peer, request));

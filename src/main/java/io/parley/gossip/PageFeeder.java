@@ -109,7 +109,7 @@ final class PageFeeder {
 
   /** Takes what a peer's digest says. All requests that wait together get one page. */
   void onDigest(String peer, PageBase base, Want want) {
-    Feed feed = feeds.computeIfAbsent(peer, unused -> new Feed(new Retry(trips, peer), base));
+    Feed feed = feeds.computeIfAbsent(peer, _ -> new Feed(new Retry(trips, peer), base));
     feed.base = base;
     if (feed.sent != null && base.has().covers(feed.sent.end())) {
       feed.retry.done();

@@ -91,7 +91,7 @@ final class RelayCheck {
   }
 
   private void note(Map<String, Map<Origin, Claim>> claims, String peer, PrefixProof proof) {
-    Map<Origin, Claim> its = claims.computeIfAbsent(peer, unused -> new LinkedHashMap<>());
+    Map<Origin, Claim> its = claims.computeIfAbsent(peer, _ -> new LinkedHashMap<>());
     // Removing it first moves the log to the end, so that the least recently claimed one is
     // evicted.
     its.remove(proof.head().origin());

@@ -69,7 +69,7 @@ final class RepairRequests {
             .toList();
     if (!peers.isEmpty()) {
       String peer = peers.get(random.nextInt(peers.size()));
-      requests.computeIfAbsent(peer, unused -> new Retry(gossip.cluster().trips, peer)).sent();
+      requests.computeIfAbsent(peer, _ -> new Retry(gossip.cluster().trips, peer)).sent();
       transport.send(
           peer, new RepairMessage.Request(replica.state().current(), origin, entries, from));
     }

@@ -230,6 +230,6 @@ final class RoundTrips {
   }
 
   private Link link(String peer) {
-    return links.computeIfAbsent(peer, unused -> new Link());
+    return links.computeIfAbsent(peer, _ -> new Link());
   }
 }

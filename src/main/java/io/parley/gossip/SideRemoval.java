@@ -90,7 +90,7 @@ final class SideRemoval {
    */
   Consumer<WriteBatch> record(ForkResolution begun) {
     Optional<MovedRange> range = planned(begun);
-    range.ifPresent(unused -> gossip.turns().endIncarnation());
+    range.ifPresent(_ -> gossip.turns().endIncarnation());
     return batch -> range.ifPresent(one -> ForkComparison.record(one, batch));
   }
 

@@ -133,7 +133,7 @@ public final class Group {
   public Partition partition(int number) {
     return partitions.computeIfAbsent(
         Partitions.require(number, definition().partitions()),
-        unused ->
+        _ ->
             new Partition(
                 this::corrected,
                 cell,
@@ -276,7 +276,7 @@ public final class Group {
         .sorted(
             Comparator.comparingLong(Move::time)
                 .reversed()
-                .thenComparing(Move::partition)
+                .thenComparingInt(Move::partition)
                 .thenComparing(Move::to))
         .limit(MovesCell.MAX_RECENT)
         .toList();

@@ -169,7 +169,7 @@ public final class Groups {
     for (Partition partition : Group.get(batch, name).partitions()) {
       for (FailedEntry entry : partition.parked()) {
         if (refs == null || unknown.remove(entry.ref())) {
-          chosen.computeIfAbsent(partition, unused -> new ArrayList<>()).add(entry);
+          chosen.computeIfAbsent(partition, _ -> new ArrayList<>()).add(entry);
         }
       }
     }

@@ -151,7 +151,7 @@ public final class Partition {
     SortedMap<EntryRef, FailedEntry> failed = byRef(later.failed());
     BinaryOperator<FailedEntry> further =
         BinaryOperator.maxBy(
-            Comparator.comparing(FailedEntry::parked).thenComparing(FailedEntry::tries));
+            Comparator.comparing(FailedEntry::parked).thenComparingInt(FailedEntry::tries));
     other.failed().forEach(one -> failed.merge(one.ref(), one, further));
     return new PartitionCheckpoint(
         Math.max(later.number(), other.number()),

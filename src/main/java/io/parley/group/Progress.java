@@ -289,7 +289,7 @@ public final class Progress {
   private boolean passesEntries(VersionVector from, VersionVector to) {
     return passed.computeIfAbsent(
         List.of(from, to),
-        unused ->
+        _ ->
             to.above(from).entrySet().stream()
                     .anyMatch(
                         end ->

@@ -26,7 +26,7 @@ public final class Selection {
     for (Pointer pointer : pointers) {
       Selection part = root;
       for (String token : pointer.tokens()) {
-        part = part.parts.computeIfAbsent(token, unused -> new Selection(false));
+        part = part.parts.computeIfAbsent(token, _ -> new Selection(false));
       }
       part.whole = true;
     }

@@ -27,16 +27,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Component {
   final String name;
-  Consumer<Metrics> metrics = unused -> {};
+  Consumer<Metrics> metrics = _ -> {};
   Runnable start = () -> {};
   Runnable tick = () -> {};
   Supplier<List<String>> problems = List::of;
   Supplier<List<Warning>> warnings = List::of;
   ToLongFunction<VersionVector> unread = version -> 0;
-  Consumer<Duration> stop = unused -> {};
+  Consumer<Duration> stop = _ -> {};
   @Nullable BooleanSupplier work;
   @Nullable Consumer<Changes> committed;
-  Consumer<WriteBatch> imported = unused -> {};
+  Consumer<WriteBatch> imported = _ -> {};
   BiFunction<Origin, Long, Optional<String>> senders = (origin, size) -> Optional.empty();
   BiFunction<Origin, List<PublicKeys>, Optional<String>> rewriters =
       (origin, keys) -> Optional.empty();

@@ -43,7 +43,7 @@ final class Membership implements MembershipObserver {
   private void afterDeparture() {
     // This request does nothing, but the writer runs it after the change, and refreshes its
     // status before it answers. So the callback sees that the node has left.
-    var unused = writer.control(gossip -> true).thenRun(departed);
+    var _ = writer.control(gossip -> true).thenRun(departed);
   }
 
   @Override

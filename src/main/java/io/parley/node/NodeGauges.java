@@ -246,7 +246,7 @@ final class NodeGauges {
         "parley.protocol.version",
         "The protocol version that this node speaks",
         () -> transport,
-        unused -> Protocol.VERSION);
+        _ -> Protocol.VERSION);
     metrics.watchTransport(transport::statistics);
     metrics.gauge(
         "parley.duplicate.node.ids",

@@ -59,7 +59,7 @@ public record ArchiveCell(
           removals.add(cell);
         }
 
-        /**
+        /*
          * Drops a cell whose last archived entry is on the side of a fork that is given up. After
          * the resolution, those versions name the other side's entries, and the cell would falsely
          * claim that they are archived. A cell that the peer has replaced needs no such care.

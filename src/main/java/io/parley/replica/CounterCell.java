@@ -61,7 +61,7 @@ public record CounterCell(
           return side.isForked(cell.subject()) ? side.ofShare(cell) : side.asDeclared(cell);
         }
 
-        /**
+        /*
          * Adds this side's amount to the share of the batch's origin. The counter's total is not
          * checked for an overflow, because until the given-up share is removed, it has that amount
          * twice.

@@ -86,7 +86,7 @@ record CutIdentitiesCell(Stamp stamp, String name, Origin log, List<Part> parts)
           batch.write(cell::tombstone);
         }
 
-        /**
+        /*
          * Drops a list of forked entries. Its versions now belong to the kept side, whose entries
          * it would hide.
          */

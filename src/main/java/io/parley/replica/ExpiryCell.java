@@ -43,7 +43,7 @@ public record ExpiryCell(
           removals.expired(theirs);
         }
 
-        /**
+        /*
          * An expiry that reaches into the given-up side is shortened to the common history. The
          * later versions will name the kept side's entries, which this side has never decided to
          * expire.

@@ -46,7 +46,7 @@ public record MemberCell(
 
   static final KindBehavior<MemberCell> BEHAVIOR =
       new KindBehavior<>(KIND, "group", KindBehavior.InFork.DROP) {
-        /** Even an idle group replaces its leases. */
+        /* Even an idle group replaces its leases. */
         @Override
         public InSnapshot inSnapshot() {
           return InSnapshot.READ_FIRST;

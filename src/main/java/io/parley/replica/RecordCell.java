@@ -31,7 +31,7 @@ record RecordCell(Stamp stamp, String name, VersionVector seen, byte[] value) im
 
   static final KindBehavior<RecordCell> BEHAVIOR =
       new KindBehavior<>(KIND, "record") {
-        /** Both ends of an idle link keep recording their last contact. */
+        /* Both ends of an idle link keep recording their last contact. */
         @Override
         public boolean isHeartbeat(RecordCell cell) {
           return cell.name().matches("link/state|contacts/.*");

@@ -275,7 +275,9 @@ public final class Removals {
     return candidates.get().stream()
         .filter(one -> one.covers(entry))
         .map(ErasureCell::absence)
-        .min(Comparator.comparing((Absence one) -> !one.equals(own)).thenComparing(Absence::time))
+        .min(
+            Comparator.comparing((Absence one) -> !one.equals(own))
+                .thenComparingLong(Absence::time))
         .or(() -> expiry.map(ExpiryCell::absence));
   }
 

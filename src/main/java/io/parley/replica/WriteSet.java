@@ -188,7 +188,7 @@ final class WriteSet {
       Entry entry = entries.get(indexed++);
       Hash its = entry.header().identity();
       if (its != null) {
-        byIdentity.computeIfAbsent(its, unused -> new ArrayList<>(1)).add(entry);
+        byIdentity.computeIfAbsent(its, _ -> new ArrayList<>(1)).add(entry);
       }
     }
     return byIdentity.getOrDefault(identity, List.of());

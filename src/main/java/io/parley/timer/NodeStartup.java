@@ -81,7 +81,7 @@ public class NodeStartup {
   }
 
   private void scheduleJoin(Duration pause) {
-    var unused =
+    var _ =
         Objects.requireNonNull(executor)
             .schedule(this::join, pause.toMillis(), TimeUnit.MILLISECONDS);
   }
@@ -91,7 +91,7 @@ public class NodeStartup {
       node.listen();
       rounds.start();
       checkpoints.start();
-      var unused =
+      var _ =
           Objects.requireNonNull(executor)
               .scheduleWithFixedDelay(
                   watch::look,

@@ -349,7 +349,7 @@ class TokenLoginTest {
                   return keys.length;
                 }
               };
-          var unused = threads.schedule(respond, 500, TimeUnit.MILLISECONDS);
+          var _ = threads.schedule(respond, 500, TimeUnit.MILLISECONDS);
         });
     issuer.start();
     try {
@@ -419,11 +419,10 @@ class TokenLoginTest {
             PrintStream out =
                 new PrintStream(issuer.accept().getOutputStream(), true, StandardCharsets.US_ASCII);
             out.print("HTTP/1.0 200 OK\r\n\r\n");
-            var unused =
-                beat.scheduleAtFixedRate(() -> out.print(' '), 0, 10, TimeUnit.MILLISECONDS);
+            var _ = beat.scheduleAtFixedRate(() -> out.print(' '), 0, 10, TimeUnit.MILLISECONDS);
             return null;
           };
-      var unused = beat.submit(drip);
+      var _ = beat.submit(drip);
       KeyUrl keys =
           new KeyUrl(
               URI.create("http://127.0.0.1:" + issuer.getLocalPort()).toURL(),

@@ -175,18 +175,14 @@ class ChunkProofLawsTest {
   }
 
   private static byte[] changed(byte[] bytes, Random random) {
-    switch (random.nextInt(3)) {
-      case 0 -> {
-        return Arrays.copyOf(bytes, bytes.length - 1);
-      }
-      case 1 -> {
-        return Arrays.copyOf(bytes, bytes.length + 1);
-      }
+    return switch (random.nextInt(3)) {
+      case 0 -> Arrays.copyOf(bytes, bytes.length - 1);
+      case 1 -> Arrays.copyOf(bytes, bytes.length + 1);
       default -> {
         byte[] flipped = bytes.clone();
         flipped[random.nextInt(bytes.length)] ^= (byte) (1 << random.nextInt(8));
-        return flipped;
+        yield flipped;
       }
-    }
+    };
   }
 }

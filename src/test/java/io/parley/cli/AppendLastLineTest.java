@@ -76,7 +76,7 @@ class AppendLastLineTest extends FilesFixture {
         exchange -> {
           cluster.serve(exchange);
           for (int tenths = 1; tenths < 100; tenths++) {
-            var unused = writer.schedule(touch, 100L * tenths, TimeUnit.MILLISECONDS);
+            var _ = writer.schedule(touch, 100L * tenths, TimeUnit.MILLISECONDS);
           }
         });
     try {

@@ -76,7 +76,7 @@ public final class SampleLog {
     frontier = frontier.append(hash);
     bundle.add(leaf);
     for (int level = 0; ; level++) {
-      List<Hash> tile = levels.computeIfAbsent(level, unused -> new ArrayList<>());
+      List<Hash> tile = levels.computeIfAbsent(level, _ -> new ArrayList<>());
       tile.add(hash);
       if (tile.size() < 256) {
         return this;

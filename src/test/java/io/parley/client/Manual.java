@@ -40,7 +40,7 @@ public final class Manual {
         sources.put(name.group(1), block);
       } else {
         assertTrue(text.contains(MARK), page + " has no program for " + block);
-        sources.replaceAll((unused, source) -> source.replace(MARK, block + MARK));
+        sources.replaceAll((_, source) -> source.replace(MARK, block + MARK));
       }
     }
     return sources;

@@ -55,7 +55,7 @@ class StateTableTest {
         random.nextBytes(value);
         boolean remove = round > 0 && random.nextInt(3) == 0;
         table.set(key, remove ? null : value);
-        expected.compute(key, (unused, old) -> remove ? null : ByteBuffer.wrap(value));
+        expected.compute(key, (_, old) -> remove ? null : ByteBuffer.wrap(value));
       }
       if (round % 10 == 9) {
         int used = table.usedBytes();

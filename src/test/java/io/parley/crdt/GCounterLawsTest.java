@@ -24,7 +24,7 @@ class GCounterLawsTest implements SemilatticeLaws<GCounter> {
    * Replica {@code at} counts {@code by}, or takes in what replica {@code from} has when {@code by}
    * is 0.
    */
-  private record Step(int at, int from, long by) {}
+  record Step(int at, int from, long by) {}
 
   @Override
   public GCounter merge(GCounter left, GCounter right) {

@@ -25,7 +25,7 @@ class MvMapLawsTest {
   private static final int REPLICAS = 3;
 
   /** A replica puts a key, removes it, or merges what another has. */
-  private record Step(int action, int at, int other) {}
+  record Step(int action, int at, int other) {}
 
   /** One replica, with a model that keeps every write that it has heard of. */
   private static final class Replica {

@@ -71,7 +71,7 @@ final class BackedUpNode implements AutoCloseable {
       String[] parts = option.split("=", 2);
       settings.put("parley.restore." + parts[0], parts.length == 2 ? parts[1] : "true");
     }
-    var unused =
+    var _ =
         Restorer.run(
             new Restorer.Parts(
                 settings(),

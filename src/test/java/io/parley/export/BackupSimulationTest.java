@@ -189,7 +189,7 @@ class BackupSimulationTest {
 
     private void takeFullBackup() {
       if (node.full.list().obstacle().isEmpty() && node.freeBytes > 0) {
-        var unused = node.full.start();
+        var _ = node.full.start();
         node.pass(1);
       }
     }

@@ -120,7 +120,7 @@ class RestoreTest {
     node.site.turn(batch -> DefinitionService.record(batch, "token-revocation", "stolen", "{}"));
     node.sell("dora");
     // The rest is only in a later chain.
-    var unused = node.full.start();
+    var _ = node.full.start();
     node.site.turn(batch -> Erasures.entry(batch, node.site.entries().get(1), "asked", null));
     node.site.turn(batch -> batch.write(stamp -> new UserCell(stamp, "eve", null, List.of())));
     siteAccess(SiteAccess.newBuilder().setRevoked(true));
@@ -195,7 +195,7 @@ class RestoreTest {
     node.pass(100);
     Instant wanted = node.now();
     node.pass(5);
-    var unused = node.full.start();
+    var _ = node.full.start();
     Files.delete(files("/000002").get(0));
     assertHas("has no increment between", refusal("until=" + wanted));
   }
@@ -253,7 +253,7 @@ class RestoreTest {
     node.start().sell("ann");
 
     Path test = Files.createDirectory(home.resolve("test"));
-    var unused =
+    var _ =
         RestorePlan.of(folder, "", Optional.empty(), "", bytes -> {})
             .files()
             .forCopy()
@@ -364,7 +364,7 @@ class RestoreTest {
     node.pass(10);
     node.sell("bob");
     assertEquals(List.of("ann", "bob"), empty(1).restore().keys());
-    var unused = node.full.start();
+    var _ = node.full.start();
     assertHas("are gone from " + folder, node.start().full.warnings());
     assertTrue(node.full.isFailing());
     node.full.acceptLoss();
@@ -386,7 +386,7 @@ class RestoreTest {
   @Test
   void theLostIncrementsOfAnOlderBackupShowUntilTheyReturn() throws IOException {
     node.start().sell("ann");
-    var unused = node.full.start();
+    var _ = node.full.start();
     Path increments = files("increments").get(0);
     Path away = Files.move(increments, home.resolve("away"));
     node.pass(5);

@@ -71,7 +71,7 @@ class RestoredUsersTest {
 
   private List<String> usersAfterRestore(Instant until) {
     node.sell("later");
-    var unused = node.full.start();
+    var _ = node.full.start();
     node.pass(5);
     back.restore("until=" + until);
     String sql = "select concat(name, ' ', roles, ' ', password) from parley_user order by name";

@@ -69,24 +69,31 @@ final class Adversary {
 
   private static Message renamed(Message message, SimulatedNode by) {
     Origin sender = by.state().current();
-    if (message instanceof PageMessage page) {
-      return new PageMessage(
-          sender, page.have(), page.basis(), page.deltas(), page.more(), page.end());
-    } else if (message instanceof PushMessage push) {
-      return new PushMessage(sender, push.delta(), push.seen());
-    } else if (message instanceof DigestMessage digest) {
-      return new DigestMessage(
-          sender,
-          digest.exchange(),
-          digest.wall(),
-          digest.digest(),
-          digest.want(),
-          digest.answer());
-    } else if (message instanceof BriefMessage brief) {
-      return new BriefMessage(
-          sender, brief.exchange(), brief.wall(), brief.digest(), brief.want(), brief.answer());
+    switch (message) {
+      case PageMessage page -> {
+        return new PageMessage(
+            sender, page.have(), page.basis(), page.deltas(), page.more(), page.end());
+      }
+      case PushMessage push -> {
+        return new PushMessage(sender, push.delta(), push.seen());
+      }
+      case DigestMessage digest -> {
+        return new DigestMessage(
+            sender,
+            digest.exchange(),
+            digest.wall(),
+            digest.digest(),
+            digest.want(),
+            digest.answer());
+      }
+      case BriefMessage brief -> {
+        return new BriefMessage(
+            sender, brief.exchange(), brief.wall(), brief.digest(), brief.want(), brief.answer());
+      }
+      case null, default -> {
+        return null;
+      }
     }
-    return null;
   }
 
   /** Drops recorded messages, because lost data cannot be replayed. */

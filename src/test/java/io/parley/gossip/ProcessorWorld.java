@@ -275,7 +275,7 @@ final class ProcessorWorld extends StreamWorld {
     Violation.unless(
         world.within(MAX_ROUNDS, this::isComplete), "I16 the states stay behind the log");
     Violation.unless(
-        IntStream.range(0, 20).anyMatch(unused -> staysIdle()),
+        IntStream.range(0, 20).anyMatch(_ -> staysIdle()),
         "an idle group keeps writing checkpoints");
     stopped = true;
     finishing = false;

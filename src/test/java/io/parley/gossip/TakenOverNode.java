@@ -110,31 +110,44 @@ final class TakenOverNode {
   }
 
   private static Message inPlace(Message said, long exchange) {
-    if (said instanceof DigestMessage digest) {
-      return new DigestMessage(
-          SELF, exchange, digest.wall(), digest.digest(), digest.want(), digest.answer());
-    } else if (said instanceof BriefMessage brief) {
-      return new BriefMessage(
-          SELF, exchange, brief.wall(), brief.digest(), brief.want(), brief.answer());
-    } else if (said instanceof PageMessage page) {
-      return new PageMessage(
-          SELF, page.have(), page.basis(), page.deltas(), page.more(), page.end());
-    } else if (said instanceof PageRequest request) {
-      return new PageRequest(SELF, request.held());
-    } else if (said instanceof AckRequest request) {
-      return new AckRequest(SELF, request.wanted());
-    } else if (said instanceof Ack ack) {
-      return new Ack(SELF, ack.committed());
-    } else if (said instanceof PushMessage push) {
-      return page(push, push.delta());
-    } else if (said instanceof BucketRequest request) {
-      return new BucketRequest(SELF, request.digest(), request.buckets());
-    } else if (said instanceof BucketAnswer answer) {
-      return new BucketAnswer(SELF, answer.parts());
-    } else if (said instanceof RemovalMessage removal) {
-      return new RemovalMessage(SELF, removal.nodes());
+    switch (said) {
+      case DigestMessage digest -> {
+        return new DigestMessage(
+            SELF, exchange, digest.wall(), digest.digest(), digest.want(), digest.answer());
+      }
+      case BriefMessage brief -> {
+        return new BriefMessage(
+            SELF, exchange, brief.wall(), brief.digest(), brief.want(), brief.answer());
+      }
+      case PageMessage page -> {
+        return new PageMessage(
+            SELF, page.have(), page.basis(), page.deltas(), page.more(), page.end());
+      }
+      case PageRequest request -> {
+        return new PageRequest(SELF, request.held());
+      }
+      case AckRequest request -> {
+        return new AckRequest(SELF, request.wanted());
+      }
+      case Ack ack -> {
+        return new Ack(SELF, ack.committed());
+      }
+      case PushMessage push -> {
+        return page(push, push.delta());
+      }
+      case BucketRequest request -> {
+        return new BucketRequest(SELF, request.digest(), request.buckets());
+      }
+      case BucketAnswer answer -> {
+        return new BucketAnswer(SELF, answer.parts());
+      }
+      case RemovalMessage removal -> {
+        return new RemovalMessage(SELF, removal.nodes());
+      }
+      case null, default -> {
+        return new ForkMessage(SELF, ((ForkMessage) said).fork());
+      }
     }
-    return new ForkMessage(SELF, ((ForkMessage) said).fork());
   }
 
   private static PageMessage page(PushMessage push, Delta delta) {

@@ -66,7 +66,7 @@ class PlacementTest {
         if (now.owner(partition).isEmpty()) {
           claims.get(now.target(partition).orElseThrow()).add(partition);
         } else if (!now.owner(partition).equals(now.target(partition))) {
-          claims.get(now.owner(partition).orElseThrow()).remove(partition);
+          claims.get(now.owner(partition).orElseThrow()).remove(/* element */ partition);
         }
       }
     }

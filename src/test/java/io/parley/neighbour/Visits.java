@@ -82,7 +82,7 @@ public class Visits {
 
   private static void loiter() {
     try {
-      var unused = DISPERSED.await(1, TimeUnit.MINUTES);
+      var _ = DISPERSED.await(1, TimeUnit.MINUTES);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -76,7 +76,7 @@ class LocalSinksTest {
   @Tag(Tier.FULL)
   void aLocalDatabaseAcceptsTheNodesLoginUntilItIsStopped(@TempDir Path folder) throws Exception {
     // Skips the test where PostgreSQL does not run.
-    var unused = PostgresServer.binaries();
+    var _ = PostgresServer.binaries();
     LocalSinks sinks =
         new LocalSinks(given(Map.of("parley.run.dwh", "postgresql")), folder, Map.of());
     try (Connection connection = connect(sinks)) {

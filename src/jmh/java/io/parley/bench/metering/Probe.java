@@ -15,7 +15,7 @@ final class Probe implements AutoCloseable {
   final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
 
   Probe(Callable<?> call) {
-    var unused = thread.scheduleWithFixedDelay(() -> time(call), 0, 200, TimeUnit.MILLISECONDS);
+    var _ = thread.scheduleWithFixedDelay(() -> time(call), 0, 200, TimeUnit.MILLISECONDS);
   }
 
   private void time(Callable<?> call) {

@@ -110,8 +110,7 @@ public final class GroupFields {
                   (key, text) ->
                       cursors.put(
                           partition(key, Partitions.MAX),
-                          distinct.computeIfAbsent(
-                              text, unused -> cursor("cursors." + key, text))));
+                          distinct.computeIfAbsent(text, _ -> cursor("cursors." + key, text))));
               return cursors;
             });
   }

@@ -50,7 +50,7 @@ public final class PollPages {
       GroupFields.Body body) {
     Supplier<Group> group = () -> GroupRights.writable(data.groups(), rights, name);
     // This checks the rights before the body is read. The poll gets the supplier, to check again.
-    var unused = group.get();
+    var _ = group.get();
     PollService.Request request = request(member, query, body);
     ConsumerChoices choices =
         FeedPages.choices(query.corrections(), changes != null, query.partial());

@@ -123,23 +123,30 @@ public class AccessControl {
         ofSite
             ? sites.check(context, authorization)
             : access.get().authenticator().login(authorization, from);
-    if (login instanceof Login.Accepted accepted) {
-      context.setCaller(withStatements(accepted.caller(), context.route()));
-      return Optional.empty();
-    } else if (login instanceof Login.Refused refused) {
-      return ofSite
-          ? unauthenticated(refused.why(), List.of(sites.scheme()))
-          : unauthenticated(refused.why());
-    } else if (login instanceof Login.TooMany many) {
-      return Optional.of(
-          Problem.of(
-                  ProblemKind.TOO_MANY_REQUESTS,
-                  "user name or password: too many were wrong, so this one was not checked. Wait as Retry-After says, and check that no client still sends an old password")
-              .with(HttpHeaders.RETRY_AFTER, seconds(many.pause())));
-    } else if (login instanceof Login.Busy busy) {
-      return Optional.of(Problem.of(ProblemKind.REPLICATION, busy.why()));
+    switch (login) {
+      case Login.Accepted accepted -> {
+        context.setCaller(withStatements(accepted.caller(), context.route()));
+        return Optional.empty();
+      }
+      case Login.Refused refused -> {
+        return ofSite
+            ? unauthenticated(refused.why(), List.of(sites.scheme()))
+            : unauthenticated(refused.why());
+      }
+      case Login.TooMany many -> {
+        return Optional.of(
+            Problem.of(
+                    ProblemKind.TOO_MANY_REQUESTS,
+                    "user name or password: too many were wrong, so this one was not checked. Wait as Retry-After says, and check that no client still sends an old password")
+                .with(HttpHeaders.RETRY_AFTER, seconds(many.pause())));
+      }
+      case Login.Busy busy -> {
+        return Optional.of(Problem.of(ProblemKind.REPLICATION, busy.why()));
+      }
+      case null, default -> {
+        return unauthenticated("Authorization: got none, want a user's name and password");
+      }
     }
-    return unauthenticated("Authorization: got none, want a user's name and password");
   }
 
   /**

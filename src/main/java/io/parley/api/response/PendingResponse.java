@@ -83,7 +83,7 @@ final class PendingResponse<T> {
       return false;
     }
     try {
-      var unused = result.get(BRIEF_WAIT_MILLIS, TimeUnit.MILLISECONDS);
+      var _ = result.get(BRIEF_WAIT_MILLIS, TimeUnit.MILLISECONDS);
       return true;
     } catch (TimeoutException e) {
       return false;
@@ -109,7 +109,7 @@ final class PendingResponse<T> {
     call.suspend();
     Future<?> deadline =
         scheduler.after(wait, () -> start(context, () -> timeout(read).response(instance), call));
-    var unused =
+    var _ =
         result.whenComplete(
             (done, failure) -> {
               deadline.cancel(false);

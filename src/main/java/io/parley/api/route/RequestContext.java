@@ -161,7 +161,7 @@ public final class RequestContext {
 
   /** Runs a task once the request has ended, or now if it has. It must not throw. */
   public void onEnd(Runnable task) {
-    var unused = ended.thenRun(task);
+    var _ = ended.thenRun(task);
   }
 
   /**

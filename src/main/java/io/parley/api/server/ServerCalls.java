@@ -24,7 +24,7 @@ public final class ServerCalls {
 
   /** Like {@link #call}, without a result. */
   public static void run(Runnable action) {
-    var unused =
+    var _ =
         call(
             () -> {
               action.run();

@@ -43,7 +43,7 @@ public class StreamEnds implements Executor {
     closing.add(thread);
     thread.start();
     try {
-      var unused = scheduler.after(MAX_WAIT, thread::interrupt);
+      var _ = scheduler.after(MAX_WAIT, thread::interrupt);
     } catch (RejectedExecutionException e) {
       LOG.log(System.Logger.Level.DEBUG, "The application ends, and waits for it", e);
     }

@@ -199,7 +199,7 @@ public class Sessions {
   }
 
   private static void closeAfter(CompletionStage<?> wait, AutoCloseable resource) {
-    var unused =
+    var _ =
         wait.thenRun(
             () -> {
               try {

@@ -258,7 +258,7 @@ public class EventStreams {
     if (!promptDue.getAndSet(true)) {
       long left = pauseEnd - System.nanoTime();
       if (left > 0) {
-        var unused = scheduler.after(Duration.ofNanos(left), this::wakePrompt);
+        var _ = scheduler.after(Duration.ofNanos(left), this::wakePrompt);
       } else {
         wakePrompt();
       }

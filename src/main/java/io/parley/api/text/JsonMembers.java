@@ -67,22 +67,25 @@ public final class JsonMembers {
     int start = 0;
     for (int i = 0; i < json.length(); i++) {
       char c = json.charAt(i);
-      if (c == '"') {
-        i = endOfString(json, i);
-      } else if (c == ':' || c == '{' || c == '[') {
-        depth += c == ':' ? 0 : 1;
-        if (depth == 1) {
-          start = i + 1;
-        }
-      } else if (c == '}' || c == ']' || c == ',') {
-        if (depth == 1) {
-          String value = json.substring(start, i).strip();
-          if (!value.isEmpty()) {
-            action.accept(value);
+      switch (c) {
+        case '"' -> i = endOfString(json, i);
+        case ':', '{', '[' -> {
+          depth += c == ':' ? 0 : 1;
+          if (depth == 1) {
+            start = i + 1;
           }
-          start = i + 1;
         }
-        depth -= c == ',' ? 0 : 1;
+        case '}', ']', ',' -> {
+          if (depth == 1) {
+            String value = json.substring(start, i).strip();
+            if (!value.isEmpty()) {
+              action.accept(value);
+            }
+            start = i + 1;
+          }
+          depth -= c == ',' ? 0 : 1;
+        }
+        default -> {}
       }
     }
   }

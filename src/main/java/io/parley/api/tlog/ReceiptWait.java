@@ -59,7 +59,7 @@ final class ReceiptWait {
   private void endAfter(Duration delay) {
     try {
       Future<?> timer = timers.after(delay, () -> ended.complete(true));
-      var unused = ended.thenRun(() -> timer.cancel(false));
+      var _ = ended.thenRun(() -> timer.cancel(false));
     } catch (RejectedExecutionException e) {
       // The application is stopping.
       ended.complete(true);

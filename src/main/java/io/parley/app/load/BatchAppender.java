@@ -38,7 +38,7 @@ record BatchAppender(
               // identities, and would store them twice. The bookmark stays, so a retry asks that.
               if (attempts.getAndIncrement() > 0 && resumption != null && resumption.has(end)) {
                 // Only the bookmark is written again, as a write whose replication can be awaited.
-                var unused = target.write(bookmark);
+                var _ = target.write(bookmark);
                 return JsonValue.EMPTY_JSON_OBJECT;
               }
               return events && !rows.isEmpty()
@@ -78,7 +78,7 @@ record BatchAppender(
     if (resumption != null) {
       // If fewer nodes have the events than the user asked for, the load is recorded for an undo,
       // but the bookmark stays where it was, so that the next run sends them again.
-      var unused = target.write(target.isReplicated() ? bookmark : resumption.saveInPlace(rows));
+      var _ = target.write(target.isReplicated() ? bookmark : resumption.saveInPlace(rows));
     }
     return reply;
   }

@@ -127,7 +127,7 @@ final class Bookmarks {
 
   void saveRecent(JsonObject value) {
     try {
-      var unused = target.retrying(() -> target.batch(put(RECENT, value)));
+      var _ = target.retrying(() -> target.batch(put(RECENT, value)));
     } catch (Target.Failure e) {
       // The value is too large (413), or the node is full (507). The load itself is stored by now,
       // so it does not fail for that.
@@ -143,7 +143,7 @@ final class Bookmarks {
    */
   boolean touch() {
     try {
-      var unused = target.retrying(() -> target.batch(put(RECENT, recent())));
+      var _ = target.retrying(() -> target.batch(put(RECENT, recent())));
       return true;
     } catch (Target.Failure e) {
       if (e.status != 403 && e.status != 507) {

@@ -55,23 +55,30 @@ final class ColumnKinds {
   }
 
   private static String kindOf(Object value) {
-    if (value instanceof String text) {
-      if (text.isBlank() || text.equals("NULL")) {
-        return "empty";
-      } else if (NUMBER.matcher(text).matches()) {
-        return "number";
-      } else if (DATE.matcher(text).matches()) {
-        return "date";
+    switch (value) {
+      case String text -> {
+        if (text.isBlank() || text.equals("NULL")) {
+          return "empty";
+        } else if (NUMBER.matcher(text).matches()) {
+          return "number";
+        } else if (DATE.matcher(text).matches()) {
+          return "date";
+        }
+        return TIME.matcher(text).matches() ? "time" : "text";
       }
-      return TIME.matcher(text).matches() ? "time" : "text";
-    } else if (value instanceof Numeral) {
-      return "number";
-    } else if (value instanceof Boolean) {
-      return "boolean";
-    } else if (value instanceof Map) {
-      return "object";
+      case Numeral _ -> {
+        return "number";
+      }
+      case Boolean _ -> {
+        return "boolean";
+      }
+      case Map<?, ?> _ -> {
+        return "object";
+      }
+      case null, default -> {
+        return value instanceof List ? "array" : "empty";
+      }
     }
-    return value instanceof List ? "array" : "empty";
   }
 
   List<JsonObject> json() {

@@ -76,7 +76,7 @@ final class MissingRows {
       if (!rest.details().equals(file.history().details())) {
         Stored changed = new Stored(file.source(), file.alias(), file.bookmark(), rest);
         String lines = bookmarks.save(changed, !file.bookmark().marks().isEmpty());
-        var unused = target.retrying(() -> target.write(lines));
+        var _ = target.retrying(() -> target.write(lines));
       }
     }
     target.requireReplicated();

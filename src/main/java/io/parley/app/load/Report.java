@@ -206,7 +206,7 @@ public final class Report {
   }
 
   void problem(Problem problem) {
-    var unused = add(problems, problem);
+    var _ = add(problems, problem);
   }
 
   void warning(Problem warning) {
@@ -223,7 +223,7 @@ public final class Report {
     if (warnings.remove(warning.kind()) == null) {
       warning(warning);
     } else {
-      var unused = add(warnings, warning);
+      var _ = add(warnings, warning);
     }
   }
 

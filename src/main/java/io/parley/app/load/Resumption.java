@@ -382,7 +382,7 @@ final class Resumption {
 
   private void write() {
     String lines = lines(reached, load);
-    var unused = target.retrying(() -> target.write(lines));
+    var _ = target.retrying(() -> target.write(lines));
     wrote = true;
   }
 

@@ -150,7 +150,7 @@ final class StoredRows {
           corrections.putIfAbsent(
               event, new Correction(place(entry), key, text, byLoad, supersedes));
       if (later != null && later.supersedes && byLoad && !text.isEmpty()) {
-        versions.computeIfAbsent(event, unused -> new ArrayList<>()).add(fields(text));
+        versions.computeIfAbsent(event, _ -> new ArrayList<>()).add(fields(text));
       }
       // "later" is the correction that counts, and this one is older. If a person made the later
       // one, remember what a load had stored before. If a load has replaced what a load had voided,

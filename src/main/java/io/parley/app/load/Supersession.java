@@ -239,7 +239,7 @@ final class Supersession {
    */
   void requireCorrector() {
     try {
-      var unused = target.retrying(() -> target.corrections("{}\n", false));
+      var _ = target.retrying(() -> target.corrections("{}\n", false));
     } catch (Target.Failure e) {
       if (e.status != 400) {
         throw e.saying("nothing was changed: " + e.reason());
@@ -278,7 +278,7 @@ final class Supersession {
       // A file that is recognised by its content has Bookmark.marks, and must stay recognisable.
       lines.append(bookmarks.save(updated, !file.bookmark().marks().isEmpty()));
     }
-    var unused = target.retrying(() -> target.write(lines.toString()));
+    var _ = target.retrying(() -> target.write(lines.toString()));
     target.requireReplicated();
   }
 }

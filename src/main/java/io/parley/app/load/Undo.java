@@ -152,7 +152,7 @@ final class Undo {
     String line =
         bookmarks.save(
             new Stored(stored.source(), stored.alias(), rewound, history), !now.marks().isEmpty());
-    var unused = target.retrying(() -> target.batch(line));
+    var _ = target.retrying(() -> target.batch(line));
     target.requireReplicated();
   }
 

@@ -98,7 +98,7 @@ public record SiteDefinition(
           "definition: got nothing to send, want up.streams, down.streams or down.registers");
     }
     // Making the rules for a sample name validates the patterns and prefixes.
-    var unused = definition.rules("site");
+    var _ = definition.rules("site");
     return definition;
   }
 

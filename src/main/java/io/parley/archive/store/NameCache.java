@@ -2,7 +2,6 @@ package io.parley.archive.store;
 
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
@@ -19,7 +18,7 @@ final class NameCache {
   /** Makes the next lookups in a folder see what other machines have done in it. */
   @SuppressWarnings("try")
   static void revalidate(Path folder) throws IOException {
-    try (DirectoryStream<Path> unused = Files.newDirectoryStream(folder)) {
+    try (var _ = Files.newDirectoryStream(folder)) {
       // Opening is enough, so no name is read.
     } catch (NoSuchFileException | NotDirectoryException | AccessDeniedException e) {
       // The lookup that follows reports this, unless it needs no right to list.

@@ -56,7 +56,7 @@ final class WriteSlots {
   void sweep() throws IOException {
     try (DirectoryStream<Path> drafts = Files.newDirectoryStream(folder, "*" + DRAFT)) {
       for (Path draft : drafts) {
-        tryWrite(draft.getFileName().toString().replace(DRAFT, ""), unused -> true);
+        tryWrite(draft.getFileName().toString().replace(DRAFT, ""), _ -> true);
       }
     } catch (DirectoryIteratorException e) {
       throw e.getCause();

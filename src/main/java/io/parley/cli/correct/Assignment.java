@@ -47,22 +47,23 @@ record Assignment(String name, String value) {
     }
     JsonElement earlier = child(parent, last);
     // A misspelled name must not pass for a correction, so only a path may add a member.
-    if (parent instanceof JsonObject object && (earlier != null || name.startsWith("/"))) {
-      object.add(last, typed(earlier));
-    } else if (parent instanceof JsonArray items && earlier != null) {
-      items.set(Integer.parseInt(last), typed(earlier));
-    } else if (parent instanceof JsonObject object) {
-      throw CommandException.usage(
-          "--set: the payload has no member \"%s\", but %s. To add it, write /%s"
-              .formatted(
-                  name,
-                  Payloads.shortened(object.keySet().toString()),
-                  name.replace("~", "~0").replace("/", "~1")));
-    } else {
-      throw CommandException.usage(
-          "--set: the payload has no place for "
-              + name
-              + ", because an object or an array element on that path does not exist");
+    switch (parent) {
+      case JsonObject object when (earlier != null || name.startsWith("/")) ->
+          object.add(last, typed(earlier));
+      case JsonArray items when earlier != null ->
+          items.set(Integer.parseInt(last), typed(earlier));
+      case JsonObject object ->
+          throw CommandException.usage(
+              "--set: the payload has no member \"%s\", but %s. To add it, write /%s"
+                  .formatted(
+                      name,
+                      Payloads.shortened(object.keySet().toString()),
+                      name.replace("~", "~0").replace("/", "~1")));
+      case null, default ->
+          throw CommandException.usage(
+              "--set: the payload has no place for "
+                  + name
+                  + ", because an object or an array element on that path does not exist");
     }
     return earlier;
   }

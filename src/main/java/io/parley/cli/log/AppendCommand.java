@@ -250,7 +250,7 @@ public final class AppendCommand extends NodeCommand {
                     reason))
             .checked();
     // The constructor rejects wrong options for tables, before any input is opened.
-    var unused = new TableOptions(options);
+    var _ = new TableOptions(options);
     reading.check();
     if (source != null && !more.isEmpty()) {
       throw CommandException.usage("--source identifies one input; give one file, or leave it out");

@@ -46,7 +46,7 @@ public final class DefinitionFile {
       reader.setStrictness(Strictness.STRICT);
       reader.skipValue();
       // This fails if anything follows the value.
-      var unused = reader.peek();
+      var _ = reader.peek();
     } catch (EOFException e) {
       throw new IllegalArgumentException("the JSON ends early; a } or ] is missing", e);
     } catch (IOException e) {

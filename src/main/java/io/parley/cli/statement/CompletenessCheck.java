@@ -188,7 +188,7 @@ final class CompletenessCheck {
    */
   private void readOtherStreams(SignedLog log) {
     Set<String> names = otherStreams.size() > MAX_STREAMS ? Set.of("**") : otherStreams;
-    var unused =
+    var _ =
         log.read(
             names.stream().map(StreamPattern::new).toList(),
             0,
@@ -251,7 +251,7 @@ final class CompletenessCheck {
       if (!otherStreams.isEmpty()) {
         readOtherStreams(log);
       }
-      var unused =
+      var _ =
           log.read(
               List.of(new StreamPattern(StatementStreams.MANIFESTS)),
               0,
@@ -323,43 +323,44 @@ final class CompletenessCheck {
     Map<Gap, String> unattributed = new EnumMap<>(Gap.class);
     for (Bytes.Reader in : records) {
       int kind = in.count();
-      if (kind == IN_OTHER_STREAM) {
-        siteAndStream = List.of(in.name(), in.name());
-      } else if (kind == GONE_IN_OTHER_STREAM) {
-        String stream = in.name();
-        Gap gap = Gap.valueOf(in.name());
-        long stored = in.fixed();
-        // Only a body names its site. Without it, only the manifests can rule the sites out.
-        if (!sites.values().stream().allMatch(site -> site.listsAllSent(stream, stored))) {
-          unattributed.put(gap, stream);
+      switch (kind) {
+        case IN_OTHER_STREAM -> siteAndStream = List.of(in.name(), in.name());
+        case GONE_IN_OTHER_STREAM -> {
+          String stream = in.name();
+          Gap gap = Gap.valueOf(in.name());
+          long stored = in.fixed();
+          // Only a body names its site. Without it, only the manifests can rule the sites out.
+          if (!sites.values().stream().allMatch(site -> site.listsAllSent(stream, stored))) {
+            unattributed.put(gap, stream);
+          }
         }
-      } else if (kind == MENTIONED) {
-        event.gone.mentions.add(
-            new GoneVersions.Mention(
-                mentioning.get(in.count()),
-                IdentityBlock.Kind.valueOf(in.name()),
-                Optional.ofNullable(in.bytes())
-                    .map(bytes -> Sighting.read(ByteBuffer.wrap(bytes)))
-                    .orElse(null)));
-      } else if (kind == LISTED) {
-        event.add(
-            new SiteEvent.Listed(
-                in.name(),
-                Manifest.Item.decode(in.name(), in.origin(), ByteBuffer.wrap(in.key().bytes())),
-                in.count() == 1));
-      } else {
-        event.stored.add(
-            new SiteEvent.Stored(
-                in.name(),
-                new EntryRef(in.origin(), in.natural()),
-                in.count() == 1,
-                in.text(),
-                Optional.ofNullable(in.text()).map(Gap::valueOf).orElse(null),
-                Optional.ofNullable(in.bytes()).map(Correction::decode).orElse(null),
-                in.fixed(),
-                (int) in.fixed(),
-                in.fixed(),
-                Optional.ofNullable(in.text()).map(Discrepancy::valueOf).orElse(null)));
+        case MENTIONED ->
+            event.gone.mentions.add(
+                new GoneVersions.Mention(
+                    mentioning.get(in.count()),
+                    IdentityBlock.Kind.valueOf(in.name()),
+                    Optional.ofNullable(in.bytes())
+                        .map(bytes -> Sighting.read(ByteBuffer.wrap(bytes)))
+                        .orElse(null)));
+        case LISTED ->
+            event.add(
+                new SiteEvent.Listed(
+                    in.name(),
+                    Manifest.Item.decode(in.name(), in.origin(), ByteBuffer.wrap(in.key().bytes())),
+                    in.count() == 1));
+        default ->
+            event.stored.add(
+                new SiteEvent.Stored(
+                    in.name(),
+                    new EntryRef(in.origin(), in.natural()),
+                    in.count() == 1,
+                    in.text(),
+                    Optional.ofNullable(in.text()).map(Gap::valueOf).orElse(null),
+                    Optional.ofNullable(in.bytes()).map(Correction::decode).orElse(null),
+                    in.fixed(),
+                    (int) in.fixed(),
+                    in.fixed(),
+                    Optional.ofNullable(in.text()).map(Discrepancy::valueOf).orElse(null)));
       }
     }
     // An event outside the view's streams is reported once: under its site if a body or a manifest

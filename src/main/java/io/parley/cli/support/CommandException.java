@@ -38,15 +38,22 @@ public class CommandException extends RuntimeException {
 
   /** Some exceptions have only a path or a host as their message. */
   public static String reason(Exception cause) {
-    if (cause instanceof NoSuchFileException) {
-      return "no such file or folder";
-    } else if (cause instanceof AccessDeniedException) {
-      return "permission denied";
-    } else if (cause instanceof FileAlreadyExistsException) {
-      return "already exists";
-    } else if (cause instanceof UnknownHostException) {
-      return "unknown host";
+    switch (cause) {
+      case NoSuchFileException _ -> {
+        return "no such file or folder";
+      }
+      case AccessDeniedException _ -> {
+        return "permission denied";
+      }
+      case FileAlreadyExistsException _ -> {
+        return "already exists";
+      }
+      case UnknownHostException _ -> {
+        return "unknown host";
+      }
+      case null, default -> {
+        return Objects.requireNonNullElse(cause.getMessage(), cause.toString());
+      }
     }
-    return Objects.requireNonNullElse(cause.getMessage(), cause.toString());
   }
 }

@@ -71,7 +71,7 @@ final class ConfiguredParley {
     if (file.isPresent()) {
       // Each request reads the file, so a new token needs no redeployment. This first read only
       // makes a wrong path fail at once.
-      var unused = read(TOKEN_FILE, file.get());
+      var _ = read(TOKEN_FILE, file.get());
       connection.token(() -> read(TOKEN_FILE, file.get()).strip());
     } else if (token.isPresent()) {
       connection.token(token::get);

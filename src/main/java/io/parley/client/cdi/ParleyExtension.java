@@ -187,7 +187,7 @@ public class ParleyExtension implements Extension {
     if (hasNothingToRun()) {
       return;
     }
-    var unused =
+    var _ =
         startedInTime
             .completeOnTimeout(false, 1, TimeUnit.MINUTES)
             .thenAccept(

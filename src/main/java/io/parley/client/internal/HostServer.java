@@ -86,7 +86,7 @@ public abstract class HostServer {
    */
   public static Runnable closeBeforeStop(AutoCloseable resource) {
     // The first retry may come only after the boot, so the grace period has to begin here.
-    var unused = isBooting();
+    var _ = isBooting();
     try {
       HostServer server = current();
       if (server != null) {

@@ -109,7 +109,7 @@ public final class Connections implements AutoCloseable, TlsSession.Observer {
     }
     watching = true;
     log.begin();
-    var unused =
+    var _ =
         thread.scheduleWithFixedDelay(
             this::refresh, REFRESH.toMillis(), REFRESH.toMillis(), TimeUnit.MILLISECONDS);
   }
@@ -267,7 +267,7 @@ public final class Connections implements AutoCloseable, TlsSession.Observer {
   /** Runs a short task after a while, unless this is closed before. */
   public void after(Duration delay, Runnable task) {
     try {
-      var unused = thread.schedule(task, delay.toMillis(), TimeUnit.MILLISECONDS);
+      var _ = thread.schedule(task, delay.toMillis(), TimeUnit.MILLISECONDS);
     } catch (RejectedExecutionException e) {
       LOG.log(Level.DEBUG, "Is closed", e);
     }

@@ -189,7 +189,7 @@ public final class ClusterUsers implements Users {
       }
     }
     // Checked users can log in while the store is down.
-    var unused = all();
+    var _ = all();
   }
 
   private synchronized void checkAgain(String name) {

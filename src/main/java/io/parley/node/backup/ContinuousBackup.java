@@ -403,7 +403,7 @@ public final class ContinuousBackup implements Backups.Source {
     }
     thread.shutdown();
     try {
-      var unused = thread.awaitTermination(deadline.toMillis(), TimeUnit.MILLISECONDS);
+      var _ = thread.awaitTermination(deadline.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

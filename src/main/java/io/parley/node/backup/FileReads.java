@@ -40,7 +40,7 @@ final class FileReads {
       ByteBuffer aligned = ByteBuffer.allocateDirect(2 * PIECE).alignedSlice(PIECE);
       FileReads reads = new FileReads(Set.of(StandardOpenOption.READ, direct.get()), aligned);
       try (FileChannel channel = reads.open(sample)) {
-        var unused = reads.read(channel, 0);
+        var _ = reads.read(channel, 0);
       }
       return reads;
     } catch (IOException | UnsupportedOperationException e) {

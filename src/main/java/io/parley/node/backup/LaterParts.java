@@ -116,7 +116,7 @@ final class LaterParts {
   static Map<String, LocalRows.User> usersIn(byte[] local) throws IOException {
     DataInputStream in = new DataInputStream(new ByteArrayInputStream(local));
     // The files come before the tables, and are read only to skip them.
-    var unused = NodeFiles.read(in);
+    var _ = NodeFiles.read(in);
     return LocalRows.users(in);
   }
 

@@ -108,7 +108,7 @@ final class CheckpointScheduler {
     long opened = last.timestamp();
     TreeSet<String> expected = new TreeSet<>(checkpoints.registered());
     Duration timeout = checkpoints.defaultTimeout(null, true);
-    var unused =
+    var _ =
         writer.<BarrierCell>submit(
             CheckpointService.granted(
                 batch ->
@@ -122,7 +122,7 @@ final class CheckpointScheduler {
     boolean due =
         Retention.due(writer.state().checkpoints(), retain, checkpoints::retain, clock.time());
     if (removing.mine(due, rank, clock.elapsed())) {
-      var unused =
+      var _ =
           writer.submit(
               batch -> {
                 Retention.apply(batch, retain, checkpoints::retain, REMOVALS);

@@ -154,7 +154,7 @@ final class Transfers {
       }
       toHeal.add(name);
       task.ask();
-      var unused = answer.get(deadline.toMillis(), TimeUnit.MILLISECONDS);
+      var _ = answer.get(deadline.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException | ExecutionException e) {
       LOG.log(System.Logger.Level.DEBUG, "Not fetched in time: {0}", name);
     } catch (InterruptedException e) {

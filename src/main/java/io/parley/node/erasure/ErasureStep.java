@@ -130,7 +130,7 @@ public abstract class ErasureStep {
     return new ErasureStep(stage, kind, detail, true) {
       private @Nullable BooleanSupplier ended;
 
-      /**
+      /*
        * The mark of the erasures that were ready when the running pass began. It covers only those.
        */
       private long target;

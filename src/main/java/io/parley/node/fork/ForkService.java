@@ -245,7 +245,7 @@ public final class ForkService {
   /** Commits the resolver's next write as an ordinary one, so that consumers and metrics see it. */
   private void write(Call<?> call, Request request) {
     scheduled = true;
-    var unused =
+    var _ =
         writer
             .submit(
                 batch -> {

@@ -146,7 +146,7 @@ final class Backlog {
     private void addOrigin(Origin origin, long after, long upTo) {
       // For each partition, the last version of this origin that it has read.
       long[] passed = cursors.stream().mapToLong(cursor -> cursor.get(origin)).toArray();
-      Deque<Block> known = blocks.computeIfAbsent(origin, unused -> new ArrayDeque<>());
+      Deque<Block> known = blocks.computeIfAbsent(origin, _ -> new ArrayDeque<>());
       for (Block block : known) {
         if (!hasCursorInside(block, passed)) {
           addWhole(block, passed);

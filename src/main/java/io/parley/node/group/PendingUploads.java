@@ -43,7 +43,7 @@ final class PendingUploads {
   synchronized void add(Target target, StateHead state, Pins.Pin pin) {
     // A repeated upload replaces the earlier one, and so renews its time.
     release(target, List.of(state));
-    List<Upload> own = uploads.computeIfAbsent(target, unused -> new ArrayList<>());
+    List<Upload> own = uploads.computeIfAbsent(target, _ -> new ArrayList<>());
     own.add(new Upload(state, pin, elapsed.getAsLong() + KEPT_MICROS));
     bytes += state.size();
     while (own.size() > CHECKPOINTS * PartitionCheckpoint.MAX_STATES

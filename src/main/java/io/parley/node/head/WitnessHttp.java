@@ -45,7 +45,7 @@ record WitnessHttp(ExecutorService threads, Duration timeout) {
   private void abort(HttpURLConnection connection) {
     try {
       // disconnect() blocks while the body is being read, so another thread calls it.
-      var unused = threads.submit(connection::disconnect);
+      var _ = threads.submit(connection::disconnect);
     } catch (RejectedExecutionException closing) {
       connection.disconnect();
     }

@@ -133,7 +133,7 @@ public final class DefinitionConflicts {
   public void settle(WriteBatch batch, String kind, String name) {
     // The definition stays as it is, and only a new record replaces the earlier ones. The supplier
     // is therefore a dummy.
-    var unused = recording(batch, kind, name, () -> name);
+    var _ = recording(batch, kind, name, () -> name);
   }
 
   /** Stages a change together with its record, which settles any conflict that this node has. */

@@ -123,7 +123,7 @@ public final class DefinitionService {
 
   /** Deletes a definition as the consequence of another write. No storage limit applies. */
   public void deleteImplied(WriteBatch batch, String kind, String name) {
-    var unused = conflicts.recording(batch, kind, name, () -> record(batch, kind, name, null));
+    var _ = conflicts.recording(batch, kind, name, () -> record(batch, kind, name, null));
   }
 
   /**

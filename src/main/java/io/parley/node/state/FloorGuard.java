@@ -59,7 +59,7 @@ public final class FloorGuard {
   public void tick(Writes writer) {
     if (!writer.state().current().equals(recorded) && writer.status().writable()) {
       // After a failure, the next tick tries again.
-      var unused =
+      var _ =
           writer
               .submit(Operation.local(this::record), 0)
               .thenAccept(origin -> origin.ifPresent(done -> recorded = done));

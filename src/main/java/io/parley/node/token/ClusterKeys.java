@@ -95,7 +95,7 @@ final class ClusterKeys {
     String name = nameOf(signer);
     for (Definition list : parts.definitions().all(KIND)) {
       if (list.name().equals(name)) {
-        return verified.get(list, unused -> verify(list, signer));
+        return verified.get(list, _ -> verify(list, signer));
       }
     }
     return List.of();

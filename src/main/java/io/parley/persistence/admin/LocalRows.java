@@ -125,20 +125,22 @@ public record LocalRows(Reads reads, Transactions transactions) {
     out.writeInt(batch.rows().size());
     for (var row : batch.rows()) {
       for (Object value : row) {
-        if (value instanceof Number number) {
-          out.write('n');
-          out.writeLong(number.longValue());
-        } else if (value instanceof byte[] bytes) {
-          out.write('b');
-          out.writeInt(bytes.length);
-          out.write(bytes);
-        } else if (value instanceof Boolean flag) {
-          out.write(flag ? 't' : 'f');
-        } else if (value == null) {
-          out.write('-');
-        } else {
-          out.write('s');
-          out.writeUTF((String) value);
+        switch (value) {
+          case Number number -> {
+            out.write('n');
+            out.writeLong(number.longValue());
+          }
+          case byte[] bytes -> {
+            out.write('b');
+            out.writeInt(bytes.length);
+            out.write(bytes);
+          }
+          case Boolean flag -> out.write(flag ? 't' : 'f');
+          case null -> out.write('-');
+          default -> {
+            out.write('s');
+            out.writeUTF((String) value);
+          }
         }
       }
     }

@@ -24,7 +24,7 @@ public final class StartMarks {
       lastLone.merge(origin, mark, StartMarks::later);
     }
     if (!mark.isReminder()) {
-      marks.computeIfAbsent(origin, unused -> new TreeMap<>()).put(mark.version(), mark);
+      marks.computeIfAbsent(origin, _ -> new TreeMap<>()).put(mark.version(), mark);
     }
   }
 

@@ -50,7 +50,7 @@ final class CertificateCheck {
           privateKey(TextFile.read(key), certificates)
               .orElseThrow(
                   () -> refused(key, "lacks the private key of the certificate in " + chain));
-      var unused = CertificateChain.of(certificates, chain, own, key);
+      var _ = CertificateChain.of(certificates, chain, own, key);
     } catch (CertificateException e) {
       throw refused(chain, "is not PEM of certificates: " + e.getMessage());
     } catch (IllegalArgumentException e) {

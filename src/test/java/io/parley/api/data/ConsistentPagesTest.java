@@ -217,7 +217,7 @@ class ConsistentPagesTest {
       batch.append("text/plain", new byte[1]);
       model.merge("events", "1", ConsistentPagesTest::sum);
     } else if (choice == 1) {
-      var unused = i % 2 == 0 ? Counters.reset(batch, name) : batch.delete(name);
+      var _ = i % 2 == 0 ? Counters.reset(batch, name) : batch.delete(name);
       model.remove(name);
     } else if (i % 2 == 0) {
       batch.increment(name, 1);

@@ -282,7 +282,7 @@ class GrizzlyConnectionsTest {
   }
 
   private Client answered(Client client) {
-    var unused = client.connection().write(Buffers.wrap(transport.getMemoryManager(), ANSWER));
+    var _ = client.connection().write(Buffers.wrap(transport.getMemoryManager(), ANSWER));
     return client;
   }
 

@@ -38,8 +38,7 @@ final class RetainingNode {
   final DataServices data =
       DataServices.of(
           Settings.read(
-              name -> Optional.of("1048576").filter(unused -> name.equals("parley.max-bytes")),
-              "a"),
+              name -> Optional.of("1048576").filter(_ -> name.equals("parley.max-bytes")), "a"),
           new LocalWrites(local),
           store,
           store.index(),

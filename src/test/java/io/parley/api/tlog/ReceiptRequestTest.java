@@ -49,7 +49,7 @@ class ReceiptRequestTest {
     return ReceiptWait.start(
         request(7, query),
         node,
-        (delay, task) -> timers.computeIfAbsent(delay, unused -> new FutureTask<>(task, null)));
+        (delay, task) -> timers.computeIfAbsent(delay, _ -> new FutureTask<>(task, null)));
   }
 
   private void assertEnded(Future<?> wait) {

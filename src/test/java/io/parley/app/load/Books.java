@@ -51,7 +51,7 @@ final class Books {
 
     Entry inFile(int file, boolean has) {
       Set<Integer> now = new HashSet<>(files);
-      var unused = has ? now.add(file) : now.remove(file);
+      var _ = has ? now.add(file) : now.remove(file);
       return new Entry(sale, exported, counted, now, reported);
     }
   }

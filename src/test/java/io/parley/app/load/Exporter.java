@@ -159,12 +159,11 @@ final class Exporter {
     List<String> columns = new ArrayList<>(List.of("Order ID", "Date", "Item", "Total"));
     columns.removeAll(hasIds ? Set.of() : Set.of("Order ID"));
     int variant = random.nextInt(12);
-    if (variant == 0) {
-      Collections.reverse(order);
-    } else if (variant == 1) {
-      Collections.shuffle(order, random);
-    } else if (variant == 2) {
-      Collections.swap(columns, columns.size() - 3, columns.size() - 2);
+    switch (variant) {
+      case 0 -> Collections.reverse(order);
+      case 1 -> Collections.shuffle(order, random);
+      case 2 -> Collections.swap(columns, columns.size() - 3, columns.size() - 2);
+      default -> {}
     }
     Map<Integer, Sale> rows = new LinkedHashMap<>();
     StringBuilder text = new StringBuilder(json ? "" : String.join(",", columns) + "\n");

@@ -269,7 +269,7 @@ final class LoadRun {
   private LoadOptions undoForOwnSource(Export export, LoadOptions options) {
     steps.add("The user undoes the load of %s.".formatted(export.name()));
     events.accept("source of its own");
-    var unused = new Loader(node, SimulatedNode.STREAM).undo(export.name(), null, false);
+    var _ = new Loader(node, SimulatedNode.STREAM).undo(export.name(), null, false);
     Broken.unless(Books.same(books.counted(), node.counted()), "an undo takes the load back");
     return options.with(Option.SOURCE, "own-" + export.name());
   }

@@ -51,7 +51,7 @@ final class SimulatedNode implements Target {
     String view =
         """
         {"streams":["s"],"time":"/Date","period":"month","values":{"total":{"sum":"/Total"}}}""";
-    var unused = parse(node.call("PUT", "/views/v", "application/json", view));
+    var _ = parse(node.call("PUT", "/views/v", "application/json", view));
     return node;
   }
 
@@ -123,7 +123,7 @@ final class SimulatedNode implements Target {
                     .createObjectBuilder(entry.getJsonObject("json"))
                     .add("Total", Sale.money(replacement.cents()))
                     .build());
-    var unused = corrections(correction + "\n", false);
+    var _ = corrections(correction + "\n", false);
   }
 
   private List<JsonObject> viewEntries() {

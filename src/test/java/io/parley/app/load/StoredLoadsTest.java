@@ -47,7 +47,7 @@ class StoredLoadsTest {
 
   private void restore(String name, boolean ids) throws IOException {
     Path recorded = SMALL.resolveSibling("loaded").resolve(name + (ids ? ".ids" : "") + ".ndjson");
-    var unused = node.batch(Files.readString(recorded));
+    var _ = node.batch(Files.readString(recorded));
   }
 
   /** Returns the number of new rows. */

@@ -78,7 +78,7 @@ class ManifestSimulationTest {
         cluster.restart(node);
       }
       case 6, 7 -> {
-        var unused = company.close(day.any(company.hq), day.period(), true);
+        var _ = company.close(day.any(company.hq), day.period(), true);
       }
       default -> day.sell(1 + random.nextInt(8));
     }
@@ -121,7 +121,7 @@ class ManifestSimulationTest {
       day.tamper(page -> page.clearItems().clearManifests());
       day.sell(100);
       day.company.clock.pass(Duration.ofDays(1));
-      var unused = day.company.close(day.company.hq.first(), day.period(), true);
+      var _ = day.company.close(day.company.hq.first(), day.period(), true);
       day.company.run(10);
 
       has(
@@ -142,7 +142,7 @@ class ManifestSimulationTest {
       day.company.run(6);
       hq.commit(hq.transfers.sites().revoking("berlin"));
       day.sell(-400);
-      var unused = day.company.close(hq, day.period(), true);
+      var _ = day.company.close(hq, day.period(), true);
       day.company.run(6);
 
       has(day.check(), "NOT PROVED", "its manifests end at", "exit 1");

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 record Pricing(Company company, Model model, Comparison comparison, Consumer<String> say) {
   void change(Server node, String from) {
     requireLatest(node);
-    var unused = define(node, from);
+    var _ = define(node, from);
   }
 
   /**

@@ -64,7 +64,7 @@ class SiteRemainsTest {
     sell(hq, "berlin", 4, "ann", null);
     company.rest();
     company.clock.pass(Duration.ofDays(1));
-    var unused = company.close(hq, day, false);
+    var _ = company.close(hq, day, false);
     company.rest();
     expire(true);
 
@@ -129,7 +129,7 @@ class SiteRemainsTest {
     // The statement must lie beyond the block that is cut.
     fillBlock();
     company.clock.pass(Duration.ofDays(1));
-    var unused = company.close(hq, day, false);
+    var _ = company.close(hq, day, false);
     company.rest();
     // Without these values, the table cannot name the copy, and only the span can lead to it.
     company.sql("UPDATE SALES SET \"_content\" = NULL, \"_original\" = NULL, \"_written\" = NULL");
@@ -156,7 +156,7 @@ class SiteRemainsTest {
     Entry sale = sell(berlin, "berlin", 1, "ann", "1001");
     company.rest();
     company.clock.pass(Duration.ofDays(1));
-    var unused = company.close(hq, day, false);
+    var _ = company.close(hq, day, false);
     company.rest();
     company.sql("UPDATE SALES SET \"_content\" = NULL, \"_original\" = NULL, \"_written\" = NULL");
     expire(false);
@@ -293,7 +293,7 @@ class SiteRemainsTest {
     sell(hq, "hq", 1, "ann", null);
     company.hq.isolate(hq.id);
     String day = company.clock.today();
-    var unused = company.close(hq, day, true);
+    var _ = company.close(hq, day, true);
     company.run(4);
     Server other = company.hq.nodes().get(1);
     var erasure = other.commit(other.data.retention().erasingKey("ann", null, "asked", null));
@@ -342,7 +342,7 @@ class SiteRemainsTest {
     company.defineView(paris, 1, null);
     Entry sale = sell(berlin, "berlin", 1, "ann", null);
     company.rest();
-    var unused = company.close(paris, day, true);
+    var _ = company.close(paris, day, true);
     company.rest();
     paris.change(new StreamPolicy("sales.*", SOON, NONE, true)::write);
     expire(false);

@@ -66,7 +66,7 @@ class UnheardWritesTest {
     company.clock.pass(Duration.ofMinutes(3));
     company.run(8);
     assertTrue(first.transfers.sites().status("berlin").received().hasGap());
-    var unused = company.close(company.hq.nodes().get(1), day, true);
+    var _ = company.close(company.hq.nodes().get(1), day, true);
     company.run(8);
     assertEquals(1, new Answers(company.hq.nodes().get(1)).allStatements().size());
 
@@ -81,7 +81,7 @@ class UnheardWritesTest {
     sell(first, "hq", 2, "bob");
     company.rest();
     company.clock.pass(Duration.ofDays(1));
-    var unused = company.close(first, day, false);
+    var _ = company.close(first, day, false);
     // The other node reports, and its erasure is still on the way when the statement is written.
     first.work();
     company.hq.gossip();
@@ -215,7 +215,7 @@ class UnheardWritesTest {
 
   private void bill() {
     company.clock.pass(Duration.ofDays(1));
-    var unused = company.close(first, day, false);
+    var _ = company.close(first, day, false);
     company.run(8);
   }
 

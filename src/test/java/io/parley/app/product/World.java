@@ -162,7 +162,7 @@ final class World implements AutoCloseable {
       case SEARCH -> search(hq.node(step.text(0)));
       case CATCH_UP -> {
         Step.require(company.agreesOnView());
-        var unused = hq.nodes().stream().allMatch(company::canAnswer);
+        var _ = hq.nodes().stream().allMatch(company::canAnswer);
       }
       case ERASE_KEY -> eraseKey(company.cluster(step.text(2)), nodeIn(step), step.text(0));
       case ERASE_FOUND -> eraseFound(hq.node(step.text(1)), step.number(0));
@@ -319,7 +319,7 @@ final class World implements AutoCloseable {
     Step.require(company.hasView(node));
     comparison.releaseHold();
     comparison.reusedIds.closing();
-    var unused = company.close(node, period, force);
+    var _ = company.close(node, period, force);
   }
 
   /** The pauses are longer than the difference between clocks that a link ignores. */

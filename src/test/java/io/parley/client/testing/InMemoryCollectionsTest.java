@@ -1,7 +1,6 @@
 package io.parley.client.testing;
 
 import static io.parley.client.testing.ClientContract.next;
-import static io.parley.client.testing.CollectionsContract.values;
 import static io.parley.it.support.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -57,7 +56,7 @@ class InMemoryCollectionsTest {
         UnavailableException.class, () -> west.withLevel(ReplicationLevel.ALL).claim("k", "b"));
     assertTrue(west.claim("k", "c").isPresent());
     cluster.heal();
-    assertEquals(List.of("c"), values(east, "k"));
+    assertEquals(List.of("c"), CollectionsContract.values(east, "k"));
   }
 
   @Test
@@ -80,7 +79,7 @@ class InMemoryCollectionsTest {
     assertEquals(new Written(late.version(), 2, false), late);
     cluster.split("n1");
     assertThrows(NotReplicatedException.class, () -> majority.put("k", "d"));
-    assertEquals(List.of("d"), values(east, "k"));
+    assertEquals(List.of("d"), CollectionsContract.values(east, "k"));
   }
 
   @Test
@@ -92,7 +91,7 @@ class InMemoryCollectionsTest {
     cluster.heal();
     ParleyMap<String> merged = east.merging((earlier, later) -> earlier + "|" + later);
     assertEquals(Optional.of("ab|ac"), merged.update("k", value -> value));
-    assertEquals(List.of("ab|ac"), values(west, "k"));
+    assertEquals(List.of("ab|ac"), CollectionsContract.values(west, "k"));
   }
 
   @Test
@@ -108,7 +107,7 @@ class InMemoryCollectionsTest {
           return Optional.of("own");
         });
     assertEquals(List.of(Optional.empty(), Optional.of("other 1"), Optional.of("other 2")), given);
-    assertEquals(List.of("own"), values(west, "k"));
+    assertEquals(List.of("own"), CollectionsContract.values(west, "k"));
   }
 
   @Test
@@ -122,7 +121,7 @@ class InMemoryCollectionsTest {
     assertEquals("goes", next(seen));
     cluster.advance(Duration.ofHours(1));
     assertEquals("stays", next(seen));
-    assertEquals(List.of("stays"), values(east, "k"));
+    assertEquals(List.of("stays"), CollectionsContract.values(east, "k"));
   }
 
   @Test

@@ -46,7 +46,7 @@ class PollRoutesTest {
   /** The lock lets the action run only once the poll waits. */
   private JsonObject pollDuring(Runnable action) {
     synchronized (nodes) {
-      var unused = CompletableFuture.runAsync(action);
+      var _ = CompletableFuture.runAsync(action);
       return call("n1", "POST", POLL + "?wait=PT20S", "");
     }
   }

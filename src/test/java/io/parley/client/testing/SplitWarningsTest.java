@@ -42,7 +42,7 @@ class SplitWarningsTest {
     cluster.split();
     try (Processor first = start("n1", "usage", 2, winner)) {
       cluster.advance(Duration.ofSeconds(1));
-      var unused = start("n2", stream, partitions, loser);
+      var _ = start("n2", stream, partitions, loser);
       cluster.heal();
       eventually("the later one ends", () -> assertFalse(loser.failures.isEmpty()));
       String message = loser.failures.get(0).getMessage();

@@ -33,7 +33,7 @@ public final class AuthorTotals {
    * Takes the name of the group and its stream, a folder of traps, the password file and the nodes.
    */
   public static void main(String[] args) throws Exception {
-    var unused =
+    var _ =
         ProcessHandle.current()
             .parent()
             .orElseThrow()

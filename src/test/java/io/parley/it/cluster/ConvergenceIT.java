@@ -28,7 +28,7 @@ class ConvergenceIT extends ClusterTest {
   private static final Comparator<LogEntry> LOG_ORDER =
       Comparator.comparing(LogEntry::timestamp)
           .thenComparing(LogEntry::origin)
-          .thenComparing(LogEntry::sequence);
+          .thenComparingLong(LogEntry::sequence);
 
   @Test
   void whatIsWrittenOnThreeNodesIsTheSameOnAll() throws Exception {

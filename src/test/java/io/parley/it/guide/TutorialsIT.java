@@ -48,7 +48,7 @@ class TutorialsIT {
   @Test
   void branchSales() throws Exception {
     // Skips the test where PostgreSQL does not run.
-    var unused = PostgresServer.binaries();
+    var _ = PostgresServer.binaries();
     follow(TUTORIALS.resolve("branch-sales.md"));
   }
 

@@ -87,7 +87,7 @@ class ApiUnderPressureIT extends ApiTest {
         // Every second sender is unauthenticated and keeps sending after the refusal.
         slow.add(api.begin(i % 2 == 0 ? HEAD : HEAD.replace("Host: x", "Host: localhost")));
       }
-      var unused =
+      var _ =
           beat.scheduleWithFixedDelay(() -> slow.replaceAll(this::trickle), 1, 1, TimeUnit.SECONDS);
       long greatest = 0;
       for (int i = 0; i < APPENDS; i++) {
@@ -154,7 +154,7 @@ class ApiUnderPressureIT extends ApiTest {
       for (int i = 0; i < MORE_THAN_THREADS; i++) {
         Socket stranger = api.begin(request);
         strangers.add(stranger);
-        var unused = beat.scheduleWithFixedDelay(() -> drip(stranger), 2, 2, TimeUnit.SECONDS);
+        var _ = beat.scheduleWithFixedDelay(() -> drip(stranger), 2, 2, TimeUnit.SECONDS);
         assertEquals('H', stranger.getInputStream().read());
       }
       api.get("/replica").is(200);

@@ -162,7 +162,7 @@ class IntruderIT extends ClusterTest {
       publish(intruder, heapData(opener));
       for (Runnable command : commands(intruder)) {
         // Some commands wait a long time for an answer that never comes.
-        var unused = member.executor().submit(command);
+        var _ = member.executor().submit(command);
       }
       for (int i = 0; i < 3; i++) {
         Server server = cluster.server(i);

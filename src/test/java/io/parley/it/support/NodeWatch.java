@@ -32,7 +32,7 @@ public final class NodeWatch
     synchronized (LOCK) {
       WATCHED.add(node);
     }
-    var unused = node.onExit().thenRun(() -> exited(name, node, output));
+    var _ = node.onExit().thenRun(() -> exited(name, node, output));
   }
 
   /** Allows the node to exit. Call this before stopping or killing it. */

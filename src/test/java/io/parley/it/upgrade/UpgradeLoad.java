@@ -124,8 +124,7 @@ final class UpgradeLoad implements AutoCloseable {
               takeTurn(writer);
             }
           };
-      var unused =
-          threads.scheduleWithFixedDelay(interval, 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+      var _ = threads.scheduleWithFixedDelay(interval, 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
     awaitProgress();
     consumer.drain(cluster.client(2));

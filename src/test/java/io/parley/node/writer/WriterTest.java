@@ -142,7 +142,7 @@ class WriterTest {
   /** An acknowledgement leaves together with the push, and its caller may read here at once. */
   @Test
   void cachesLearnOfACommitBeforeAnyPeerDoes() {
-    var unused = append("a");
+    var _ = append("a");
     runTasks();
 
     assertEquals(List.of(committed.size()), observedAtPush);
@@ -215,7 +215,7 @@ class WriterTest {
 
   /** Submits a write that takes {@code micros} microseconds. */
   private void submit(List<String> order, String name, int bytes, long micros) {
-    var unused =
+    var _ =
         writer.submit(
             batch -> {
               elapsed.addAndGet(micros);

@@ -86,7 +86,7 @@ final class EventFinder {
     unfound = unfound.stream().filter(name -> versions(name, sites).isEmpty()).toList();
     if (thorough && !unfound.isEmpty()) {
       // An event that this search misses is reported as unknown.
-      var unused = known.scan(identitiesAtSites(unfound, sites), 0, state.cuts());
+      var _ = known.scan(identitiesAtSites(unfound, sites), 0, state.cuts());
     }
     List<List<Version>> found = new ArrayList<>();
     for (EventName name : names) {

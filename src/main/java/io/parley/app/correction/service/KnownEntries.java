@@ -154,7 +154,7 @@ final class KnownEntries {
     for (List<LogIndex.Location> run :
         Runs.among(unread, LogIndex.Location::origin, LogIndex.Location::sequence)) {
       LogIndex.Location first = run.get(0);
-      var unused =
+      var _ =
           readRun(
               new EntryRef(first.origin(), first.version()),
               run.get(run.size() - 1).version(),

@@ -47,7 +47,7 @@ final class Choices {
     }
     try {
       if (!lasting.json().equals(read())) {
-        var unused =
+        var _ =
             target.batch(
                 JsonText.object("op", "put", "name", register, "json", lasting.json()) + "\n");
       }

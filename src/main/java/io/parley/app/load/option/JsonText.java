@@ -84,16 +84,23 @@ public final class JsonText {
   }
 
   static JsonValue value(@Nullable Object value) {
-    if (value instanceof JsonValue json) {
-      return json;
-    } else if (value instanceof Boolean flag) {
-      return flag ? JsonValue.TRUE : JsonValue.FALSE;
-    } else if (value instanceof Number number) {
-      return JsonLibrary.PROVIDER.createValue(number.longValue());
-    } else if (value instanceof Collection<?> items) {
-      return array(items);
+    switch (value) {
+      case JsonValue json -> {
+        return json;
+      }
+      case Boolean flag -> {
+        return flag ? JsonValue.TRUE : JsonValue.FALSE;
+      }
+      case Number number -> {
+        return JsonLibrary.PROVIDER.createValue(number.longValue());
+      }
+      case Collection<?> items -> {
+        return array(items);
+      }
+      case null, default -> {
+        return value == null ? JsonValue.NULL : JsonLibrary.PROVIDER.createValue(value.toString());
+      }
     }
-    return value == null ? JsonValue.NULL : JsonLibrary.PROVIDER.createValue(value.toString());
   }
 
   /** Also reads a number in a string. It is 0 if the member is absent. */

@@ -252,7 +252,7 @@ public final class LoadOptions {
     requireEither(Option.UNMATCHED_ROWS, "add", "replace");
     refuse(has(Option.FORCE) && !supersedes(), "--force needs --supersede or --reload");
     // This throws for an unknown encoding.
-    var unused = encoding();
+    var _ = encoding();
     try {
       for (Option option : List.of(SOURCE, KEY, REASON)) {
         EntryAttributes.check(option.flag(), text(option));

@@ -205,14 +205,15 @@ final class ElementSplitter implements Splitter {
       if (sampled) {
         start.append(next);
       }
-      if (next == '"') {
-        StringBuilder string = new StringBuilder();
-        readString(string);
-        start.append(sampled ? string : "");
-      } else if (next == '[' || next == '{') {
-        depth++;
-      } else if (next == ']' || next == '}') {
-        depth--;
+      switch (next) {
+        case '"' -> {
+          StringBuilder string = new StringBuilder();
+          readString(string);
+          start.append(sampled ? string : "");
+        }
+        case '[', '{' -> depth++;
+        case ']', '}' -> depth--;
+        default -> {}
       }
     }
     text.unread();

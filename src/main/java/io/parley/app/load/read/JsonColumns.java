@@ -89,7 +89,7 @@ final class JsonColumns {
   /** Binds the options to its paths, and returns the first value at each path that none names. */
   private Map<String, String> bind(Object value) {
     Map<String, String> scalars = new LinkedHashMap<>();
-    var unused =
+    var _ =
         copy(
             value,
             "",
@@ -104,7 +104,7 @@ final class JsonColumns {
    * number needs no decimal mark converted, so only {@code --date} applies to it, as for 20260302.
    */
   Object converted(Object value, String place) {
-    var unused = bind(value);
+    var _ = bind(value);
     return copy(
         value,
         "",
@@ -138,6 +138,6 @@ final class JsonColumns {
       }
     }
     // Binding is done here only for its warnings about the names that no record has had.
-    var unused = formats.bind(seen, Set.of(), warnings);
+    var _ = formats.bind(seen, Set.of(), warnings);
   }
 }

@@ -77,7 +77,7 @@ final class DatePattern {
         throw wrong();
       }
       // A pattern that cannot read back its own output lacks a part, such as the year.
-      var unused = iso(format.format(EXAMPLE));
+      var _ = iso(format.format(EXAMPLE));
     } catch (IllegalArgumentException | DateTimeException e) {
       throw wrong();
     }

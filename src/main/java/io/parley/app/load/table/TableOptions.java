@@ -51,7 +51,7 @@ public final class TableOptions {
     this.headerLine = given.has(Option.HEADER_LINE) ? given.number(Option.HEADER_LINE, 1) : null;
     this.columns = given.list(Option.COLUMNS);
     // This throws for a wrong separator.
-    var unused = separator();
+    var _ = separator();
     for (DecimalMark mark : DecimalMark.values()) {
       given.list(mark.option).forEach(names -> add(mark.option, names, mark::plain));
     }

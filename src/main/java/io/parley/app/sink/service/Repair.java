@@ -105,7 +105,7 @@ public final class Repair {
    */
   void advance(boolean isCurrent, Executor threads) {
     if (busy.compareAndSet(false, true)) {
-      var unused =
+      var _ =
           CompletableFuture.runAsync(() -> step(isCurrent), threads)
               .whenComplete(
                   (done, failure) -> {

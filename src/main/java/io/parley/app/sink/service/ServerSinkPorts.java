@@ -92,7 +92,7 @@ public final class ServerSinkPorts implements SinkPorts {
   public void close() {
     threads.shutdown();
     try {
-      var unused = threads.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
+      var _ = threads.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -59,7 +59,7 @@ public record Targets(
     if (definition.destination() instanceof SinkDefinition.Webhook webhook) {
       Path folder = secrets();
       try {
-        var unused = new Secrets(folder, webhook);
+        var _ = new Secrets(folder, webhook);
       } catch (IllegalArgumentException e) {
         throw new InvalidInputException(String.valueOf(e.getMessage()), e);
       }

@@ -134,7 +134,7 @@ public final class ServerLinkPorts {
       if (transport != null) {
         transport.close();
       }
-      var unused = threads.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
+      var _ = threads.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
     } catch (IOException | LinkageError e) {
       // Payara stops loading the HTTP library's classes at undeployment, hence the LinkageError.
       LOG.log(System.Logger.Level.DEBUG, "The link's connections were not closed", e);

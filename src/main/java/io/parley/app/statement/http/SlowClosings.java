@@ -40,7 +40,7 @@ final class SlowClosings {
                   closing.whenComplete((closed, failure) -> slow.remove(order, closing));
               outcome.complete(Optional.empty());
             });
-    var unused = outcome.whenComplete((closed, failure) -> timeout.cancel(false));
+    var _ = outcome.whenComplete((closed, failure) -> timeout.cancel(false));
     return outcome;
   }
 }

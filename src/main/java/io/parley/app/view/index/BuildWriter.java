@@ -244,21 +244,22 @@ final class BuildWriter {
     }
     needsReload = true;
     RowWriter writer = new RowWriter(build);
-    if (ruling instanceof Ruling.Pin pin) {
-      writer.pin(pin.rows());
-    } else if (ruling instanceof Ruling.Uncredited owed) {
-      writer.periods.uncredited(owed.period(), owed.replacements());
-    } else if (ruling instanceof Ruling.Settle settle) {
-      build.settle(settle.period(), settle.cursor(), source.removals().get().erasures());
-      build.state =
-          build.state.following(
-              settle.statement(),
-              settle.serial(),
-              settle.compared().minimum(build.state.compared()));
-    } else {
-      // The only other ruling is Rebuild.
-      needsRebuild = true;
-      return false;
+    switch (ruling) {
+      case Ruling.Pin pin -> writer.pin(pin.rows());
+      case Ruling.Uncredited owed -> writer.periods.uncredited(owed.period(), owed.replacements());
+      case Ruling.Settle settle -> {
+        build.settle(settle.period(), settle.cursor(), source.removals().get().erasures());
+        build.state =
+            build.state.following(
+                settle.statement(),
+                settle.serial(),
+                settle.compared().minimum(build.state.compared()));
+      }
+      case null, default -> {
+        // The only other ruling is Rebuild.
+        needsRebuild = true;
+        return false;
+      }
     }
     writer.finish();
     build.upkeep.mayExpire();

@@ -42,7 +42,7 @@ class HttpPosterTest {
   /** Responds to each request with a beginning, and then repeats the rest, if there is any. */
   private URI receiver(String beginning, String rest, long pauseNanos) throws IOException {
     server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
-    var unused =
+    var _ =
         threads.submit(
             () -> {
               while (!server.isClosed()) {

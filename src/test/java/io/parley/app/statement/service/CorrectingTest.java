@@ -117,7 +117,7 @@ class CorrectingTest extends SalesFixture {
   private void eraseLateCopies() {
     for (ErasureCell erasure : data.retention().erasures()) {
       // The first call may write, which the second one finds done.
-      var unused = data.retention().eraseLateCopies(erasure, a.node.state().version());
+      var _ = data.retention().eraseLateCopies(erasure, a.node.state().version());
       assertTrue(data.retention().eraseLateCopies(erasure, a.node.state().version()));
     }
   }

@@ -114,8 +114,7 @@ class RecomputedCreditsTest extends SalesFixture {
     Terminal terminal = new Terminal(InputStream.nullInputStream(), out, out, Map.of(), false);
     try (Workspace files = new Workspace(Path.of("unused"), 1 << 20, terminal, false)) {
       var proofs = new SiteProofs(Map.of(), false);
-      var unused =
-          new Recomputation(logs, VIEW, proofs, files, terminal).run(List.of(period), null);
+      var _ = new Recomputation(logs, VIEW, proofs, files, terminal).run(List.of(period), null);
     }
     return bytes.toString(UTF_8);
   }

@@ -122,7 +122,7 @@ class StatementSimulationTest {
           network.reconnect(id);
         }
         case 4, 5, 6, 7 -> {
-          var unused = one.order(DAYS.get(random.nextInt(DAYS.size())), random.nextInt(3) > 0);
+          var _ = one.order(DAYS.get(random.nextInt(DAYS.size())), random.nextInt(3) > 0);
         }
         case 8, 9, 10, 11, 12, 13, 14, 15, 16, 17 -> network.round();
         case 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28 -> advance(one);

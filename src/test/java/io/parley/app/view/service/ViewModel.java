@@ -42,7 +42,7 @@ final class ViewModel {
   private static final Instant AROUND = Instant.parse("2027-10-31T00:00:00Z");
 
   private static final Comparator<BigDecimal> NUMBERS =
-      Comparator.<BigDecimal>naturalOrder().thenComparing(BigDecimal::scale);
+      Comparator.<BigDecimal>naturalOrder().thenComparingInt(BigDecimal::scale);
 
   private record Event(Entry entry, Instant at, String model, List<String> tags, BigDecimal v) {
     List<String> texts(String dimension) {

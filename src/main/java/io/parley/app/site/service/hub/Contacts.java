@@ -79,7 +79,7 @@ final class Contacts {
           "report: got more than %d bytes, want fewer".formatted(MAX_REPORT_BYTES));
     }
     // Parsing refuses a malformed cursor before it is stored.
-    var unused = Wire.vector(said.getErased().getCursorList());
+    var _ = Wire.vector(said.getErased().getCursorList());
     Contact here = heardHere.get(site);
     long now = host.now();
     boolean returned = here == null || now - here.getTime() > SILENCE;
@@ -191,7 +191,7 @@ final class Contacts {
       all.putAll(heardHere);
       all.keySet().removeIf(site -> shard(site) != shard || !exists.test(site));
       ContactList list = ContactList.newBuilder().addAllContacts(all.values()).build();
-      var unused =
+      var _ =
           host.submit(
               Host.atomic(
                   batch -> SharedRecords.write(batch, record(host.self(), shard), list),

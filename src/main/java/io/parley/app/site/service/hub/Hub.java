@@ -110,7 +110,7 @@ public final class Hub {
   /** Whether {@link #authenticate} would pass. */
   public boolean accepts(Secret secret, boolean token) {
     try {
-      var unused = authenticate(secret, token);
+      var _ = authenticate(secret, token);
       return true;
     } catch (LinkException e) {
       return false;
@@ -173,7 +173,7 @@ public final class Hub {
 
   private static void requireValid(EnrolRequest request) {
     try {
-      var unused = Wire.hash(request.getCredentialHash());
+      var _ = Wire.hash(request.getCredentialHash());
       for (SiteKey key : request.getKeysList()) {
         VerifierKey parsed = VerifierKey.parse(key.getVkey());
         if (parsed.type() != VerifierKey.Type.SIGNATURE

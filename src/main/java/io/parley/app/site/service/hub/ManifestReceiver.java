@@ -122,7 +122,7 @@ record ManifestReceiver(Host host) {
       OmittedRanges omissions = new OmittedRanges(stillOpen(before, received));
       manifests.forEach(
           (original, manifest) -> {
-            var unused =
+            var _ =
                 host.data()
                     .log()
                     .stageOwn(batch, SiteCopy.of(original, source.name(), source.skew()));

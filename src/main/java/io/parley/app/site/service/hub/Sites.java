@@ -103,7 +103,7 @@ public final class Sites implements SiteReports {
               .formatted(LinkSettings.URL.name()));
     }
     SiteDefinition definition = SiteDefinition.parse(json);
-    var unused = Site.rules(token.site(), definition, directory.templates()::get);
+    var _ = Site.rules(token.site(), definition, directory.templates()::get);
     Write<DefinitionService.Stored> put =
         definitions.putting(KIND, token.site(), definition.json().toString(), MAX_SITES);
     return Host.atomic(
@@ -124,12 +124,12 @@ public final class Sites implements SiteReports {
 
   /** Ends a site's access, and lets this token enrol its replacement. Its position stays. */
   public Write<Stamp> replacing(Secret token) {
-    var unused = directory.get(token.site());
+    var _ = directory.get(token.site());
     return Host.atomic(batch -> Credentials.issue(batch, token), 0);
   }
 
   public Write<Stamp> revoking(String name) {
-    var unused = directory.get(name);
+    var _ = directory.get(name);
     return Host.atomic(batch -> Credentials.revoke(batch, name), 0);
   }
 
@@ -152,7 +152,7 @@ public final class Sites implements SiteReports {
 
   /** Lets a forked site send its logs again. What has arrived before is left out. */
   public Write<Received> resyncing(String name) {
-    var unused = directory.get(name);
+    var _ = directory.get(name);
     return Host.atomic(
         batch -> {
           Progress progress = Received.from(batch, name).progress();
@@ -168,7 +168,7 @@ public final class Sites implements SiteReports {
 
   /** Lets a site's link pass the entry that stops it. That entry then counts as lost. */
   public Write<Received> settingAside(String name, EntryName entry) {
-    var unused = directory.get(name);
+    var _ = directory.get(name);
     Optional<EntryName> refused = Contacts.refused(contacts.last(name).contact().getReport());
     return Host.atomic(
         batch -> {

@@ -75,7 +75,7 @@ final class Session {
     for (Iterator<Nonce> nonces = nonces().iterator(); ; ) {
       Secret next = own.credential(nonces.next().getValue());
       try {
-        var unused =
+        var _ =
             transport.post(
                 "enrol", own, Wire.encode(request.setCredentialHash(next.hash()).build()));
         credential = next;

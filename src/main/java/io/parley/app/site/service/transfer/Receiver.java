@@ -145,7 +145,7 @@ public final class Receiver {
             "position: got more than " + MAX_POSITION_BYTES + " bytes");
       }
       // Parsing refuses malformed patterns and origins before they are stored.
-      var unused = Position.filter(Position.of(page.getLanesList()).patterns());
+      var _ = Position.filter(Position.of(page.getLanesList()).patterns());
       page.getForkedList().forEach(Origin::parse);
       page.getMissedList().forEach(one -> Shortfalls.requireValid(one, source.patterns()));
       originals = Proofs.verify(page);
@@ -343,7 +343,7 @@ public final class Receiver {
       WriteBatch batch, Source source, List<Arrival> arrivals, ParleyException refusal) {
     for (Arrival one : arrivals) {
       try {
-        var unused = append(batch, source, List.of(one));
+        var _ = append(batch, source, List.of(one));
       } catch (ParleyException e) {
         return Optional.of(one.original()).filter(entry -> e.getClass() == refusal.getClass());
       }

@@ -107,7 +107,7 @@ class RenamedSiteTest {
 
   @Test
   void theManifestsOfTheOldNameAreNotSentUnderTheNewOne() {
-    var unused = listASale();
+    var _ = listASale();
     Set<String> names = new HashSet<>();
     company.tamper =
         request -> {
