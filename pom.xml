@@ -839,8 +839,8 @@
               <include>src/example/src/*/java/**/*.java</include>
             </includes>
             <googleJavaFormat>
-              <!-- Later versions have another style, which would rewrite a quarter of the files. -->
-              <version>1.28.0</version>
+              <!-- Spotless cannot run 1.37. Version 2 has another style, which would rewrite a quarter of the files. -->
+              <version>1.36.1</version>
             </googleJavaFormat>
             <removeUnusedImports/>
           </java>
