@@ -33,7 +33,7 @@
     <hazelcast.version>5.7.0</hazelcast.version>
     <flyway.version>13.15.0</flyway.version>
     <protobuf.version>4.37.1</protobuf.version>
-    <!-- Lucene 10 needs Java 21. -->
+    <!-- Lucene 10 cannot use the stored indexes, so every upgraded node would have to build them again. -->
     <lucene.version>9.12.3</lucene.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <micrometer.version>1.18.1</micrometer.version>

@@ -202,19 +202,12 @@ final class TokenLogin {
   }
 
   private static Optional<JWSVerifier> verifier(JWK key) throws JOSEException {
-    switch (key) {
-      case RSAKey rsa -> {
-        return rsa.size() >= MIN_RSA_BITS ? Optional.of(new RSASSAVerifier(rsa)) : Optional.empty();
-      }
-      case ECKey ec -> {
-        return Optional.of(new ECDSAVerifier(ec));
-      }
-      case OctetKeyPair pair -> {
-        return Ed25519.verifier(pair);
-      }
-      case null, default -> {
-        return Optional.empty();
-      }
-    }
+    return switch (key) {
+      case RSAKey rsa ->
+          rsa.size() >= MIN_RSA_BITS ? Optional.of(new RSASSAVerifier(rsa)) : Optional.empty();
+      case ECKey ec -> Optional.of(new ECDSAVerifier(ec));
+      case OctetKeyPair pair -> Ed25519.verifier(pair);
+      default -> Optional.empty();
+    };
   }
 }

@@ -41,21 +41,15 @@ final class Formulas {
 
   private static String literal(Object argument) {
     Objects.requireNonNull(argument, "filter: got a null argument; write \"is null\" instead");
-    switch (argument) {
-      case CharSequence text -> {
-        return "'" + text.toString().replace("'", "''") + "'";
-      }
-      case Number number -> {
-        return decimal(number);
-      }
-      case Boolean _ -> {
-        return argument.toString();
-      }
-      case null, default ->
+    return switch (argument) {
+      case CharSequence text -> "'" + text.toString().replace("'", "''") + "'";
+      case Number number -> decimal(number);
+      case Boolean _ -> argument.toString();
+      default ->
           throw new IllegalArgumentException(
               "filter: got an argument of %s, want a string, a number or a boolean"
                   .formatted(argument.getClass()));
-    }
+    };
   }
 
   private static String decimal(Number number) {

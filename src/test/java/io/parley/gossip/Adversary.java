@@ -69,31 +69,24 @@ final class Adversary {
 
   private static Message renamed(Message message, SimulatedNode by) {
     Origin sender = by.state().current();
-    switch (message) {
-      case PageMessage page -> {
-        return new PageMessage(
-            sender, page.have(), page.basis(), page.deltas(), page.more(), page.end());
-      }
-      case PushMessage push -> {
-        return new PushMessage(sender, push.delta(), push.seen());
-      }
-      case DigestMessage digest -> {
-        return new DigestMessage(
-            sender,
-            digest.exchange(),
-            digest.wall(),
-            digest.digest(),
-            digest.want(),
-            digest.answer());
-      }
-      case BriefMessage brief -> {
-        return new BriefMessage(
-            sender, brief.exchange(), brief.wall(), brief.digest(), brief.want(), brief.answer());
-      }
-      case null, default -> {
-        return null;
-      }
-    }
+    return switch (message) {
+      case PageMessage page ->
+          new PageMessage(
+              sender, page.have(), page.basis(), page.deltas(), page.more(), page.end());
+      case PushMessage push -> new PushMessage(sender, push.delta(), push.seen());
+      case DigestMessage digest ->
+          new DigestMessage(
+              sender,
+              digest.exchange(),
+              digest.wall(),
+              digest.digest(),
+              digest.want(),
+              digest.answer());
+      case BriefMessage brief ->
+          new BriefMessage(
+              sender, brief.exchange(), brief.wall(), brief.digest(), brief.want(), brief.answer());
+      case null, default -> null;
+    };
   }
 
   /** Drops recorded messages, because lost data cannot be replayed. */

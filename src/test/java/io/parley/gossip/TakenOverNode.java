@@ -110,44 +110,24 @@ final class TakenOverNode {
   }
 
   private static Message inPlace(Message said, long exchange) {
-    switch (said) {
-      case DigestMessage digest -> {
-        return new DigestMessage(
-            SELF, exchange, digest.wall(), digest.digest(), digest.want(), digest.answer());
-      }
-      case BriefMessage brief -> {
-        return new BriefMessage(
-            SELF, exchange, brief.wall(), brief.digest(), brief.want(), brief.answer());
-      }
-      case PageMessage page -> {
-        return new PageMessage(
-            SELF, page.have(), page.basis(), page.deltas(), page.more(), page.end());
-      }
-      case PageRequest request -> {
-        return new PageRequest(SELF, request.held());
-      }
-      case AckRequest request -> {
-        return new AckRequest(SELF, request.wanted());
-      }
-      case Ack ack -> {
-        return new Ack(SELF, ack.committed());
-      }
-      case PushMessage push -> {
-        return page(push, push.delta());
-      }
-      case BucketRequest request -> {
-        return new BucketRequest(SELF, request.digest(), request.buckets());
-      }
-      case BucketAnswer answer -> {
-        return new BucketAnswer(SELF, answer.parts());
-      }
-      case RemovalMessage removal -> {
-        return new RemovalMessage(SELF, removal.nodes());
-      }
-      case null, default -> {
-        return new ForkMessage(SELF, ((ForkMessage) said).fork());
-      }
-    }
+    return switch (said) {
+      case DigestMessage digest ->
+          new DigestMessage(
+              SELF, exchange, digest.wall(), digest.digest(), digest.want(), digest.answer());
+      case BriefMessage brief ->
+          new BriefMessage(
+              SELF, exchange, brief.wall(), brief.digest(), brief.want(), brief.answer());
+      case PageMessage page ->
+          new PageMessage(SELF, page.have(), page.basis(), page.deltas(), page.more(), page.end());
+      case PageRequest request -> new PageRequest(SELF, request.held());
+      case AckRequest request -> new AckRequest(SELF, request.wanted());
+      case Ack ack -> new Ack(SELF, ack.committed());
+      case PushMessage push -> page(push, push.delta());
+      case BucketRequest request -> new BucketRequest(SELF, request.digest(), request.buckets());
+      case BucketAnswer answer -> new BucketAnswer(SELF, answer.parts());
+      case RemovalMessage removal -> new RemovalMessage(SELF, removal.nodes());
+      case null, default -> new ForkMessage(SELF, ((ForkMessage) said).fork());
+    };
   }
 
   private static PageMessage page(PushMessage push, Delta delta) {

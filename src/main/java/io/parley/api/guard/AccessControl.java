@@ -123,30 +123,25 @@ public class AccessControl {
         ofSite
             ? sites.check(context, authorization)
             : access.get().authenticator().login(authorization, from);
-    switch (login) {
+    return switch (login) {
       case Login.Accepted accepted -> {
         context.setCaller(withStatements(accepted.caller(), context.route()));
-        return Optional.empty();
+        yield Optional.empty();
       }
-      case Login.Refused refused -> {
-        return ofSite
-            ? unauthenticated(refused.why(), List.of(sites.scheme()))
-            : unauthenticated(refused.why());
-      }
-      case Login.TooMany many -> {
-        return Optional.of(
-            Problem.of(
-                    ProblemKind.TOO_MANY_REQUESTS,
-                    "user name or password: too many were wrong, so this one was not checked. Wait as Retry-After says, and check that no client still sends an old password")
-                .with(HttpHeaders.RETRY_AFTER, seconds(many.pause())));
-      }
-      case Login.Busy busy -> {
-        return Optional.of(Problem.of(ProblemKind.REPLICATION, busy.why()));
-      }
-      case null, default -> {
-        return unauthenticated("Authorization: got none, want a user's name and password");
-      }
-    }
+      case Login.Refused refused ->
+          ofSite
+              ? unauthenticated(refused.why(), List.of(sites.scheme()))
+              : unauthenticated(refused.why());
+      case Login.TooMany many ->
+          Optional.of(
+              Problem.of(
+                      ProblemKind.TOO_MANY_REQUESTS,
+                      "user name or password: too many were wrong, so this one was not checked. Wait as Retry-After says, and check that no client still sends an old password")
+                  .with(HttpHeaders.RETRY_AFTER, seconds(many.pause())));
+      case Login.Busy busy -> Optional.of(Problem.of(ProblemKind.REPLICATION, busy.why()));
+      case null, default ->
+          unauthenticated("Authorization: got none, want a user's name and password");
+    };
   }
 
   /**

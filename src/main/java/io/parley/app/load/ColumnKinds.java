@@ -55,30 +55,23 @@ final class ColumnKinds {
   }
 
   private static String kindOf(Object value) {
-    switch (value) {
+    return switch (value) {
       case String text -> {
         if (text.isBlank() || text.equals("NULL")) {
-          return "empty";
+          yield "empty";
         } else if (NUMBER.matcher(text).matches()) {
-          return "number";
+          yield "number";
         } else if (DATE.matcher(text).matches()) {
-          return "date";
+          yield "date";
         }
-        return TIME.matcher(text).matches() ? "time" : "text";
+        yield TIME.matcher(text).matches() ? "time" : "text";
       }
-      case Numeral _ -> {
-        return "number";
-      }
-      case Boolean _ -> {
-        return "boolean";
-      }
-      case Map<?, ?> _ -> {
-        return "object";
-      }
-      case null, default -> {
-        return value instanceof List ? "array" : "empty";
-      }
-    }
+      case Numeral _ -> "number";
+      case Boolean _ -> "boolean";
+      case Map<?, ?> _ -> "object";
+      case List<?> _ -> "array";
+      case null, default -> "empty";
+    };
   }
 
   List<JsonObject> json() {

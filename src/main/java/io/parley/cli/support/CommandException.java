@@ -38,22 +38,12 @@ public class CommandException extends RuntimeException {
 
   /** Some exceptions have only a path or a host as their message. */
   public static String reason(Exception cause) {
-    switch (cause) {
-      case NoSuchFileException _ -> {
-        return "no such file or folder";
-      }
-      case AccessDeniedException _ -> {
-        return "permission denied";
-      }
-      case FileAlreadyExistsException _ -> {
-        return "already exists";
-      }
-      case UnknownHostException _ -> {
-        return "unknown host";
-      }
-      case null, default -> {
-        return Objects.requireNonNullElse(cause.getMessage(), cause.toString());
-      }
-    }
+    return switch (cause) {
+      case NoSuchFileException _ -> "no such file or folder";
+      case AccessDeniedException _ -> "permission denied";
+      case FileAlreadyExistsException _ -> "already exists";
+      case UnknownHostException _ -> "unknown host";
+      default -> Objects.requireNonNullElse(cause.getMessage(), cause.toString());
+    };
   }
 }

@@ -90,26 +90,20 @@ final class LoadResponse {
 
   static Problem problemOf(Exception failure) {
     String detail = String.valueOf(failure.getMessage());
-    switch (failure) {
-      case Limits.ExceededException _ -> {
-        return Problem.of(ProblemKind.TOO_LARGE, detail);
-      }
-      case LoadException fault -> {
-        return Problem.of(
-            fault.isRefusal() ? ProblemKind.MERGE_CONFLICT : ProblemKind.INVALID_REQUEST, detail);
-      }
-      case IOException _ when FullDisk.explain(failure).isEmpty() -> {
-        return Problem.of(ProblemKind.SERIALISATION, "the file cannot be read: " + detail);
-      }
+    return switch (failure) {
+      case Limits.ExceededException _ -> Problem.of(ProblemKind.TOO_LARGE, detail);
+      case LoadException fault ->
+          Problem.of(
+              fault.isRefusal() ? ProblemKind.MERGE_CONFLICT : ProblemKind.INVALID_REQUEST, detail);
+      case IOException _ when FullDisk.explain(failure).isEmpty() ->
+          Problem.of(ProblemKind.SERIALISATION, "the file cannot be read: " + detail);
       case Target.Failure _ when failure.getCause() != null -> {
         // The loader's words name the file's line, where the cause names that of a batch.
         Problem cause = Problems.of(failure.getCause());
-        return new Problem(
+        yield new Problem(
             cause.type(), cause.title(), cause.status(), detail, cause.headers(), cause.members());
       }
-      case null, default -> {
-        return Problems.of(failure);
-      }
-    }
+      default -> Problems.of(failure);
+    };
   }
 }

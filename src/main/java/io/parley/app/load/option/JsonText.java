@@ -84,23 +84,14 @@ public final class JsonText {
   }
 
   static JsonValue value(@Nullable Object value) {
-    switch (value) {
-      case JsonValue json -> {
-        return json;
-      }
-      case Boolean flag -> {
-        return flag ? JsonValue.TRUE : JsonValue.FALSE;
-      }
-      case Number number -> {
-        return JsonLibrary.PROVIDER.createValue(number.longValue());
-      }
-      case Collection<?> items -> {
-        return array(items);
-      }
-      case null, default -> {
-        return value == null ? JsonValue.NULL : JsonLibrary.PROVIDER.createValue(value.toString());
-      }
-    }
+    return switch (value) {
+      case JsonValue json -> json;
+      case Boolean flag -> flag ? JsonValue.TRUE : JsonValue.FALSE;
+      case Number number -> JsonLibrary.PROVIDER.createValue(number.longValue());
+      case Collection<?> items -> array(items);
+      case null -> JsonValue.NULL;
+      default -> JsonLibrary.PROVIDER.createValue(value.toString());
+    };
   }
 
   /** Also reads a number in a string. It is 0 if the member is absent. */
