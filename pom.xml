@@ -356,7 +356,8 @@
     <dependency>
       <groupId>org.apache.httpcomponents.client5</groupId>
       <artifactId>httpclient5</artifactId>
-      <version>5.7</version>
+      <!-- Later versions, up to 5.7, lose a refusal that comes over TLS before the body is sent; see HttpCallsTest. -->
+      <version>5.6.4</version>
     </dependency>
 
     <!-- CSV, in the WAR and in parley-cli.jar. Also in src/cli/THIRD-PARTY.txt. -->

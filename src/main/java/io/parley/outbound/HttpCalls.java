@@ -87,8 +87,10 @@ public final class HttpCalls implements Closeable {
             .build();
     this.client =
         HttpClients.custom()
+            .useSystemProperties()
             .setConnectionManager(
                 new PoolBuilder()
+                    .useSystemProperties()
                     .setTlsSocketStrategy(tls == null ? null : new DefaultClientTlsStrategy(tls))
                     .setDnsResolver(addresses)
                     .setConnectionFactory(

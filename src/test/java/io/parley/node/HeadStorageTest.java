@@ -29,6 +29,7 @@ import io.parley.replica.StoreException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -191,6 +192,9 @@ class HeadStorageTest {
     try (Recording recording = new Recording()) {
       recording.enable("jdk.FileWrite").withoutThreshold();
       recording.enable("jdk.FileForce").withoutThreshold();
+      // Java 25 records a write at a position only if reads are enabled too. No read takes this
+      // long.
+      recording.enable("jdk.FileRead").withThreshold(Duration.ofDays(1));
       recording.start();
       work.run();
       recording.stop();

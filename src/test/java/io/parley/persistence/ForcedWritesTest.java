@@ -66,6 +66,9 @@ class ForcedWritesTest {
     try (Recording recording = new Recording()) {
       recording.enable(WRITE).withoutThreshold();
       recording.enable(FORCE).withoutThreshold();
+      // Java 25 records a write at a position only if reads are enabled too. No read takes this
+      // long.
+      recording.enable("jdk.FileRead").withThreshold(Duration.ofDays(1));
       recording.start();
       store.write(batch.changes());
       recording.stop();
