@@ -191,19 +191,19 @@ final class SharedReads {
     send(due);
   }
 
-  private void send(List<Wanted> reads) {
-    if (reads.isEmpty()) {
+  private void send(List<Wanted> due) {
+    if (due.isEmpty()) {
       return;
     }
     List<Lane> choice = nodes.choice();
-    if (reads.size() == 1) {
-      sendAlone(reads.get(0), choice, 0, () -> ended(1));
+    if (due.size() == 1) {
+      sendAlone(due.getFirst(), choice, 0, () -> ended(1));
       return;
     }
-    // The first read is the oldest, so its deadline is taken before the sort. The sort puts the
-    // reads in the order of the response, whose items are matched by position.
-    long end = reads.get(0).end();
-    reads.sort(Comparator.comparing(Wanted::type));
+    // The first read is the oldest, so it has the earliest deadline. The sort puts the reads in the
+    // order of the response, whose items are matched by position.
+    long end = due.getFirst().end();
+    List<Wanted> reads = due.stream().sorted(Comparator.comparing(Wanted::type)).toList();
     var _ =
         nodes
             .attempt(choice.get(0), "reads", body(reads), end)
