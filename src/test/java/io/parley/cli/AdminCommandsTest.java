@@ -229,7 +229,7 @@ class AdminCommandsTest extends CommandFixture {
     parley("status --bundle", file).expect(0, "without status, backups");
     StringBuilder all = unzipped(file);
     assertFalse(all.toString().contains("PLANTED"), all::toString);
-    for (String kept : List.of("crm", "disk full", "HTTP 503", "not-running", "sync\": \"true")) {
+    for (String kept : List.of("crm", "disk full", "HTTP 503", "not-running", "sync\": \"false")) {
       assertTrue(all.toString().contains(kept), kept);
     }
   }

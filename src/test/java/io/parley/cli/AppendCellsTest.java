@@ -18,6 +18,7 @@ class AppendCellsTest extends FilesFixture {
   @ParameterizedTest
   @CsvSource(
       delimiter = '#',
+      commentCharacter = '¶',
       textBlock =
           """
           mixed-comma.xlsx        # --decimal-comma=price     # price     # 1.789 1.659 1.70

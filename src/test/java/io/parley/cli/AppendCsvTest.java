@@ -97,6 +97,7 @@ class AppendCsvTest extends FilesFixture {
   @ParameterizedTest
   @CsvSource(
       delimiter = '#',
+      commentCharacter = '¶',
       quoteCharacter = '`',
       textBlock =
           """
@@ -134,6 +135,7 @@ class AppendCsvTest extends FilesFixture {
   @ParameterizedTest
   @CsvSource(
       delimiter = '#',
+      commentCharacter = '¶',
       quoteCharacter = '`',
       textBlock =
           """

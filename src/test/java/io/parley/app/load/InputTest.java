@@ -31,6 +31,7 @@ class InputTest extends InputFixture {
   @ParameterizedTest
   @CsvSource(
       delimiter = '#',
+      commentCharacter = '¶',
       quoteCharacter = '`',
       textBlock =
           """
@@ -59,6 +60,7 @@ class InputTest extends InputFixture {
   @ParameterizedTest
   @CsvSource(
       delimiter = '#',
+      commentCharacter = '¶',
       quoteCharacter = '`',
       textBlock =
           """
@@ -115,6 +117,7 @@ class InputTest extends InputFixture {
   @ParameterizedTest
   @CsvSource(
       delimiter = '#',
+      commentCharacter = '¶',
       quoteCharacter = '`',
       textBlock =
           """

@@ -43,6 +43,7 @@ class ShapesTest extends InputFixture {
   @ParameterizedTest
   @CsvSource(
       delimiter = '#',
+      commentCharacter = '¶',
       quoteCharacter = '`',
       textBlock =
           """
@@ -149,6 +150,7 @@ class ShapesTest extends InputFixture {
   @ParameterizedTest
   @CsvSource(
       delimiter = '#',
+      commentCharacter = '¶',
       quoteCharacter = '`',
       textBlock =
           """

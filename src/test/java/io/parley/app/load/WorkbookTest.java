@@ -104,6 +104,7 @@ class WorkbookTest extends InputFixture {
   @ParameterizedTest
   @CsvSource(
       delimiter = '#',
+      commentCharacter = '¶',
       quoteCharacter = '`',
       textBlock =
           """

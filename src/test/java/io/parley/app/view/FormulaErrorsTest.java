@@ -29,6 +29,7 @@ class FormulaErrorsTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '#',
+      commentCharacter = '¶',
       quoteCharacter = '`',
       textBlock =
           """

@@ -59,6 +59,7 @@ class ViewWarningsTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '#',
+      commentCharacter = '¶',
       quoteCharacter = '"',
       value = {
         "t at time zone `Europe/Berlin` >= `2026-01-05T12:00:00` # times-compared-as-texts #",
@@ -115,6 +116,7 @@ class ViewWarningsTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '#',
+      commentCharacter = '¶',
       value = {
         "round(100 * running(n) / running(total(n))) # 100 10 83",
         "running(total(n) * 2) # 180 200 240",

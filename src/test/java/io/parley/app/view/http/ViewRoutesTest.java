@@ -496,6 +496,7 @@ class ViewRoutesTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '#',
+      commentCharacter = '¶',
       value = {
         "round(sum(Tip)/sum(Amount),4) # --derive",
         "round(Tip / nullif(Amount, 0), 4) # added up row by row",
