@@ -885,8 +885,6 @@
               <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
             </manifest>
           </archive>
-          <attachClasses>true</attachClasses>
-          <classesClassifier>classes</classesClassifier>
           <!-- Leaves out code that starts servers or runs without one. Trimmed, indexed jars replace the full ones. -->
           <packagingExcludes>%regex[WEB-INF.classes.io.parley.(${outside.war})\b.*],%regex[WEB-INF.lib.(${indexed.libraries})-[0-9.]+jar],WEB-INF/lib/*-${awssdk.version}.jar,WEB-INF/lib/uplot-*.jar,WEB-INF/lib/marked-*.jar</packagingExcludes>
           <webResources>
@@ -927,6 +925,29 @@
             </resource>
           </webResources>
         </configuration>
+      </plugin>
+
+      <!-- All classes, including the launcher, which the WAR leaves out. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <version>3.5.1</version>
+        <executions>
+          <execution>
+            <id>classes</id>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+            <configuration>
+              <classifier>classes</classifier>
+              <archive>
+                <manifest>
+                  <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
+                </manifest>
+              </archive>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
 
       <!-- Otherwise a server would get both the old and the new version of a library that was updated. -->
