@@ -1634,7 +1634,7 @@
                   <zipfileset src="${awssdk.jar}" excludes="META-INF/jandex.idx,META-INF/LICENSE"/>
                   <zipfileset src="${org.reactivestreams:reactive-streams:jar}" includes="org/**"/>
                   <zipfileset src="${org.slf4j:slf4j-api:jar}" includes="org/**,META-INF/maven/**"/>
-                  <zipfileset src="${org.slf4j:slf4j-jdk14:jar}" includes="org/**,META-INF/maven/**"/>
+                  <zipfileset src="${org.slf4j:slf4j-jdk14:jar}" includes="org/**,META-INF/maven/**,META-INF/services/*"/>
                   <metainf file="LICENSE"/>
                   <metainf dir="${project.build.directory}/cli-notices"/>
                   <manifest>
