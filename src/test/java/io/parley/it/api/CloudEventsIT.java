@@ -1,5 +1,6 @@
 package io.parley.it.api;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -75,10 +76,11 @@ class CloudEventsIT extends ApiTest {
         409,
         "\"1\" of source \"/shop\"",
         send(path, SdkRequest.batch(List.of(TWO, SdkRequest.event("1").build()))));
-    assertProblem(
-        400,
-        "event 2: subject",
-        send(path, SdkRequest.batch(List.of(TWO, SdkRequest.event("3").withSubject("").build()))));
+    // The SDK builds no event with an empty subject.
+    SdkRequest valid =
+        SdkRequest.batch(List.of(TWO, SdkRequest.event("3").withSubject("cut").build()));
+    byte[] invalid = new String(valid.body(), UTF_8).replace("\"cut\"", "\"\"").getBytes(UTF_8);
+    assertProblem(400, "event 2: subject", send(path, new SdkRequest(valid.headers(), invalid)));
     JsonObject result = send(path, SdkRequest.batch(List.of(ONE, TWO, TWO))).is(201).json();
     assertEquals(
         List.of(true, false, true),
