@@ -92,6 +92,8 @@ public final class Http {
         // Only a connection that broke is tried again. A refused one or a timeout fails at once.
         boolean brokenOff =
             e instanceof EOFException
+                // The JDK has no type for a body that ends early.
+                || "Premature EOF".equals(e.getMessage())
                 || (e instanceof SocketException && !(e instanceof ConnectException));
         if (!brokenOff || !backoff.pause(Duration.ZERO)) {
 

@@ -257,7 +257,6 @@ class S3StoreTest {
     assertFails("no valid S3 answer", () -> store.get("a"));
   }
 
-  /** Newer JDKs notice the early end themselves, and use their own words for it. */
   @ParameterizedTest
   @CsvSource({"10, EOF", "9000000, larger than 8 MiB"})
   void refusesATruncatedOrOversizedObject(int length, String problem) throws IOException {
