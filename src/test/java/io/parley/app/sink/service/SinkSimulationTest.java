@@ -97,7 +97,7 @@ class SinkSimulationTest {
       SinkNode first = nodes.get(0);
       first.put(
           "hook",
-          "{'streams':'use','webhook':{'url':'%s','secret':'hook','batch':%d}}"
+          "{'streams':'use','webhook':{'url':'%s','secret':'hook','batch':%d,'corrections':false}}"
               .formatted(SinkNode.URL, 1 + seed % 4));
       first.put("dwh", "{'streams':'use','park':true,'sql':{'dataSource':'jdbc/dwh','table':'t'}}");
       if (corrects) {
