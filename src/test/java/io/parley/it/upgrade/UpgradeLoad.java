@@ -66,7 +66,7 @@ final class UpgradeLoad implements AutoCloseable {
   private @Nullable Processor processor;
   private volatile boolean throttled;
 
-  /** Each turn makes several writes under a new id, and adds 1 to the counter. */
+  /** Each turn makes several writes under a new id, and adds 1 to a counter. */
   private record Writer(String name, Consumer<String> turn, AtomicInteger turns) {
     String id(int turn) {
       return name + "-" + turn;
@@ -93,9 +93,25 @@ final class UpgradeLoad implements AutoCloseable {
     writers.add(new Writer(name, turn, new AtomicInteger()));
   }
 
-  private static void write(ReleasedClient client, String id) {
+  /**
+   * The first upgraded node begins a new incarnation, so it cannot confirm a write from before its
+   * restart. The writer then reads before it repeats, as the manual says. For that, each turn has
+   * its own counter.
+   */
+  private void write(ReleasedClient client, String id) {
     client.append(id);
-    client.increment(LOAD);
+    try {
+      client.increment(id);
+    } catch (RuntimeException e) {
+      Server first = cluster.server(0);
+      if (!e.getClass().getSimpleName().equals("UnconfirmedException")
+          || !String.valueOf(e.getCause()).contains("but this is " + first.name() + "~")) {
+        throw e;
+      }
+      if (first.client().counter(id) == 0) {
+        client.increment(id);
+      }
+    }
   }
 
   /** The upgraded node has to recognise an id or idempotency key that the released one stored. */
@@ -201,7 +217,13 @@ final class UpgradeLoad implements AutoCloseable {
   }
 
   private void check(NodeClient node) {
-    assertEquals(ids("").size(), node.counter(LOAD), "the counter");
+    assertEquals(ids(HTTP).size(), node.counter(LOAD), "the counter");
+    assertEquals(
+        ids(CLIENT).stream().collect(Collectors.toMap(id -> id, _ -> "1")),
+        items(node, "/counters").stream()
+            .filter(one -> one.getString("name").startsWith(CLIENT))
+            .collect(Collectors.toMap(one -> one.getString("name"), one -> one.getString("value"))),
+        "the clients' counters");
     assertEquals(ids(HTTP), sorted(items(node, "/sets/load"), "member"), "the set");
     List<JsonObject> map = items(node, "/maps/load");
     assertEquals(ids(HTTP), sorted(map, "key"), "the map's keys");
