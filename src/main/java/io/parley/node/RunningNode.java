@@ -172,6 +172,8 @@ final class RunningNode implements AutoCloseable {
     NodeCore core =
         new NodeCore(
             settings, clock, database, peers, changed, commits, this::hasForkEvidence, executor);
+    // Opening the replica has replayed the redo log, which may have removed or locked users.
+    clusterUsers.reload();
     Replica replica = core.replica;
     Gossip gossip = core.gossip;
     this.transport = core.transport;
