@@ -94,21 +94,24 @@ final class UpgradeLoad implements AutoCloseable {
   }
 
   /**
-   * The first upgraded node begins a new incarnation, so it cannot confirm a write from before its
-   * restart. The writer then reads before it repeats, as the manual says. For that, each turn has
-   * its own counter.
+   * A node that is upgraded before its peers begins a new incarnation, so it cannot confirm a write
+   * from before its restart. The writer then reads before it repeats, as the manual says. For that,
+   * each turn has its own counter.
    */
   private void write(ReleasedClient client, String id) {
     client.append(id);
     try {
       client.increment(id);
     } catch (RuntimeException e) {
-      Server first = cluster.server(0);
-      if (!e.getClass().getSimpleName().equals("UnconfirmedException")
-          || !String.valueOf(e.getCause()).contains("but this is " + first.name() + "~")) {
+      if (!e.getClass().getSimpleName().equals("UnconfirmedException")) {
         throw e;
       }
-      if (first.client().counter(id) == 0) {
+      Server taker =
+          cluster.servers().stream()
+              .filter(one -> e.getMessage().contains(one.url() + ","))
+              .findFirst()
+              .orElseThrow(() -> e);
+      if (eventually("the counter " + id, () -> taker.client().counter(id), _ -> true) == 0) {
         client.increment(id);
       }
     }
