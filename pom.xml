@@ -22,6 +22,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
+    <!-- WildFly decides the lines of Jakarta EE, Hibernate, H2, Undertow and RESTEasy. -->
     <wildfly.version>39.0.1.Final</wildfly.version>
     <undertow.version>2.3.27.Final</undertow.version>
     <resteasy.version>6.2.20.Final</resteasy.version>
@@ -55,6 +56,7 @@
     <h2.version>2.2.224</h2.version>
     <!-- Also in server-config/wildfly/postgresql/module.xml. -->
     <postgresql.version>42.7.15</postgresql.version>
+    <!-- Another major version would not open the data of an existing local cluster. -->
     <postgresql.linux.version>15.20.0</postgresql.linux.version>
     <!-- For macOS and Alpine. -->
     <postgresql.other.version>15.19.0</postgresql.other.version>
