@@ -21,6 +21,9 @@ public final class AwkwardNames {
           "a;b",
           "..;a",
           "%2F",
+          "user:42",
+          "a/b:%3A%25",
+          "../a:%3A",
           "../%2F %25+é");
 
   private AwkwardNames() {}

@@ -1,8 +1,11 @@
 package io.parley.api.grizzly;
 
 import io.parley.api.http.Paths;
+import io.parley.text.internal.PathNames;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.glassfish.grizzly.Connection;
 import org.glassfish.grizzly.http.HttpHeader;
 import org.glassfish.grizzly.http.HttpProbe;
@@ -42,11 +45,20 @@ final class RequestHeads extends HttpProbe.Adapter {
         // Payara drops such a request with an empty 200, so a write would seem to succeed.
         throw new IllegalArgumentException("A path has a bad escape, or ends in a dot segment");
       }
-      // Payara would refuse a name with a backslash, and resolve one with dot segments.
-      String escaped = own ? Paths.withEscapedNames(path) : path;
+      String escaped = own ? escaped(path) : path;
       if (!escaped.equals(path)) {
-        uri.setBytes(escaped.getBytes(StandardCharsets.US_ASCII));
+        uri.setBytes(escaped.getBytes(StandardCharsets.ISO_8859_1));
       }
     }
+  }
+
+  /**
+   * Payara would refuse a name with a backslash, and resolve one with dot segments. Version
+   * 7.2025.1 also fails with 503 on a colon, even an encoded one.
+   */
+  private static String escaped(String path) {
+    return Stream.of(Paths.withEscapedNames(path).split("/", -1))
+        .map(PathNames::withoutColons)
+        .collect(Collectors.joining("/"));
   }
 }

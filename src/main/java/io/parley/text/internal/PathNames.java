@@ -21,7 +21,8 @@ public final class PathNames {
   private static final Pattern UNSAFE =
       Pattern.compile("\\A\\z|(\\A|/)\\.\\.?(/|\\z)|[\\\\\\x00\\e]");
   private static final Pattern TWICE = Pattern.compile("[%/\\\\\\x00]");
-  private static final Pattern ENCODED = Pattern.compile("(?i)%(25|2F|5C|00)");
+  private static final Pattern ENCODED = Pattern.compile("(?i)%(25|2F|5C|00|3A)");
+  private static final Pattern COLON = Pattern.compile("(?i):|%3A");
 
   private PathNames() {}
 
@@ -36,6 +37,19 @@ public final class PathNames {
         needsEscape(name)
             ? ESC + TWICE.matcher(name).replaceAll(sign -> encoded(sign.group()))
             : name);
+  }
+
+  /** A segment for the same name as this percent-encoded one, which decodes without a colon. */
+  public static String withoutColons(String segment) {
+    if (!COLON.matcher(segment).find()) {
+      return segment;
+    }
+    String mark = encoded(ESC);
+    String escaped =
+        segment.regionMatches(true, 0, mark, 0, mark.length())
+            ? segment
+            : mark + segment.replace("%25", "%2525");
+    return COLON.matcher(escaped).replaceAll("%253A");
   }
 
   /** The name in a segment that has been percent-decoded. */

@@ -329,6 +329,7 @@ class AccessIT extends ApiTest {
   }
 
   @Test
+  @Tag(PayaraShortSuite.TAG)
   void whatIsNoUserIsRefusedAndSomebodyStaysAdministrator() {
     for (String body :
         List.of(
