@@ -85,12 +85,12 @@ class YearIT {
       month(() -> post(books.sell("berlin", 2, CUSTOMER)), () -> revertMistake(hq));
       month(this::correctBilledSales);
       // An erased sale has lost its receipt, so --require-sites can no longer pass.
-      prove("--require-complete");
+      prove("--partial --require-complete");
       month(this::eraseAtHeadquarters);
       month(this::expire, this::damageBerlinsBackup);
       month(this::addNode, this::disagreeOnPrice, () -> revertMistake(headquarters.get(1)));
       month(this::loseDiskInParis, this::loseDiskAtHeadquarters);
-      prove("");
+      prove("--partial");
     }
   }
 
@@ -248,7 +248,7 @@ class YearIT {
         "the closing's warning",
         () -> hq.run("parley close bills $1 --dry-run", period(month)),
         text -> text.contains("has a conflict"));
-    setPrice(300, from);
+    setPrice(300, from + " --yes");
     for (Office node : headquarters) {
       eventually("the conflict's end", node::status, text -> !text.contains(conflict));
     }
@@ -346,7 +346,7 @@ class YearIT {
         parley policy --sites -o $1.policy
         parley statement bills $1 1 --key $2 --entries --receipt $1.json
         for file in ????-??.json; do parley verify $file --policy ${file%.json}.policy; done
-        parley recompute $3 bills $4 --policy $1.policy --partial $5
+        parley recompute $3 bills $4 --policy $1.policy $5
         """;
     String periods = IntStream.rangeClosed(1, month).mapToObj(Books::period).collect(joining(","));
     // Signatures follow a closing by a moment.
