@@ -149,7 +149,7 @@ public class StoreFailureIT extends ClusterTest {
     try {
       // The pool then has several connections, and some are used after the database has closed.
       readAtOnce(node);
-      node.call("PUT", server.url() + "/breaker/", null, null).expect(200);
+      node.call("PUT", server.url() + "/breaker/store", null, null).expect(200);
       readAtOnce(node);
     } finally {
       server.deployments().undeploy(BREAKER);
@@ -204,7 +204,8 @@ public class StoreFailureIT extends ClusterTest {
       try {
         meanwhile.run();
       } finally {
-        node.call("DELETE", breaker, null, null).expect(200);
+        // Payara 7 refuses the root of such an application with 401.
+        node.call("DELETE", breaker + way, null, null).expect(200);
       }
     } finally {
       server.deployments().undeploy(BREAKER);
