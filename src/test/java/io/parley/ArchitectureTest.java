@@ -87,7 +87,7 @@ class ArchitectureTest {
           List.of("app.erasure", "app.load", "app.site", "app.threshold"),
           List.of("app.correction", "app.sink", "app.statement"),
           List.of("app.view"),
-          List.of("app.upgrade"));
+          List.of("app.columns", "app.upgrade"));
 
   /** The two ends of a link do not know each other. */
   private static final List<List<String>> SITE_ROWS =

@@ -52,6 +52,7 @@ public final class Loader {
   /** Lets a dry run count a row as known that an earlier file of the same dry run has. */
   private final HashTable pretended = new HashTable();
 
+  private final RememberedColumns columns;
   private final Planner planner;
   private @Nullable RecentFiles recent;
 
@@ -62,7 +63,13 @@ public final class Loader {
     this.target = target;
     this.stream = stream;
     this.bookmarks = new Bookmarks(target, stream);
+    this.columns = new RememberedColumns(target, stream);
     this.planner = new Planner(target, bookmarks, this::recent);
+  }
+
+  /** What the stream remembers of its columns. */
+  public RememberedColumns columns() {
+    return columns;
   }
 
   /** Stores what is new. The report also tells how far a failed load came. */
@@ -86,6 +93,7 @@ public final class Loader {
                 "piped rows without ids count twice if you load them again, and --undo cannot take them back. Next time, name the file, or give --id-field or --source"));
       }
     }
+    columns.learn(input.options());
   }
 
   /** Loads a file in place of earlier ones, in the steps that {@link Supersession} lists. */

@@ -165,6 +165,12 @@ public final class AppendCommand extends NodeCommand {
   boolean loads;
 
   @Option(
+      names = "--remember",
+      description =
+          "Load nothing. Set the stream's --id-field, --key-field and --leave-out, or '' for none, and show them. They also hold for the stored rows.")
+  boolean remember;
+
+  @Option(
       names = "--reason",
       paramLabel = "TEXT",
       description = "Why entries are replaced, restored or undone.")
@@ -176,6 +182,11 @@ public final class AppendCommand extends NodeCommand {
     Loader loader = new Loader(new NodeTarget(api(), stream, nodes), stream);
     if (loads || undo != null) {
       return withExitCodes(() -> listOrUndo(loader));
+    }
+    if (remember) {
+      Fields columns = NodeTarget.fields(withExitCodes(() -> loader.columns().set(options)));
+      print(columns, () -> LoadText.columns(columns, terminal()));
+      return Exit.OK;
     }
     if (file.equals(STANDARD_INPUT) && terminal().interactive() && Terminal.console().isPresent()) {
       terminal()
@@ -258,8 +269,12 @@ public final class AppendCommand extends NodeCommand {
     if (supersede != null && !more.isEmpty()) {
       throw CommandException.usage("--supersede takes one new file; load the others afterwards");
     }
-    if ((loads || undo != null) && (!file.equals(STANDARD_INPUT) || (loads && undo != null))) {
-      throw CommandException.usage("give only one of files to load, --undo and --loads");
+    if (Stream.of(loads, undo != null, remember, !file.equals(STANDARD_INPUT))
+            .filter(given -> given)
+            .count()
+        > 1) {
+      throw CommandException.usage(
+          "give only one of files to load, --undo, --loads and --remember");
     }
     if (nodes != null && !nodes.matches("(?i)[1-9][0-9]{0,3}|majority|all")) {
       throw CommandException.usage("--nodes: got " + nodes + ", want a number, majority or all");
@@ -335,7 +350,7 @@ public final class AppendCommand extends NodeCommand {
               in,
               regular ? path : null,
               name(path),
-              options,
+              loader.columns().complete(options),
               Limits.NONE,
               reading.writerOf(in, inputPath))) {
 

@@ -122,6 +122,14 @@ final class LoadText {
         length % 60);
   }
 
+  static void columns(Fields columns, Terminal terminal) {
+    Table table = new Table("OPTION", "COLUMNS");
+    table.row("--id-field", columns.text("idField") + (columns.flag("rowIds") ? " --row-ids" : ""));
+    table.row("--key-field", columns.text("keyField"));
+    table.row("--leave-out", String.join(",", columns.texts("leaveOut")));
+    table.print(terminal);
+  }
+
   static void loads(Fields list, Terminal terminal) {
     Table table = new Table("LOAD", "TIME", ">ENTRIES", ">REPLACED", "STATE", "FILE");
     for (Fields load : list.objects("items")) {

@@ -44,13 +44,18 @@ import org.jspecify.annotations.Nullable;
 
 /** What the user says about a load. It is immutable, and each member has the right type. */
 public final class LoadOptions {
-  public static final LoadOptions NONE = new LoadOptions(new EnumMap<>(Option.class));
+  public static final LoadOptions NONE =
+      new LoadOptions(new EnumMap<>(Option.class), JsonValue.EMPTY_JSON_OBJECT);
 
   /** False and empty lists are left out. */
   private final Map<Option, JsonValue> values;
 
-  private LoadOptions(Map<Option, JsonValue> values) {
+  /** The options that the stream has added to the user's. */
+  private final JsonObject inherited;
+
+  private LoadOptions(Map<Option, JsonValue> values, JsonObject inherited) {
     this.values = values;
+    this.inherited = inherited;
   }
 
   /** Reads the JSON form. Throws a {@link LoadException} for options that are wrong or clash. */
@@ -80,7 +85,22 @@ public final class LoadOptions {
             changed.put(option, JsonText.array(all));
           }
         });
-    return new LoadOptions(changed);
+    return new LoadOptions(changed, inherited);
+  }
+
+  /** Adds options that the stream remembers. */
+  public LoadOptions inheriting(JsonObject remembered) {
+    return new LoadOptions(with(remembered).values, remembered);
+  }
+
+  /** Whether the stream has added the option, and not the user. */
+  public boolean inherits(Option option) {
+    return inherited.containsKey(option.member());
+  }
+
+  /** Whether the stream leaves out this item of {@code --leave-out}, so it cannot be misspelt. */
+  public boolean mayLack(String leftOut) {
+    return JsonText.texts(inherited, Option.LEAVE_OUT.member()).contains(leftOut);
   }
 
   /** The same for one option. The value is a boolean, a number, a string or a list of strings. */
