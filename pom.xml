@@ -1618,7 +1618,7 @@
                   <arg file="${project.build.directory}/picocli"/>
                 </java>
                 <jar destfile="${project.build.directory}/parley-cli.jar" update="false">
-                  <fileset dir="${project.build.outputDirectory}" includes="io/parley/app/load/**,io/parley/app/site/SiteCopy.class,io/parley/app/statement/**,io/parley/app/upgrade/**,io/parley/app/view/**,io/parley/archive/**,io/parley/cli/**,io/parley/entry/**,io/parley/json/**,io/parley/segment/**,io/parley/text/**,io/parley/verify/**"
+                  <fileset dir="${project.build.outputDirectory}" includes="io/parley/app/columns/**,io/parley/app/load/**,io/parley/app/site/SiteCopy.class,io/parley/app/statement/**,io/parley/app/upgrade/**,io/parley/app/view/**,io/parley/archive/**,io/parley/cli/**,io/parley/entry/**,io/parley/json/**,io/parley/segment/**,io/parley/text/**,io/parley/verify/**"
                            excludes="io/parley/app/*/http/**,io/parley/app/*/service/**"/>
                   <zipfileset src="${project.build.directory}/parley-core.jar" includes="io/**"/>
                   <fileset dir="${project.build.directory}/picocli"/>
