@@ -23,6 +23,7 @@ public enum ProblemKind {
   STATE_MISSING("state-missing", 409, "This node lacks the bytes of a state"),
   CONFIRMATION_REQUIRED("confirmation-required", 409, "The change must be confirmed"),
   ERASURE_FORBIDDEN("erasure-forbidden", 409, "The stream forbids erasure"),
+  INCOMPLETE("incomplete", 409, "The result would leave something out"),
   PERIOD_OPEN("period-open", 409, "The period has not ended"),
   PERIOD_WAITING("period-waiting", 409, "Not all nodes have reported"),
   BACKUP_RUNNING("backup-running", 409, "A backup is already running"),
