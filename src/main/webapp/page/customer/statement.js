@@ -52,11 +52,11 @@ const queryOf = ({view, period, number}, by = '') => new URLSearchParams({view, 
 export const csvButton = (tab, statement, by) => button('CSV', tab.action(() => downloadCsv(queryOf(statement, by))));
 
 /**
- * The verifier is large, so it is loaded only on demand.
- * @type {(portal: Portal, statement: Statement, line: ShownLine, attributes?: object) => HTMLElement}
+ * The verifier is large, so it is loaded only on demand. A signed line has all values and fields, so a link that hides some cannot verify it.
+ * @type {(portal: Portal, statement: Statement & {narrowed?: boolean}, line: ShownLine, attributes?: object) => HTMLElement | false}
  */
 export const verifyButton = (portal, statement, line, attributes) =>
-  button('Verify', portal.tab.action(async () => (await import('./verify.js')).verify(portal, statement, line, statementTitle(statement, portal.definition))), attributes);
+  !statement.narrowed && button('Verify', portal.tab.action(async () => (await import('./verify.js')).verify(portal, statement, line, statementTitle(statement, portal.definition))), attributes);
 
 /** @param {Portal} portal */
 export async function statementPage(portal) {
@@ -127,7 +127,7 @@ export async function statementPage(portal) {
     if (items.some(line => line.credited)) {
       columns.push(['Credited entries', line => line.credited ?? 0, 'number']);
     }
-    if (!hasOneKey && !by) {
+    if (!hasOneKey && !by && !('narrowed' in statement)) {
       columns.push(['Actions', line => line.key && verifyButton(portal, statement, {...line, key: line.key}), 'actions screen-only']);
     }
     const choices = dimensionsOf(definition, scope).filter(name => name !== 'key' && (name === by || isOffered?.(name))).map(name => [name, byTitle(name)]);

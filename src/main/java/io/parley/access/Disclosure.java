@@ -6,10 +6,10 @@ import java.util.stream.Stream;
 
 /** How much a customer link shows of the entries in its scope. */
 public enum Disclosure {
-  /** Totals and statements. They can be split by the view's fields, as a signed line is. */
+  /** Totals and statements. They can be split by the link's fields. */
   TOTALS,
 
-  /** Also single entries, with the view's fields and values. */
+  /** Also single entries, with the link's fields and values. */
   FIELDS,
 
   /** Also payloads, and the signed definition with its formulas. */

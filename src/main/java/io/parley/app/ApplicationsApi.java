@@ -6,6 +6,7 @@ import io.parley.access.Rights;
 import io.parley.access.Scope;
 import io.parley.api.guard.ApiPlugin;
 import io.parley.api.tlog.PolicyText;
+import io.parley.api.token.LinkColumns;
 import io.parley.app.sink.http.SinkMetrics;
 import io.parley.app.sink.service.RestoreWatch;
 import io.parley.app.sink.service.Sinks;
@@ -57,11 +58,9 @@ public class ApplicationsApi implements ApiPlugin {
   }
 
   @Override
-  public void requireLinkable(String view, Rights rights) {
-    ViewType visible =
-        new ViewType(
-            views.get(), statements.get(), EntryFilter.ALL.inStreams(rights.readStreams()));
-    visible.requireLinkable(visible.get(view));
+  public LinkColumns linkColumns(String view, Rights rights) {
+    EntryFilter readable = EntryFilter.ALL.inStreams(rights.readStreams());
+    return new ViewType(views.get(), statements.get(), readable).linkColumns(view);
   }
 
   @Override

@@ -58,7 +58,7 @@ public final class CustomerLink {
   }
 
   /**
-   * Warnings about what the link reveals, or that its key or site matches no entry.
+   * Warnings that the link's key or site matches no entry.
    *
    * @since 1.2.0
    */

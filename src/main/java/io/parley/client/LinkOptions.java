@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What a {@link CustomerLink} shows. Immutable.
@@ -11,48 +12,81 @@ import java.util.stream.Collectors;
  * @since 1.1.0
  */
 public final class LinkOptions {
-  /** Members of the request. */
+  /** The JSON of members of the request, by their names. */
   private final Map<String, String> members;
 
   private LinkOptions(Map<String, String> members) {
     this.members = members;
   }
 
-  /** Totals and statements, also by the view's fields, but no single entries. */
+  /**
+   * Totals and statements, but no single entries. It shows the view's first value and no field,
+   * unless you call {@link #withValues} or {@link #withFields}.
+   */
   public static LinkOptions totals() {
-    return everything().with("shows", "totals");
+    return showing("totals");
   }
 
-  /** Also the entries, with the view's fields and values. Their payloads are empty. */
+  /** Also the entries, with the same values and fields. Their payloads are empty. */
   public static LinkOptions fields() {
-    return everything().with("shows", "fields");
+    return showing("fields");
   }
 
-  /** Also whole payloads, and the view's formulas with the prices of all customers. */
+  /**
+   * All values and fields that the view has now, whole payloads, and the view's formulas with the
+   * prices of all customers.
+   */
   public static LinkOptions everything() {
-    return new LinkOptions(Map.of());
+    return showing("everything");
+  }
+
+  private static LinkOptions showing(String kind) {
+    return new LinkOptions(Map.of("shows", Json.quoted(kind)));
+  }
+
+  /**
+   * The values to show, in place of the view's first. To verify a statement, the customer needs all
+   * values and fields.
+   *
+   * @since 2.0.0
+   */
+  public LinkOptions withValues(String... names) {
+    return with("values", listOf(names));
+  }
+
+  /**
+   * The fields to show.
+   *
+   * @since 2.0.0
+   */
+  public LinkOptions withFields(String... names) {
+    return with("fields", listOf(names));
+  }
+
+  private static String listOf(String... names) {
+    return Stream.of(names).map(Json::quoted).collect(Collectors.joining(",", "[", "]"));
   }
 
   /** Your name on the page, in place of the setting {@code parley.issuer-name}. */
   public LinkOptions withSellerName(String name) {
-    return with("sellerName", name);
+    return with("sellerName", Json.quoted(Objects.requireNonNull(name, "sellerName")));
   }
 
   /** The customer's name on the page. Only the link holds it, and no node stores it. */
   public LinkOptions withCustomerName(String name) {
-    return with("customerName", name);
+    return with("customerName", Json.quoted(Objects.requireNonNull(name, "customerName")));
   }
 
-  private LinkOptions with(String member, String value) {
+  private LinkOptions with(String member, String json) {
     Map<String, String> changed = new TreeMap<>(members);
-    changed.put(member, Objects.requireNonNull(value, member));
+    changed.put(member, json);
     return new LinkOptions(changed);
   }
 
   /** Each member follows a comma. */
   String json() {
     return members.entrySet().stream()
-        .map(one -> "," + Json.quoted(one.getKey()) + ":" + Json.quoted(one.getValue()))
+        .map(one -> "," + Json.quoted(one.getKey()) + ":" + one.getValue())
         .collect(Collectors.joining());
   }
 }

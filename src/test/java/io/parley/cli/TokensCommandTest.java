@@ -82,32 +82,28 @@ class TokensCommandTest extends ScriptedFixture {
   void aNarrowLinkHasNames() {
     cluster.next("/tokens", recorded(json(201, ISSUED)));
     parley(
-            "tokens link --view a --key acme --key acne --shows totals --seller-name N --customer-name A")
+            "tokens link --view a --key acme --key acne --shows totals --values n,m --fields f --seller-name N --customer-name A")
         .expect(0);
     assertEquals(
         fields(
-            "{'views':['a'],'keys':['acme','acne'],'expiresIn':'1h','shows':'totals','sellerName':'N','customerName':'A'}"),
+            "{'views':['a'],'keys':['acme','acne'],'values':['n','m'],'fields':['f'],'expiresIn':'1h','shows':'totals','sellerName':'N','customerName':'A'}"),
         lastBody());
   }
 
   @Test
-  void theNodeTellsTheIssuerWhatALinkShowsAndWhichKeysAreUnknown() {
+  void theNodeTellsTheIssuerWhichKeysAndFieldsAreUnknown() {
     piped("{\"n\":1}\n", "append s --key acme").expect(0);
     piped(
             "{\"streams\":\"s\",\"fields\":{\"item\":\"/i\"},\"values\":{\"margin\":{\"sum\":\"/n\"}}}",
             "views define a")
         .expect(0);
     Run narrow = parley("tokens link --view a --key acme --key acne --shows totals");
-    narrow.expect(
-        0,
-        "note: the link shows all values and fields of view a (margin, item)",
-        "warning: found no entry with the key \"acne\"");
+    narrow.expect(0, "warning: found no entry with the key \"acne\"");
     assertFalse(narrow.err().contains("acme") || narrow.err().contains("payloads"), narrow.err());
-    Run wide =
-        parley("tokens link --view a --site york --json").expect(0, "prices of other customers");
+    Run wide = parley("tokens link --view a --site york --json").expect(0);
     assertEquals(
-        List.of("link-shows-payloads", "link-shows-values", "link-unknown-site"),
-        Fields.parse(wide.out()).orElseThrow().texts("warningCodes"));
+        List.of("link-unknown-site"), Fields.parse(wide.out()).orElseThrow().texts("warningCodes"));
+    parley("tokens link --view a --key acme --fields note").expect(2, "want one of [item]");
     parley("tokens link --view a --key acne -o", folder.resolve("link"))
         .expect(0, "check its spelling");
   }

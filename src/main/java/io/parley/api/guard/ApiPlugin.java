@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.parley.access.Caller;
 import io.parley.access.Rights;
 import io.parley.access.Scope;
+import io.parley.api.token.LinkColumns;
 import io.parley.text.internal.Warning;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObjectBuilder;
@@ -19,8 +20,8 @@ public interface ApiPlugin {
   /** The caller of one request, with its rights to the streams that applications write. */
   Caller admit(Caller caller);
 
-  /** Refuses a customer's link to a view unless an issuer with these rights may give it. */
-  void requireLinkable(String view, Rights rights);
+  /** What a link to a view can show. It fails unless an issuer with these rights may give one. */
+  LinkColumns linkColumns(String view, Rights rights);
 
   /** What the caller should know about a link that it has just issued. It may query views. */
   List<Warning> linkWarnings(Scope link, HttpServletRequest request);

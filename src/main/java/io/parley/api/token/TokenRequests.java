@@ -23,9 +23,11 @@ import jakarta.json.JsonObjectBuilder;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -33,7 +35,7 @@ import java.util.stream.Stream;
 public final class TokenRequests {
   private static final String EXPIRES_IN = "expiresIn";
   private static final List<String> LINK_FIELDS =
-      List.of("views", "keys", "sites", "shows", "sellerName", "customerName");
+      List.of("views", "keys", "sites", "shows", "values", "fields", "sellerName", "customerName");
   private static final List<String> API_TOKEN_FIELDS = List.of("name", "roles", "rights");
 
   /** The fields of a request for a token. */
@@ -55,13 +57,13 @@ public final class TokenRequests {
   /**
    * Issues a link or an API token.
    *
-   * @param requireView fails for a view that the caller cannot read whole
+   * @param columns gives those of a view, and fails for a view that the caller cannot read whole
    * @param warnings tells what the issuer of a link should know
    * @param application the URL of the context root, with a final slash
    */
   public JsonObject issue(
       JsonFields fields,
-      Consumer<String> requireView,
+      Function<String, LinkColumns> columns,
       Function<Scope, List<Warning>> warnings,
       URI application) {
     // The body must have the fields of exactly one of the two kinds.
@@ -80,15 +82,21 @@ public final class TokenRequests {
           .build();
     }
     List<String> views = texts(fields, "views");
+    Disclosure shows = shows(fields);
+    Map<String, Set<String>> chosen = Map.of();
     // Only a reader's views are checked. tokens.link refuses any other caller, who must not learn
     // from an earlier error which views exist.
-    if (caller.may(Role.READER)) {
-      views.forEach(requireView);
+    if (caller.may(Role.READER) && !views.isEmpty()) {
+      Map<String, LinkColumns> offered = new LinkedHashMap<>();
+      views.forEach(view -> offered.put(view, columns.apply(view)));
+      // An empty list of fields means the default, so a program need not leave it out.
+      List<String> named = fields.texts("fields", "strings").orElse(List.of());
+      chosen = new LinkColumns(texts(fields, "values"), named).choose(shows, offered);
     }
     List<String> keys = texts(fields, "keys");
     List<String> sites = texts(fields, "sites");
     Scope.Display display =
-        new Scope.Display(shows(fields), name(fields, "sellerName"), name(fields, "customerName"));
+        new Scope.Display(shows, chosen, name(fields, "sellerName"), name(fields, "customerName"));
     Issued link =
         tokens.link(caller, views, keys, sites, display, lifetime.orElse(Duration.ofHours(1)));
     return WarningJson.add(
@@ -99,7 +107,7 @@ public final class TokenRequests {
 
   private static Disclosure shows(JsonFields fields) {
     if (!fields.has("shows")) {
-      return Disclosure.EVERYTHING;
+      return Disclosure.TOTALS;
     }
     String want = "totals, fields or everything";
     return fields

@@ -88,7 +88,7 @@ public class TokenResource {
           requests(request)
               .issue(
                   fields,
-                  view -> plugin.requireLinkable(view, caller.rights()),
+                  view -> plugin.linkColumns(view, caller.rights()),
                   link -> plugin.linkWarnings(link, request),
                   publicUrl.map(url -> URI.create(url + "/")).orElseGet(application::build));
     } catch (ForbiddenException e) {

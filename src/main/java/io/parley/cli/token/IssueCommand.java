@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -48,7 +47,7 @@ abstract class IssueCommand extends NodeCommand {
         Fields saved = file.get().save(part -> save(noted(request.get()), field, part));
         print(saved, summary(saved));
       }
-      showWarnings(Objects.requireNonNull(response));
+      Objects.requireNonNull(response).texts("warnings").forEach(terminal()::warn);
       return Exit.OK;
     } catch (CommandException e) {
       throw response == null
@@ -57,18 +56,6 @@ abstract class IssueCommand extends NodeCommand {
               e.exit,
               "%s. The token exists; run: parley tokens revoke %s"
                   .formatted(CommandException.reason(e), response.text("id")));
-    }
-  }
-
-  /**
-   * Prints the node's warnings. A {@code link-shows-} code only describes what a link reveals, so
-   * it is printed as a note.
-   */
-  private void showWarnings(Fields issued) {
-    List<String> codes = issued.texts("warningCodes");
-    for (int i = 0; i < codes.size(); i++) {
-      String kind = codes.get(i).startsWith("link-shows-") ? "note: " : "warning: ";
-      terminal().error(kind + issued.texts("warnings").get(i));
     }
   }
 

@@ -102,8 +102,23 @@ public final class TokensCommand extends TokenList {
         names = "--shows",
         paramLabel = "KIND",
         description =
-            "totals; fields, which adds the entries with the view's fields and values; or everything, which adds payloads and formulas (default: everything).")
+            "totals; fields, which adds single entries; or everything, which adds all present values and fields, payloads, and formulas with any prices of other customers (default: totals).")
     @Nullable String shows;
+
+    @Option(
+        names = "--values",
+        split = ",",
+        paramLabel = "NAME",
+        description = "The values that it shows (default: the view's first).")
+    List<String> values = new ArrayList<>();
+
+    @Option(
+        names = "--fields",
+        split = ",",
+        paramLabel = "NAME",
+        description =
+            "The fields that it shows (default: none). To verify a statement, the customer needs all values and fields.")
+    List<String> fields = new ArrayList<>();
 
     @Option(
         names = "--seller-name",
@@ -122,8 +137,21 @@ public final class TokensCommand extends TokenList {
       if (keys.isEmpty() && sites.isEmpty()) {
         throw CommandException.usage("give --key or --site");
       }
-      Fields body = Fields.of("views", views, "keys", keys, "sites", sites, "expiresIn", expiresIn);
-      Stream.of("keys", "sites")
+      Fields body =
+          Fields.of(
+              "views",
+              views,
+              "keys",
+              keys,
+              "sites",
+              sites,
+              "values",
+              values,
+              "fields",
+              fields,
+              "expiresIn",
+              expiresIn);
+      Stream.of("keys", "sites", "values", "fields")
           .filter(list -> body.texts(list).isEmpty())
           .forEach(body.json()::remove);
       Optional.ofNullable(shows).ifPresent(kind -> body.json().addProperty("shows", kind));

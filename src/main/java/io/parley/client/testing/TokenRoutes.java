@@ -53,7 +53,7 @@ final class TokenRoutes {
                 requests(node)
                     .issue(
                         fields,
-                        views::get,
+                        views::linkColumns,
                         link -> warnings.of(link, Supplier::get),
                         call.base().resolve("../../"))))
         .withStatus(201);

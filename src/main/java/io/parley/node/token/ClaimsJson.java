@@ -16,7 +16,10 @@ import jakarta.json.JsonValue;
 import java.io.StringReader;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +67,13 @@ final class ClaimsJson {
       add(json, "shows", display.shows() == Disclosure.EVERYTHING ? "" : display.shows().label());
       add(json, "sellerName", display.sellerName());
       add(json, "customerName", display.customerName());
+      Map<String, Set<String>> columns = display.columns();
+      if (columns != null) {
+        JsonObjectBuilder byView = PROVIDER.createObjectBuilder();
+        columns.forEach(
+            (view, names) -> byView.add(view, PROVIDER.createArrayBuilder(new TreeSet<>(names))));
+        json.add("columns", byView);
+      }
     }
     return json.build();
   }
@@ -140,8 +150,13 @@ final class ClaimsJson {
   }
 
   private static Scope.Display display(JsonObject json) {
+    JsonObject columns = json.getJsonObject("columns");
     return new Scope.Display(
         Disclosure.of(json.getString("shows", Disclosure.EVERYTHING.label())).orElseThrow(),
+        columns == null
+            ? null
+            : columns.keySet().stream()
+                .collect(Collectors.toMap(view -> view, view -> Set.copyOf(texts(columns, view)))),
         json.getString("sellerName", ""),
         json.getString("customerName", ""));
   }

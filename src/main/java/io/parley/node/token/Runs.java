@@ -34,7 +34,10 @@ final class Runs {
   /** The latest expiry of the links and sessions that this run has issued. Guarded by this. */
   private Instant lastExpiry = Instant.MIN;
 
-  /** The views of this run's links, and whether a record lacks some. Guarded by this. */
+  /**
+   * The {@link LinkedViews#namesOf} this run's links, and whether a record lacks some. Guarded by
+   * this.
+   */
   private final Set<String> views = new TreeSet<>();
 
   private boolean hasNewViews;

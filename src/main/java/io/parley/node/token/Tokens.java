@@ -112,7 +112,10 @@ public final class Tokens {
       Scope.Display display,
       Duration lifetime) {
     return counted(
-        Kind.LINK, runs.cover(issuer.link(caller, views, keys, sites, display, lifetime), views));
+        Kind.LINK,
+        runs.cover(
+            issuer.link(caller, views, keys, sites, display, lifetime),
+            LinkedViews.namesOf(views, display)));
   }
 
   /**

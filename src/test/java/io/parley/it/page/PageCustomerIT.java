@@ -92,13 +92,19 @@ class PageCustomerIT extends ApiTest {
 
     trust("");
     page.browser()
-        .get(link("'keys':['acme'],'shows':'fields','customerName':'Acme Ltd'").getString("url"));
+        .get(
+            issue("'keys':['acme'],'shows':'fields','fields':['item'],'customerName':'Acme Ltd'")
+                .getString("url"));
     page.see("For Acme Ltd");
     page.seeMatch(ENTRIES, ".*Grinder.*1,200.00.*");
     page.press(STATEMENT, "Verify");
     page.seeMatch(
         ".receipt",
         ".*Verified with the issuer’s keys.*signed totals alone.*To confirm them.*1207.505.*");
+    page.press("Close");
+
+    page.browser().get(issue("'keys':['acme']").getString("url"));
+    page.seeMatch("main", "(?!.*(Grinder|Verify)).*1,207.51 EUR.*January 2020.*Final.*");
   }
 
   @Test
@@ -340,6 +346,10 @@ class PageCustomerIT extends ApiTest {
   }
 
   private JsonObject link(String holder) {
+    return issue(holder + ",'shows':'everything'");
+  }
+
+  private JsonObject issue(String holder) {
     return send("POST", "/tokens", "{'views':['" + name + "']," + holder + ",'expiresIn':'1h'}")
         .is(201)
         .json();

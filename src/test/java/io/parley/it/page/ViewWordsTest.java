@@ -3,6 +3,7 @@ package io.parley.it.page;
 import static io.parley.it.page.WebPage.keyed;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.app.view.FormulaWarnings;
 import io.parley.app.view.TimeRules;
@@ -131,14 +132,25 @@ class ViewWordsTest {
   void aLinkCarriesItsTitleAndLabelsInItsAddress() {
     respond(
         "tokens",
-        "{'id':'1','token':'any','expires':'2099-01-01T00:00:00Z','url':'%s','warnings':['it shows (amount, cups, value)'],'warningCodes':['link-shows-values']}"
+        "{'id':'1','token':'any','expires':'2099-01-01T00:00:00Z','url':'%s'}"
             .formatted(address("page/customer.html#token=any")));
     logIn("&key=acme");
     page.press("Create link");
     page.fill("dialog", "Page title", "Часы & деньги");
     page.press("dialog", "Create");
+    String narrow = page.text(keyed("/link"));
+    assertTrue(narrow.contains("label.amount=") && !narrow.contains("label.value="), narrow);
+    page.press("Done");
+
+    page.press("Create link");
+    page.fill("dialog", "Page title", "Часы & деньги");
+    page.click("[name=values][value=amount]");
+    page.press("dialog", "Create");
+    page.see("dialog", "Tick at least one value.");
+    page.click("[name=values][value=amount]");
+    page.click("[name=fields][value=value]");
+    page.press("dialog", "Create");
     String url = page.text(keyed("/link"));
-    page.see("It shows (Сумма, cups, Категория).");
 
     respond(
         "v1",

@@ -190,13 +190,13 @@ class LinkScopeIT extends ApiTest {
 
   @AfterEach
   void deleteTheView() {
-    List.of("/thresholds/" + OTHER, "/thresholds/all", "?confirm=true")
+    List.of("/thresholds/" + OTHER, "/thresholds/all", "/thresholds/peak", "?confirm=true")
         .forEach(part -> api.call("DELETE", view + part, null));
   }
 
   @Test
   void noResponseShowsAnotherCustomer() throws IOException {
-    issueLink("");
+    issueLink(",'shows':'everything'");
     Map<String, Set<String>> routes = routes();
     assertTrue(routes.keySet().containsAll(NARROWED));
     routes.forEach(
@@ -224,12 +224,12 @@ class LinkScopeIT extends ApiTest {
   @Test
   void noResponseToANarrowLinkShowsAPayloadOrAFormula() {
     secrets = List.of(OTHER, OTHERS_AMOUNT, PRIVATE);
-    issueLink("");
+    issueLink(",'shows':'everything'");
     for (String route : List.of(VIEW + "/entries", STATEMENT + "/receipt")) {
       assertTrue(reveals(own(route).toString()), route);
     }
     for (String kind : List.of("totals", "fields")) {
-      issueLink(",'shows':'%s'".formatted(kind));
+      issueLink(",'shows':'%s','values':['n','top'],'fields':['item']".formatted(kind));
       // The other test shows that a link opens no further route.
       for (String route : Stream.concat(NARROWED.stream(), NEUTRAL.stream()).toList()) {
         QUERIES.forEach(query -> readAsLink(withQuery(route, query)));
@@ -249,6 +249,22 @@ class LinkScopeIT extends ApiTest {
     assertEquals(List.of(), wrong);
     assertEquals("\"7\"", own(VIEW + "/entries").getValue("/items/0/fields/item").toString());
     assertFalse(reveals(api.get(path(STATEMENT) + "/receipt?key=acme&totalsOnly=true").is(200)));
+  }
+
+  @Test
+  void aLinkShowsOnlyTheFirstValueUnlessItNamesOthers() {
+    send("PUT", view + "/thresholds/peak", "{'value':'top','at':'3000000'}").is(201);
+    secrets = List.of(OTHER, PRIVATE, "\"top\":", ",top", "\"item\":", ",item", "3000000");
+    for (String choices : List.of("", ",'shows':'fields'")) {
+      issueLink(choices);
+      for (String route : NARROWED) {
+        QUERIES.forEach(query -> readAsLink(withQuery(route, query)));
+      }
+      readAsLink(path(STATEMENT + "/receipt"), "*/*").is(403);
+      readAsLink(path(VIEW + "/entries"), "*/*").is(choices.isEmpty() ? 403 : 200);
+      assertEquals("{\"n\":\"5\"}", own(STATEMENT).get("values").toString());
+    }
+    assertEquals(List.of(), wrong);
   }
 
   private String withQuery(String route, String query) {

@@ -94,7 +94,7 @@ class ReleasedBillingApiIT extends ApiTest {
 
   private static void narrowLink(ResponseShapes shapes) {
     String link =
-        "{'views':['@'],'keys':['k'],'shows':'totals','sellerName':'S','customerName':'C'}";
+        "{'views':['@'],'keys':['k'],'shows':'totals','values':['total','mean'],'sellerName':'S','customerName':'C'}";
     String token = shapes.json("POST", "/tokens#narrow", link).is(201).json().getString("token");
     String[] login = {Admin.HEADER, "Bearer " + token};
     shapes.get("#narrow", login).is(200);

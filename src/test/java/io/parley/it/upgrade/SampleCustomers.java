@@ -30,7 +30,7 @@ record SampleCustomers(NodeClient node, String url, SavedFiles saved) {
   void write() throws IOException {
     String token =
         "{'name':'%s','roles':['parley-reader'],'rights':{'readStreams':['invoices']},'expiresIn':'3650d'}";
-    String link = "{'views':['bill'],'keys':['acme'],'expiresIn':'90d'}";
+    String link = "{'views':['bill'],'keys':['acme'],'shows':'everything','expiresIn':'90d'}";
     issue("valid", token.formatted("valid"));
     issue("link", link);
     for (String id :

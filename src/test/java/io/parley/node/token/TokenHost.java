@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.access.Caller;
+import io.parley.access.Disclosure;
 import io.parley.access.Login;
 import io.parley.access.PasswordHash;
 import io.parley.access.Rights;
@@ -49,6 +50,9 @@ public final class TokenHost implements Writes, Users {
   public static final Duration YEAR = Duration.ofDays(365);
   private static final PasswordHash PASSWORD =
       PasswordHash.of("a good password", new SecureRandom());
+
+  static final Scope.Display DISPLAY =
+      new Scope.Display(Disclosure.TOTALS, Map.of("sales", Set.of("n")), "", "");
 
   public final Tokens tokens;
   final Map<String, User> ownUsers = new HashMap<>();
@@ -142,12 +146,7 @@ public final class TokenHost implements Writes, Users {
 
   public Issued link(Caller caller) {
     return tokens.link(
-        caller,
-        List.of("sales"),
-        List.of("acme"),
-        List.of(),
-        Scope.Display.DEFAULT,
-        Duration.ofHours(1));
+        caller, List.of("sales"), List.of("acme"), List.of(), DISPLAY, Duration.ofHours(1));
   }
 
   public void revoke(Caller caller, String id) {

@@ -15,6 +15,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.access.Caller;
+import io.parley.access.Disclosure;
 import io.parley.access.ForbiddenException;
 import io.parley.access.Login;
 import io.parley.access.Rights;
@@ -23,17 +24,19 @@ import io.parley.access.Role;
 import io.parley.access.Scope;
 import io.parley.api.http.JsonFields;
 import io.parley.api.problem.RequestException;
+import io.parley.api.token.LinkColumns;
 import io.parley.api.token.TokenRequests;
 import io.parley.crdt.InvalidInputException;
 import io.parley.head.NodeKeys;
+import io.parley.json.JsonLibrary;
 import io.parley.node.error.LimitReachedException;
 import io.parley.node.error.UnknownNameException;
 import jakarta.json.JsonObject;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /** What one node issues, and to whom. */
@@ -56,7 +59,10 @@ class TokensTest {
     return new TokenRequests(tokens, ann)
         .issue(
             JsonFields.parse(body.replace('\'', '"').getBytes(UTF_8), TokenRequests.FIELDS),
-            view -> {},
+            view ->
+                view.equals("stock")
+                    ? new LinkColumns(List.of("left"), List.of("shelf"))
+                    : new LinkColumns(List.of("total", "cost"), List.of("item", "note")),
             link -> List.of(),
             URI.create("https://a.example/parley/"));
   }
@@ -80,25 +86,52 @@ class TokensTest {
         () -> tokens.create(admin, "a", Set.of(ADMIN), ann.rights(), HOUR));
   }
 
+  private Claims linkWith(String choices) {
+    String body = "{'views':['sales','stock'],'keys':['acme']%s}".formatted(choices);
+    return SignedToken.parse(request(body).getString("token"))
+        .flatMap(SignedToken::claims)
+        .orElseThrow();
+  }
+
   @Test
-  void onlyALinkWithChoicesHasMembersForThem() {
-    String body = "{'views':['sales'],'keys':['acme']%s}";
-    Function<String, JsonObject> signed =
-        choices ->
-            ClaimsJson.write(
-                SignedToken.parse(request(body.formatted(choices)).getString("token"))
-                    .flatMap(SignedToken::claims)
-                    .orElseThrow());
-    Set<String> plain = Set.of("chain", "roles", "rights", "user", "userAt", "views", "keys");
-    assertEquals(plain, signed.apply("").keySet());
-    assertEquals(plain, signed.apply(",'shows':'everything'").keySet());
-    JsonObject narrow = signed.apply(",'shows':'totals','customerName':'Ada Lovelace'");
-    assertEquals("totals", narrow.getString("shows"));
-    assertEquals("Ada Lovelace", narrow.getString("customerName"));
+  void aLinkNamesTheColumnsThatItShows() {
+    Map<String, Set<String>> main = Map.of("sales", Set.of("total"), "stock", Set.of("left"));
+    assertEquals(
+        new Scope.Display(Disclosure.TOTALS, main, "", ""), linkWith("").scope().display());
+    assertEquals(main, linkWith(",'shows':'fields','fields':[]").scope().display().columns());
+    assertEquals(
+        Map.of("sales", Set.of("cost", "item"), "stock", Set.of("left")),
+        linkWith(",'values':['cost','left'],'fields':['item']").scope().display().columns());
+    assertEquals(
+        Map.of("sales", Set.of("total", "cost", "item", "note"), "stock", Set.of("left", "shelf")),
+        linkWith(",'shows':'everything'").scope().display().columns());
+    assertEquals(
+        "Lovelace", linkWith(",'customerName':'Lovelace'").scope().display().customerName());
     assertFalse(node.definitions.all().toString().contains("Lovelace"));
-    for (String wrong : List.of("null", "''", "'Totals'", "['totals']")) {
-      assertThrows(RequestException.class, () -> signed.apply(",'shows':" + wrong));
+    for (String wrong :
+        List.of(
+            "'shows':null",
+            "'shows':''",
+            "'shows':'Totals'",
+            "'shows':['totals']",
+            "'values':[]",
+            "'values':['total']",
+            "'values':['total','left','item']",
+            "'fields':['cost']",
+            "'shows':'everything','fields':['item']")) {
+      assertThrows(RequestException.class, () -> linkWith("," + wrong), wrong);
     }
+  }
+
+  @Test
+  void aLinkWithoutChoicesStillShowsEverything() {
+    JsonObject earlier =
+        JsonLibrary.PROVIDER
+            .createObjectBuilder(ClaimsJson.write(linkWith("")))
+            .remove("shows")
+            .remove("columns")
+            .build();
+    assertEquals(Scope.Display.UNLIMITED, ClaimsJson.read(earlier).orElseThrow().scope().display());
   }
 
   @Test
@@ -107,7 +140,8 @@ class TokensTest {
     var version = node.state().version();
     Caller caller = node.accepts(link);
     assertEquals(
-        new Scope(List.of("sales"), List.of("acme"), List.of(), link.expires()), caller.scope());
+        new Scope(List.of("sales"), List.of("acme"), List.of(), link.expires(), TokenHost.DISPLAY),
+        caller.scope());
     assertEquals(Set.of(READER), caller.roles());
     assertEquals(RightsFormat.parse("readStreams=sales.*"), caller.rights());
     assertNotEquals(caller.name(), node.accepts(node.link(ann)).name());

@@ -3,13 +3,16 @@ package io.parley.app.statement.http;
 import io.parley.api.problem.RequestException;
 import io.parley.api.text.Quoted;
 import io.parley.app.statement.Line;
+import io.parley.app.view.Measure;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.ViewLimits;
 import io.parley.app.view.http.ViewQuery;
 import io.parley.app.view.index.Cell;
 import io.parley.app.view.index.Sums;
+import io.parley.app.view.query.Columns;
 import io.parley.app.view.query.QueryParser;
 import io.parley.app.view.query.Selection;
+import io.parley.app.view.query.Slice;
 import io.parley.app.view.query.TotalsQuery;
 import io.parley.node.state.EventLog;
 import io.parley.replica.EntryFilter;
@@ -20,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +33,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param by as in {@link TotalsQuery#by}, without the key
  * @param sites selects by site only
+ * @param values those that an item has, which are the ones in {@code shown}
  */
-record Breakdown(ViewDefinition view, List<Integer> by, Selection sites) {
+record Breakdown(
+    ViewDefinition view, List<Integer> by, Selection sites, Columns shown, List<Measure> values) {
   private static final Comparator<@Nullable String> TEXTS =
       Comparator.nullsFirst(Comparator.naturalOrder());
 
@@ -59,8 +65,12 @@ record Breakdown(ViewDefinition view, List<Integer> by, Selection sites) {
   /** The items of so many lines. */
   record Part(List<Item> items, int lines) {}
 
-  /** Reads the parameters {@code by}, {@code site} and {@code missing}. */
   static Breakdown of(ViewDefinition view, Map<String, List<String>> parameters) {
+    return of(view, Columns.ALL, parameters);
+  }
+
+  /** Reads the parameters {@code by}, {@code site} and {@code missing}. */
+  static Breakdown of(ViewDefinition view, Columns shown, Map<String, List<String>> parameters) {
     for (String name : parameters.getOrDefault("missing", List.of())) {
       if (!name.isEmpty() && !name.equals("site")) {
         throw RequestException.invalid("missing: got %s, want site".formatted(Quoted.of(name)));
@@ -68,9 +78,14 @@ record Breakdown(ViewDefinition view, List<Integer> by, Selection sites) {
     }
     Map<String, List<String>> known = new HashMap<>(parameters);
     known.keySet().retainAll(List.of("by", "site", "missing"));
-    TotalsQuery query = new QueryParser(view, known).totals(EntryFilter.ALL);
+    TotalsQuery query =
+        new QueryParser(view, known, new Slice(Set.of(), Set.of(), shown)).totals(EntryFilter.ALL);
     return new Breakdown(
-        view, query.by().stream().filter(one -> one != Selection.KEY).toList(), query.selection());
+        view,
+        query.by().stream().filter(one -> one != Selection.KEY).toList(),
+        query.selection(),
+        shown,
+        shown.values(view));
   }
 
   /** The items of as many of the first lines as fit a page. The line that fills it is included. */
@@ -89,7 +104,12 @@ record Breakdown(ViewDefinition view, List<Integer> by, Selection sites) {
   private List<Item> items(Line line) {
     if (by.isEmpty() && !sites.needsSite()) {
       return List.of(
-          new Item(line.key(), List.of(), line.entries(), line.credited(), line.values()));
+          new Item(
+              line.key(),
+              List.of(),
+              line.entries(),
+              line.credited(),
+              shown.ofValues(view, line.values())));
     }
     if (line.detail() == Line.Detail.NONE) {
       throw tooDetailed(line, "its line has only the totals; want by=key, and no site");
@@ -113,7 +133,7 @@ record Breakdown(ViewDefinition view, List<Integer> by, Selection sites) {
                   group,
                   sums.count(),
                   credits.count(),
-                  Sums.net(view.values(), sums, credits)));
+                  shown.ofValues(view, Sums.net(view.values(), sums, credits))));
         });
     return Collections.unmodifiableList(items);
   }

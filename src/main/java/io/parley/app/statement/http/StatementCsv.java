@@ -94,7 +94,7 @@ public final class StatementCsv {
       breakdown
           .by()
           .forEach(dimension -> columns.add(column("fields.", ViewJson.name(view, dimension))));
-      view.values().forEach(value -> columns.add(column("values.", value.name())));
+      breakdown.values().forEach(value -> columns.add(column("values.", value.name())));
       if (!ids.isEmpty()) {
         columns.addAll(ID_COLUMNS);
       }
@@ -113,7 +113,7 @@ public final class StatementCsv {
         csv.text(text);
       }
       for (int i = 0; i < item.values().size(); i++) {
-        ViewCsv.value(csv, breakdown.view().values().get(i), item.values().get(i));
+        ViewCsv.value(csv, breakdown.values().get(i), item.values().get(i));
       }
       end();
     }
@@ -121,7 +121,7 @@ public final class StatementCsv {
     void erased() throws IOException {
       begin("erased");
       // The key, the groups and the values are all empty.
-      for (int i = 0; i < 1 + breakdown.by().size() + breakdown.view().values().size(); i++) {
+      for (int i = 0; i < 1 + breakdown.by().size() + breakdown.values().size(); i++) {
         csv.text(null);
       }
       end();

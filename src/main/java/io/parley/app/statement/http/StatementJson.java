@@ -15,6 +15,8 @@ import io.parley.app.view.Period;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.http.ScopedJson;
 import io.parley.app.view.http.ViewJson;
+import io.parley.app.view.query.Columns;
+import io.parley.app.view.query.Slice;
 import io.parley.text.internal.Warning;
 import jakarta.json.JsonObjectBuilder;
 import java.util.Collection;
@@ -24,17 +26,17 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Periods and statements, as clients see them. */
-enum StatementJson {
-  WHOLE,
-  /**
-   * For a caller whose link shows only some keys or sites. It omits the accounts, which cannot be
-   * divided by key.
-   */
-  SLICED;
+/**
+ * Periods and statements, as a caller with this slice sees them. A link gets no accounts, which
+ * cannot be divided by key.
+ */
+record StatementJson(Slice slice) {
+  static final StatementJson WHOLE = new StatementJson(Slice.ALL);
+  static final StatementJson SLICED =
+      new StatementJson(new Slice(java.util.Set.of(""), java.util.Set.of()));
 
   private JsonObjectBuilder account(JsonObjectBuilder account) {
-    return this == WHOLE ? Json.object().add("account", account) : Json.object();
+    return slice.isAll() ? Json.object().add("account", account) : Json.object();
   }
 
   JsonObjectBuilder period(ViewDefinition view, PeriodStatus status) {
@@ -133,6 +135,10 @@ enum StatementJson {
             .addAll(bounds(view, statement.period()))
             .add("closed", Times.rfc3339(statement.stamp().timestamp()))
             .add("node", statement.stamp().origin().node());
+    Columns shown = slice.columns();
+    if (!shown.cover(view)) {
+      json.add("narrowed", true);
+    }
     String by = summary.by();
     if (by != null) {
       json.add("by", by);
@@ -146,7 +152,9 @@ enum StatementJson {
         .add("rejected", summary.figures().rejected())
         .add("repeats", summary.figures().repeats())
         .addAll(account(AccountJson.brief(summary.account())))
-        .add("values", Records.values(view.values(), summary.figures().values()))
+        .add(
+            "values",
+            Records.values(shown.values(view), shown.ofValues(view, summary.figures().values())))
         .add("origin", statement.stamp().origin().toString())
         .add("sequence", statement.sequence());
   }
@@ -162,7 +170,9 @@ enum StatementJson {
         .addAll(account(AccountJson.bySite(statement.summary().account())))
         .add(
             "definition",
-            this == WHOLE ? view.json() : ScopedJson.definition(view, showsPayloads).build())
+            slice.isAll()
+                ? view.json()
+                : ScopedJson.definition(view, slice.columns(), showsPayloads).build())
         .add("logs", Json.array(statement.summary().logs(), StatementJson::log))
         .add("hash", statement.summary().place().hash().hex());
   }
@@ -188,7 +198,7 @@ enum StatementJson {
     return json.add("entries", item.entries())
         .addAll(count("credited", item.credited()))
         .add("fields", fields)
-        .add("values", Records.values(view.values(), item.values()));
+        .add("values", Records.values(breakdown.values(), item.values()));
   }
 
   /** A member that is left out if it is 0. */

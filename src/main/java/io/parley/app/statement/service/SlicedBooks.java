@@ -245,6 +245,10 @@ final class SlicedBooks implements VisibleBooks {
 
   @Override
   public Optional<StoredLine> signedLine(Statement statement, String key) {
+    if (!slice.columns().cover(statement.heading().definition())) {
+      throw new ForbiddenException(
+          "The signed line has values or fields that this link does not show. Ask for a link that names all values and fields of the view.");
+    }
     Optional<StoredLine> found =
         books.signedLine(statement, key).filter(one -> part(statement, one.line()).isPresent());
     if (found.stream()

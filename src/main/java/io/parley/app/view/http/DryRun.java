@@ -11,6 +11,7 @@ import io.parley.app.view.Texts;
 import io.parley.app.view.Trial;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.ViewLimits;
+import io.parley.app.view.query.Columns;
 import io.parley.app.view.service.Views;
 import io.parley.json.JsonTree;
 import io.parley.replica.Entry;
@@ -92,7 +93,7 @@ public final class DryRun {
     } else if (reading.rejection() != null) {
       json.add("outcome", "rejected").add("reason", reading.rejection());
     } else {
-      json.add("outcome", "counted").addAll(ViewJson.reading(view, reading));
+      json.add("outcome", "counted").addAll(ViewJson.reading(view, Columns.ALL, reading));
     }
     if (entry.hasBody() && !view.formulas().computed().isEmpty()) {
       addComputed(json, reader.preview(entry));

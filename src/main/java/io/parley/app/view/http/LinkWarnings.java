@@ -2,10 +2,7 @@ package io.parley.app.view.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.parley.access.Disclosure;
 import io.parley.access.Scope;
-import io.parley.app.view.Versions;
-import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.service.BilledPeriods;
 import io.parley.app.view.service.Views;
 import io.parley.json.Differences;
@@ -14,18 +11,15 @@ import io.parley.replica.EntryFilter;
 import io.parley.text.internal.Warning;
 import jakarta.json.JsonObject;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Tells the issuer of a customer link what it reveals, and which of its keys and sites match
- * nothing. A new customer may get a link before the first entry, so that is no error.
+ * Tells the issuer of a customer link which of its keys and sites match nothing. A new customer may
+ * get a link before the first entry, so that is no error.
  *
  * @param rights selects the streams that the issuer may read
  */
@@ -41,15 +35,8 @@ public record LinkWarnings(
    */
   public List<Warning> of(Scope link, Function<Supplier<List<Warning>>, List<Warning>> limited) {
     List<Warning> warnings = new ArrayList<>();
-    if (link.display().shows() == Disclosure.EVERYTHING) {
-      warnings.add(
-          new Warning(
-              "link-shows-payloads",
-              "the link shows whole payloads and the view's formulas, with any prices of other customers; a link that shows only fields hides them"));
-    }
     for (String view : link.views()) {
       try {
-        warnings.add(values(view));
         warnings.addAll(limited.apply(() -> unmatched(view, "key", link.keys())));
         warnings.addAll(limited.apply(() -> unmatched(view, "site", link.sites())));
       } catch (RuntimeException e) {
@@ -58,23 +45,6 @@ public record LinkWarnings(
       }
     }
     return warnings.stream().distinct().toList();
-  }
-
-  /** Lists the view's values and fields, because every link shows them all, even internal ones. */
-  private Warning values(String view) {
-    Set<String> names = new LinkedHashSet<>();
-    ViewDefinition definition = views.get(view).definition();
-    Stream.concat(
-            Stream.of(definition), definition.earlier().stream().map(Versions.Earlier::definition))
-        .forEach(
-            version -> {
-              version.values().forEach(value -> names.add(value.name()));
-              version.fields().forEach(field -> names.add(field.name()));
-            });
-    return new Warning(
-        "link-shows-values",
-        "the link shows all values and fields of view %s (%s); keep internal ones in another view"
-            .formatted(view, String.join(", ", names)));
   }
 
   /**

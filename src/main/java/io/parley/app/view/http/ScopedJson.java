@@ -3,6 +3,7 @@ package io.parley.app.view.http;
 import io.parley.api.text.Json;
 import io.parley.app.view.Measure;
 import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.query.Columns;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;
@@ -18,14 +19,15 @@ public final class ScopedJson {
 
   /**
    * A definition without its streams, paths, formulas and conditions, which may name other
-   * customers. Each field and value has its own name in place of its path.
+   * customers. Each field and value that is shown has its own name in place of its path.
    */
-  public static JsonObjectBuilder definition(ViewDefinition view, boolean showsPayloads) {
+  public static JsonObjectBuilder definition(
+      ViewDefinition view, Columns shown, boolean showsPayloads) {
     JsonObject whole = view.json();
     JsonObjectBuilder fields = Json.object();
-    view.fields().forEach(field -> fields.add(field.name(), field.name()));
+    shown.fields(view).forEach(field -> fields.add(field.name(), field.name()));
     JsonObjectBuilder values = Json.object();
-    for (Measure value : view.values()) {
+    for (Measure value : shown.values(view)) {
       JsonObjectBuilder kind =
           Json.object()
               .add(

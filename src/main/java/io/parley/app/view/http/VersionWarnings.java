@@ -5,6 +5,7 @@ import io.parley.app.view.PeriodRange;
 import io.parley.app.view.TimeRules;
 import io.parley.app.view.Versions;
 import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.query.Columns;
 import io.parley.app.view.query.Filter;
 import io.parley.app.view.query.Selection;
 import io.parley.app.view.query.TotalsQuery;
@@ -23,9 +24,14 @@ import java.util.stream.Stream;
 final class VersionWarnings {
   private VersionWarnings() {}
 
-  /** The warnings of a search, which shows all fields and values. */
+  /** The warnings of a search, which shows all fields and values that the caller may see. */
   static List<Warning> of(ViewDefinition view, Selection selection) {
-    return of(view, selection, field -> true, value -> true);
+    Columns shown = selection.slice().columns();
+    return of(
+        view,
+        selection,
+        shown.fieldPositions(view)::contains,
+        shown.valuePositions(view)::contains);
   }
 
   static List<Warning> of(ViewDefinition view, TotalsQuery query) {

@@ -4,8 +4,12 @@ import io.parley.access.Disclosure;
 import io.parley.access.Scope;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
+import io.parley.api.token.LinkColumns;
+import io.parley.app.view.Measure;
 import io.parley.app.view.Texts;
+import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.ViewRights;
+import io.parley.app.view.query.Columns;
 import io.parley.app.view.query.Slice;
 import io.parley.app.view.query.TotalsQuery;
 import io.parley.app.view.service.View;
@@ -24,7 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides what one caller may see of views. Every caller is limited to some streams. A customer
- * link is also limited to some views, to some keys or sites, and in how much it shows of an entry.
+ * link is also limited to some views, to some keys or sites, to some values and fields, and in how
+ * much it shows of an entry.
  *
  * @param rights selects the streams that the caller may read
  * @param scope the limits of the caller's link; null for any other caller
@@ -34,13 +39,20 @@ record ViewAccess(EntryFilter rights, @Nullable Scope scope) {
    * Requires that a link's issuer may read all streams of the view. A link shows no more than its
    * issuer may read, so the customer would otherwise take the totals of some streams for the whole.
    */
-  void requireLinkable(View view) {
+  private void requireLinkable(View view) {
     if (!rights.equals(EntryFilter.ALL) && !ViewRights.covers(rights, view.definition())) {
       throw new RequestException(
           ProblemKind.FORBIDDEN,
           "A link to view \"%s\" needs an issuer who may read all its streams. Ask such a user for a new link."
               .formatted(view.name()));
     }
+  }
+
+  LinkColumns linkColumns(View view) {
+    requireLinkable(view);
+    return new LinkColumns(
+        view.definition().values().stream().map(Measure::name).toList(),
+        view.definition().fields().stream().map(ViewDefinition.Field::name).toList());
   }
 
   /**
@@ -57,7 +69,10 @@ record ViewAccess(EntryFilter rights, @Nullable Scope scope) {
     // alike.
     UnaryOperator<String> read = view.definition().key() == null ? key -> key : Texts::shortened;
     Slice slice =
-        new Slice(Set.copyOf(scope.keys().stream().map(read).toList()), Set.copyOf(scope.sites()));
+        new Slice(
+            Set.copyOf(scope.keys().stream().map(read).toList()),
+            Set.copyOf(scope.sites()),
+            columns(view));
     requireOpen("key", parameters, key -> slice.hasKey(read.apply(key)));
     requireOpen("site", parameters, slice::hasSite);
     // The searched texts need not be among the view's fields.
@@ -67,6 +82,10 @@ record ViewAccess(EntryFilter rights, @Nullable Scope scope) {
           "This link shows no payloads, so it cannot search their words. Leave out the parameter q.");
     }
     return slice;
+  }
+
+  Columns columns(View view) {
+    return scope == null ? Columns.ALL : new Columns(scope.display().columnsOf(view.name()));
   }
 
   /** How much of each entry the caller may see. */

@@ -10,6 +10,7 @@ import io.parley.app.view.Reading;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.index.Revision;
 import io.parley.app.view.index.ViewRow;
+import io.parley.app.view.query.Columns;
 import io.parley.app.view.query.ResultPage;
 import io.parley.app.view.query.Selection;
 import io.parley.app.view.query.Slice;
@@ -75,7 +76,7 @@ public final class ViewJson {
 
   static byte[] entry(
       ViewDefinition view, ViewQuery.Found found, Slice slice, boolean withPayload) {
-    JsonObjectBuilder json = reading(view, found.row().reading());
+    JsonObjectBuilder json = reading(view, slice.columns(), found.row().reading());
     if (!withPayload) {
       Entry entry = found.entry();
       return Json.bytes(
@@ -101,7 +102,7 @@ public final class ViewJson {
   }
 
   /** The fields that a view adds to an entry that it counts. */
-  static JsonObjectBuilder reading(ViewDefinition view, Reading reading) {
+  static JsonObjectBuilder reading(ViewDefinition view, Columns shown, Reading reading) {
     JsonObjectBuilder json =
         Json.object().add("eventTime", EventTime.format(reading.time(), view.zone()));
     String key = reading.key();
@@ -109,11 +110,11 @@ public final class ViewJson {
       json.add("viewKey", key);
     }
     JsonObjectBuilder fields = Json.object();
-    for (int i = 0; i < view.fields().size(); i++) {
+    for (int i : shown.fieldPositions(view)) {
       fields.add(view.fields().get(i).name(), texts(reading.fields().get(i)));
     }
     JsonObjectBuilder values = Json.object();
-    for (int i = 0; i < view.values().size(); i++) {
+    for (int i : shown.valuePositions(view)) {
       Measure measure = view.values().get(i);
       if (measure.kind() != Measure.Kind.COUNT) {
         values.add(measure.name(), texts(reading.values().get(i)));

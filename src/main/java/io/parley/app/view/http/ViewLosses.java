@@ -43,7 +43,7 @@ record ViewLosses(Views views, BilledPeriods statements, String name) {
       losses.addAll(new ViewDeletion(views, statements, name).unbilledLosses());
     }
     List<String> shown = newlyShown(before.json(), next.json());
-    if (!shown.isEmpty() && LinkedViews.contains(views.definitions(), name)) {
+    if (!shown.isEmpty()) {
       losses.add(
           "Customer links to this view would also show %s. Keep what customers must not see in a view without links."
               .formatted(String.join(" and ", shown)));
@@ -52,19 +52,26 @@ record ViewLosses(Views views, BilledPeriods statements, String name) {
   }
 
   /** A value that is only computed anew, as with a new price, shows nothing more. */
-  private static List<String> newlyShown(JsonObject before, JsonObject next) {
+  private List<String> newlyShown(JsonObject before, JsonObject next) {
     JsonObject fields = member(before, "fields");
     return Stream.of(
             member(next, "values").keySet().stream()
                 .filter(value -> !member(before, "values").containsKey(value))
+                .filter(this::isLinked)
                 .map(value -> "the value " + value),
             member(next, "fields").entrySet().stream()
                 .filter(field -> !field.getValue().equals(fields.get(field.getKey())))
+                .filter(field -> isLinked(field.getKey()))
                 .map(field -> "the field " + field.getKey()),
             Stream.of("the entries that the new key selects")
-                .filter(text -> !Objects.equals(before.get("key"), next.get("key"))))
+                .filter(text -> !Objects.equals(before.get("key"), next.get("key")))
+                .filter(text -> LinkedViews.contains(views.definitions(), name)))
         .flatMap(texts -> texts)
         .toList();
+  }
+
+  private boolean isLinked(String column) {
+    return LinkedViews.shows(views.definitions(), name, column);
   }
 
   private static JsonObject member(JsonObject definition, String member) {

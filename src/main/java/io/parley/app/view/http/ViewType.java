@@ -9,6 +9,7 @@ import io.parley.api.problem.Confirmation;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
 import io.parley.api.text.Quoted;
+import io.parley.api.token.LinkColumns;
 import io.parley.app.view.query.Slice;
 import io.parley.app.view.service.BilledPeriods;
 import io.parley.app.view.service.View;
@@ -96,9 +97,9 @@ public final class ViewType implements DefinitionType {
     return new ViewType(views, statements, access.rights(), from, access.scope(), ifAbsent, given);
   }
 
-  /** Refuses to issue a link to a view unless the caller may read all of the view's streams. */
-  public void requireLinkable(View view) {
-    access.requireLinkable(view);
+  /** What a link to a view can show. It fails unless the caller may read all of its streams. */
+  public LinkColumns linkColumns(String name) {
+    return access.linkColumns(get(name));
   }
 
   /** See {@link ViewAccess#slice}. */

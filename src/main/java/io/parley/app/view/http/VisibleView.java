@@ -46,7 +46,8 @@ final class VisibleView implements DefinitionType.Visible {
   @Override
   public JsonObject definition() {
     if (access.scope() != null) {
-      return ScopedJson.definition(view.definition(), access.showsPayloads()).build();
+      return ScopedJson.definition(view.definition(), access.columns(view), access.showsPayloads())
+          .build();
     }
     if (view.isServed()) {
       return Json.PROVIDER

@@ -41,6 +41,7 @@ public final class DerivationParser implements TotalNames {
   private record Slot(Type type, BitSet reads, int lookback, boolean ofGroup, boolean ofAll) {}
 
   private final ViewDefinition view;
+  private final Columns shown;
   private final List<String> by;
   private final boolean hasWindow;
   private final Map<String, String> stored;
@@ -67,8 +68,13 @@ public final class DerivationParser implements TotalNames {
    * @param stored the view's formulas by name. Only those that the query names are parsed
    */
   DerivationParser(
-      ViewDefinition view, List<String> by, boolean hasWindow, Map<String, String> stored) {
+      ViewDefinition view,
+      Columns shown,
+      List<String> by,
+      boolean hasWindow,
+      Map<String, String> stored) {
     this.view = view;
+    this.shown = shown;
     this.by = by;
     this.hasWindow = hasWindow;
     this.stored = stored;
@@ -76,6 +82,7 @@ public final class DerivationParser implements TotalNames {
       columns.put(
           value.name(), addInput(value.kind() == Measure.Kind.LATEST ? Type.ANY : Type.NUMBER));
     }
+    columns.keySet().removeIf(name -> !shown.has(name));
   }
 
   /**
@@ -83,7 +90,7 @@ public final class DerivationParser implements TotalNames {
    * grouping.
    */
   public static Derivation ofStored(ViewDefinition view, String name, String formula) {
-    DerivationParser parser = new DerivationParser(view, List.of(), true, Map.of());
+    DerivationParser parser = new DerivationParser(view, Columns.ALL, List.of(), true, Map.of());
     parser.define("formula", name, formula);
     return parser.finish(Label.ALWAYS);
   }
@@ -100,7 +107,7 @@ public final class DerivationParser implements TotalNames {
 
   private int define(String parameter, String name, String text) {
     DefinitionParser.name(parameter, name);
-    if (columns.containsKey(name) || view.fieldIndex(name) >= 0) {
+    if (columns.containsKey(name) || isField(name)) {
       throw DefinitionJson.wrong(
           parameter, name, "a name that no field, value or other formula has");
     }
@@ -111,6 +118,10 @@ public final class DerivationParser implements TotalNames {
     current = outer;
     columns.put(name, slot);
     return slot;
+  }
+
+  private boolean isField(String name) {
+    return view.fieldIndex(name) >= 0 && shown.has(name);
   }
 
   void having(String condition) {
@@ -140,7 +151,7 @@ public final class DerivationParser implements TotalNames {
     Integer slot = by.contains(name) ? Integer.valueOf(groupText(name)) : column(name);
     if (slot == null) {
       throw new InvalidInputException(
-          view.fieldIndex(name) >= 0 || List.of("key", "stream", "site").contains(name)
+          isField(name) || List.of("key", "stream", "site").contains(name)
               ? "the totals are not grouped by %s. To select entries, use filter".formatted(name)
               : "unknown name %s; %s"
                   .formatted(JsonTree.shown(name), Spelling.hint(name, columnNames())));

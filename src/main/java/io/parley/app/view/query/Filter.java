@@ -38,14 +38,10 @@ public record Filter(Formula formula, List<Measure.Kind> kinds, ZoneId zone) {
   public static final int STREAM = KEY + 1;
   public static final int SITE = KEY + 2;
 
-  static Filter parse(ViewDefinition view, String text) {
+  static Filter parse(ViewDefinition view, Columns shown, String text) {
     Map<String, Integer> roots = new LinkedHashMap<>();
-    for (int i = 0; i < view.fields().size(); i++) {
-      roots.put(view.fields().get(i).name(), i);
-    }
-    for (int i = 0; i < view.values().size(); i++) {
-      roots.put(view.values().get(i).name(), VALUES + i);
-    }
+    shown.fieldPositions(view).forEach(i -> roots.put(view.fields().get(i).name(), i));
+    shown.valuePositions(view).forEach(i -> roots.put(view.values().get(i).name(), VALUES + i));
     roots.put("key", KEY);
     roots.put("stream", STREAM);
     roots.put("site", SITE);

@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,7 +89,7 @@ public final class QueryParser {
         exact("site"),
         fields,
         missing,
-        filter == null ? null : Filter.parse(view, filter),
+        filter == null ? null : Filter.parse(view, slice.columns(), filter),
         words(),
         slice);
   }
@@ -103,7 +102,10 @@ public final class QueryParser {
     }
     String name = text.strip().replaceFirst("^[+-]", "");
     List<String> known =
-        view.values().stream().filter(one -> one.kind().readsNumbers()).map(Measure::name).toList();
+        slice.columns().values(view).stream()
+            .filter(one -> one.kind().readsNumbers())
+            .map(Measure::name)
+            .toList();
     if (!known.contains(name)) {
       throw wrong(
           "sort",
@@ -141,7 +143,8 @@ public final class QueryParser {
             .map(name -> dimension("by", name, List.of("key", "stream", "site")))
             .toList();
     Window window = window();
-    DerivationParser columns = new DerivationParser(view, list("by"), window != null, stored);
+    DerivationParser columns =
+        new DerivationParser(view, slice.columns(), list("by"), window != null, stored);
     List<Integer> values = values(columns);
     Optional.ofNullable(exact("having")).ifPresent(columns::having);
     List<TotalsQuery.Sort> sort = list("sort").stream().map(one -> sort(one, columns)).toList();
@@ -167,12 +170,12 @@ public final class QueryParser {
     for (String name : list("values")) {
       Integer slot = columns.column(name);
       if (slot == null) {
-        throw wrong("values", name, "one of " + columns.columnNames());
+        throw wrong("values", name, "one of " + columns.columnNames() + slice.columns().advice());
       }
       values.add(slot);
     }
     if (values.isEmpty()) {
-      IntStream.range(0, view.values().size()).forEach(values::add);
+      values.addAll(slice.columns().valuePositions(view));
     }
     values.addAll(derived);
     return List.copyOf(values);
@@ -218,10 +221,14 @@ public final class QueryParser {
       };
     }
     int index = view.fieldIndex(name);
-    if (index < 0) {
+    if (index < 0 || !slice.columns().has(name)) {
       List<String> known = new ArrayList<>(builtIn);
-      view.fields().forEach(field -> known.add(field.name()));
-      throw wrong(parameter, name, known.isEmpty() ? "a view that has fields" : "one of " + known);
+      slice.columns().fields(view).forEach(field -> known.add(field.name()));
+      throw wrong(
+          parameter,
+          name,
+          (known.isEmpty() ? "a view that has fields" : "one of " + known)
+              + slice.columns().advice());
     }
     return index;
   }

@@ -3,7 +3,9 @@ package io.parley.app.statement.service;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.access.Disclosure;
 import io.parley.access.Scope;
+import io.parley.api.csv.CsvRequest;
 import io.parley.api.csv.CsvWriter;
 import io.parley.api.csv.Separator;
 import io.parley.api.definition.Definitions;
@@ -12,6 +14,7 @@ import io.parley.api.problem.Problems;
 import io.parley.api.text.Json;
 import io.parley.app.statement.http.StatementCsv;
 import io.parley.app.statement.http.StatementQuery;
+import io.parley.app.view.http.CsvTables;
 import io.parley.app.view.http.ViewQuery;
 import io.parley.app.view.http.ViewType;
 import io.parley.app.view.service.Views;
@@ -27,6 +30,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -43,6 +47,12 @@ record LinkReads(StatementNode at, EntryFilter rights, Scope scope) {
 
   private static List<String> words(String text) {
     return text.isEmpty() ? List.of() : List.of(text.split(" "));
+  }
+
+  LinkReads showing(Disclosure shows, String... columns) {
+    var display = new Scope.Display(shows, Map.of(StatementNode.VIEW, Set.of(columns)), "", "");
+    return new LinkReads(
+        at, rights, new Scope(scope.views(), scope.keys(), scope.sites(), Instant.MAX, display));
   }
 
   LinkReads issuedByReaderOf(String... patterns) {
@@ -100,15 +110,18 @@ record LinkReads(StatementNode at, EntryFilter rights, Scope scope) {
       case "unbilled" -> books.get().unbilled(path[1]).get();
       case "statements" -> books.get().statements(path[1]).get();
       case "statement" -> books.get().statement(path[1], path[2]).get();
-      case "csv" -> {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        new StatementCsv(books.get())
-            .statement(path[1], path[2])
-            .writeTo(new CsvWriter(out, Separator.COMMA));
-        yield out.toByteArray();
-      }
+      case "csv" -> csv(new StatementCsv(books.get()).statement(path[1], path[2]));
+      case "totals.csv" -> csv(CsvTables.totals(view.get()));
+      case "entries.csv" -> csv(CsvTables.entries(view.get()));
+      case "unbilled.csv" -> csv(new StatementCsv(books.get()).unbilled(path[1]));
       default -> throw new AssertionError(path[0]);
     };
+  }
+
+  private static byte[] csv(CsvRequest.Table table) throws IOException {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    table.writeTo(new CsvWriter(out, Separator.COMMA));
+    return out.toByteArray();
   }
 
   JsonObject json(String request) {
