@@ -4,16 +4,22 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.app.statement.ProducerProgress;
+import io.parley.app.view.EntryReader;
+import io.parley.app.view.ViewDefinition;
 import io.parley.cli.support.CommandException;
+import io.parley.replica.EntryAttributes;
+import io.parley.replica.NewEntry;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -23,6 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each character of a key or a value stands for one byte. */
@@ -34,8 +41,9 @@ class DeliveryTest {
   @TempDir Path folder;
   @AutoClose private MockParley parley;
   private final List<String> reasons = new ArrayList<>();
+  private final List<String> places = new ArrayList<>();
   private Settings settings;
-  private Sources sources = new Sources(Map.of("in", "id", "app-roll-ups", "own"), Map.of());
+  private Sources sources = SampleSources.of(Map.of("in", "id", "app-roll-ups", "own"));
   private Progress progress = Progress.NONE;
   private long now = 1_800_000_000_000L;
 
@@ -64,6 +72,8 @@ class DeliveryTest {
     progress = Progress.parse(delivery.send(List.of(record), now).json());
     delivery.deadLetters.forEach(
         one -> reasons.add(new String(one.headers().lastHeader(DeadLetter.REASON).value(), UTF_8)));
+    delivery.deadLetters.forEach(
+        one -> places.add(new String(one.headers().lastHeader(DeadLetter.RECORD).value(), UTF_8)));
   }
 
   private List<String> appended(String member) {
@@ -107,13 +117,13 @@ class DeliveryTest {
     send(1, LONG, EVENT);
     send(2, "\"acme\"", EVENT);
     send(3, "acme", "{}");
-    assertEquals(List.of("acme", "acme"), appended("entryKey"));
+    assertEquals(List.of("null", "acme", "acme", "null"), appended("entryKey"));
     assertEquals("key at /customer: got no value, want one", reasons.get(1));
     assertEquals(List.of(), status().warnings());
 
     use("parley.key=/data/customer");
     send(4, LONG, EVENT, "ce_specversion", "1.0", "ce_source", "/s", "ce_type", "t", "ce_id", "1");
-    assertEquals("acme", appended("partitionkey").get(2));
+    assertEquals("acme", appended("partitionkey").get(4));
   }
 
   @ParameterizedTest
@@ -135,15 +145,40 @@ class DeliveryTest {
 
   @Test
   void offsetsThatATruncationHasFreedGetAnotherSource() {
-    sources = new Sources(sources.topicIds(), Map.of("id/0", List.of(900L, 950L)));
+    sources = SampleSources.truncated(sources, 900L, 950L);
     List.of(899, 900, 950).forEach(offset -> send(offset, "acme", EVENT));
     assertEquals(
         List.of("kafka:usage:id:0", "kafka:usage:id~1:0", "kafka:usage:id~2:0"),
         appended("source"));
   }
 
+  @ParameterizedTest
+  @CsvSource({"true, id~1", "false, new"})
+  void aRetryCountsOnceAndApartFromTheRecordThatHasTakenItsOffset(boolean truncated, String later) {
+    send(3, "acme", "no JSON");
+    send(4, "acme", EVENT, DeadLetter.RECORD, places.get(0));
+    sources = truncated ? SampleSources.truncated(sources, 2L) : SampleSources.madeAgain(sources);
+    send(3, "acme", "no JSON either");
+    send(4, "acme", EVENT, DeadLetter.RECORD, places.get(0));
+    send(5, "acme", EVENT, DeadLetter.RECORD, places.get(1));
+    sources = SampleSources.truncated(sources, 2L, 1L);
+    send(1, "acme", EVENT, DeadLetter.RECORD, places.get(1));
+    assertEquals(
+        List.of(
+            "kafka-dead-letter:usage:id:0",
+            "kafka:usage:id:0",
+            "kafka-dead-letter:usage:%s:0".formatted(later),
+            "kafka:usage:id:0",
+            "kafka:usage:%s:0".formatted(later),
+            "kafka:usage:%s:0".formatted(later)),
+        appended("source"));
+    assertEquals(Collections.nCopies(6, "4"), appended("sourceSequence"));
+  }
+
   @Test
-  void aCopysDeadLetterReachesTheClosingsOfItsTimeAlsoAfterAResend() {
+  void withoutPlaceholdersADeadLetterReachesTheClosingsOfItsTimeAlsoAfterAResend()
+      throws IOException {
+    use("parley.placeholders=false");
     send(0, "acme", EVENT);
     assertFalse(aClosingWarns(0));
     send(1, "acme", "no JSON");
@@ -153,11 +188,23 @@ class DeliveryTest {
   }
 
   @Test
-  void aCopyAppendsPlaceholdersOnRequest() throws IOException {
-    use("parley.placeholders=true");
+  void aCopyAppendsAPlaceholderThatEvenAViewWithoutPathsRejects() {
     send(0, "acme", "no JSON");
-    assertEquals(List.of("text/plain"), appended("mediaType"));
     assertFalse(aClosingWarns(0));
+    byte[] payload = Base64.getDecoder().decode(appended("base64").get(0));
+    var entry = new NewEntry("usage", appended("mediaType").get(0), payload, EntryAttributes.NONE);
+    var counting = ViewDefinition.parse("{\"streams\":\"usage\"}");
+    assertNotNull(
+        new EntryReader(counting).read(RecordReader.stamped(entry, 1)).orElseThrow().rejection());
+  }
+
+  @Test
+  void aCopyPassesADeadLetterOnlyOnceParleyHasItsPlaceholder() {
+    parley.refusal = 413;
+    assertThrows(ParleyApi.UnavailableException.class, () -> send(0, "acme", "no JSON"));
+    parley.refusal = 409;
+    send(0, "acme", "no JSON");
+    assertEquals(1, status().counts().deadLetters());
   }
 
   @Test

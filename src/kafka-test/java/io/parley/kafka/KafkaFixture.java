@@ -182,7 +182,7 @@ abstract class KafkaFixture {
 
     String totals() throws Exception {
       return node.run(
-          "parley totals $1 --by key --csv --raw 2>err | tail -n +2 | tr -d '\\r'", name);
+          "parley totals $1 --partial --by key --csv --raw 2>err | tail -n +2 | tr -d '\\r'", name);
     }
 
     /** The sum of the offsets that the last stage has committed. */

@@ -163,7 +163,8 @@ class KafkaIT extends KafkaFixture {
     eventually("a commit", copy::position, position -> position > 100);
     first.close();
     assertEquals("acme,3960", copy.drain());
-    assertEquals("3960", node.run("parley tail $1 --from-beginning --raw | wc -l", copy.name));
+    // Each dead letter has a placeholder.
+    assertEquals("4000", node.run("parley tail $1 --from-beginning --raw | wc -l", copy.name));
     copy.assertDeadLetters(IntStream.range(0, 40).mapToObj(i -> "{" + 100 * i));
   }
 

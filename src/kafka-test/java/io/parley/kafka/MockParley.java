@@ -24,6 +24,9 @@ final class MockParley implements AutoCloseable {
   private final Map<String, byte[]> registers = new ConcurrentHashMap<>();
   private final HttpServer server;
 
+  /** The status with which it refuses appends; or 0. */
+  volatile int refusal;
+
   MockParley() throws IOException {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext("/", this::respond);
@@ -44,6 +47,11 @@ final class MockParley implements AutoCloseable {
       }
       if (exchange.getRequestMethod().equals("PUT")) {
         registers.put(path, body);
+      } else if (refusal != 0) {
+        exchange.getResponseHeaders().set("Content-Type", "application/problem+json");
+        exchange.sendResponseHeaders(refusal, 0);
+        exchange.getResponseBody().write("{}".getBytes(UTF_8));
+        return;
       } else {
         JsonObject batch = JsonText.object("{\"all\":" + new String(body, UTF_8) + "}");
         appended.addAll(batch.getJsonArray("all").getValuesAs(JsonObject.class));

@@ -147,7 +147,10 @@ class RecoveryIT {
   }
 
   private List<Integer> sequences() {
-    return parley.appended.stream().map(line -> line.getInt("sourceSequence")).toList();
+    return parley.appended.stream()
+        .filter(line -> line.getString("source").startsWith("kafka:"))
+        .map(line -> line.getInt("sourceSequence"))
+        .toList();
   }
 
   @Test
@@ -217,7 +220,7 @@ class RecoveryIT {
     ParleyApi api = new ParleyApi(settings());
     String register = "producers/usage/binding";
     var released = JsonParser.parseString(api.register(register, null).orElseThrow());
-    List.of("truncations", "knowsAhead").forEach(released.getAsJsonObject()::remove);
+    List.of("truncations", "firstLogs", "knowsAhead").forEach(released.getAsJsonObject()::remove);
     api.put(register, released.toString());
     assertEquals(List.of(), renew());
 
@@ -262,6 +265,32 @@ class RecoveryIT {
                       () -> command(Exit.OK, "status"),
                       status -> status.contains("held up: nothing is being read from added-0")));
         });
+  }
+
+  @Test
+  void aRetryKeepsItsSourceWhenTheTopicIsMadeAgain() throws Throwable {
+    create("remade", "parley.key=/absent");
+    send("acme", "{'customer':'acme'}");
+    drain();
+    String firstSource = parley.appended.iterator().next().getString("source");
+    admin.deleteTopics(List.of(topic)).all().get();
+    eventually(
+        "the new topic",
+        () -> admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1))).all().get());
+    send("acme", "{'customer':'zeta'}");
+    assertHas("was made again", command(Exit.OK, "accept"));
+    drain();
+
+    parley.appended.clear();
+    overrides.set(overrides.indexOf("parley.key=/absent"), "parley.key=/customer");
+    assertHas("sent again: 2\n", command(Exit.OK, "retry remade"));
+    drain();
+    assertEquals(List.of(1, 1), sequences());
+    assertEquals(
+        List.of(true, false),
+        parley.appended.stream()
+            .map(line -> line.getString("source").equals(firstSource.replace("-dead-letter", "")))
+            .toList());
   }
 
   @Test

@@ -167,8 +167,7 @@ class ReleasedKafkaTest {
   private void rollUp(String run, Settings settings) {
     AtomicLong watermark = new AtomicLong();
     Topology job =
-        RollUpJob.topology(
-            settings, new Sources(Map.of("in", "topic-id"), Map.of()), 1, watermark::get);
+        RollUpJob.topology(settings, SampleSources.of(Map.of("in", "topic-id")), 1, watermark::get);
     observeTasks(job);
     Properties config = new Properties();
     config.put("application.id", settings.application);
@@ -226,7 +225,7 @@ class ReleasedKafkaTest {
       String json = values.get(i);
       var record = new ConsumerRecord<>(topic, 3, i, "acme".getBytes(UTF_8), json.getBytes(UTF_8));
       headersOf(json).forEach(record.headers()::add);
-      Sources sources = new Sources(Map.of(topic, "topic-id"), Map.of());
+      Sources sources = SampleSources.of(Map.of(topic, "topic-id"));
       Delivery delivery = new Delivery(settings, new ParleyApi(settings), sources, progress, 2_000);
       progress = delivery.send(List.of(record), 1_000);
       for (Request request : requests) {

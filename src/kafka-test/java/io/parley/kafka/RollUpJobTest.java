@@ -44,7 +44,7 @@ class RollUpJobTest {
   @AutoClose private TopologyTestDriver driver;
   private Instant now = Instant.parse("2027-01-01T00:00:00Z");
   private long watermark;
-  private final Sources sources = new Sources(Map.of("in", "1"), Map.of());
+  private Sources sources = SampleSources.of(Map.of("in", "1"));
 
   private Path view(String members) throws IOException {
     String json = "{'streams':'s','time':'/t','period':'month'," + members + "}";
@@ -201,6 +201,25 @@ class RollUpJobTest {
     sendRaw(mended.replace("1000", "1"), DeadLetter.RECORD, "in/0/0");
     assertEquals(List.of(), values());
     assertEquals(1, read("a-dead-letters").count());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, in/0/0@1~1", "false, in/0/0@new"})
+  void deadLettersFromAReusedOffsetAreMendedApart(boolean truncated, String later)
+      throws IOException {
+    sources = truncated ? SampleSources.truncated(sources, 0L) : SampleSources.madeAgain(sources);
+    start(SUM);
+    sendRaw("no JSON");
+    String event = "{'id':%1$s,'t':'" + NOON + "','n':%1$s}";
+    sendRaw(event.formatted(1), DeadLetter.RECORD, "in/0/0");
+    sendRaw(event.formatted(10), DeadLetter.RECORD, later);
+    sendRaw(event.formatted(10).replace("'n':10", "'n':5"));
+    assertEquals(List.of("11"), values());
+    assertEquals(
+        List.of(later, later.replace("0/0", "0/3")),
+        read("a-dead-letters")
+            .map(one -> DeadLetter.placeIn(one.headers()).orElseThrow().toString())
+            .toList());
   }
 
   @Test

@@ -51,11 +51,13 @@ final class Accumulator extends ContextualProcessor<byte[], byte[], byte[], byte
   private static final long REPORT_MILLIS = 10_000;
 
   private final Settings settings;
+  private final Sources sources;
   private final LongSupplier watermark;
   private @Nullable Task task;
 
-  Accumulator(Settings settings, LongSupplier watermark) {
+  Accumulator(Settings settings, Sources sources, LongSupplier watermark) {
     this.settings = settings;
+    this.sources = sources;
     this.watermark = watermark;
   }
 
@@ -103,7 +105,7 @@ final class Accumulator extends ContextualProcessor<byte[], byte[], byte[], byte
     void take(Record<byte[], byte[]> record) {
       Bytes.Reader in = new Bytes.Reader(record.value());
       String topicId = in.name();
-      Place place = new Place(in.name(), in.count(), in.natural());
+      Place place = sources.within(topicId, new Place(in.name(), in.count(), in.natural()));
       String input = INPUT + topicId + "/" + place.partition();
       byte[] stored = state.get(input);
       Bytes.Reader before = stored == null ? null : new Bytes.Reader(stored);

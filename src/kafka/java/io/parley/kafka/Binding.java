@@ -45,6 +45,7 @@ final class Binding {
    * @param starts the first offset that each partition had, unless that was 0
    * @param views a hash of each definition, by its first period
    * @param truncations see {@link Sources}. It is null in an old register
+   * @param firstLogs see {@link Sources}. It is null in an old register
    * @param knowsAhead whether {@link Progress#ahead} covers all events. It is false for ever if the
    *     register has once lacked it
    * @param accepted whether the user has accepted changes since the last start
@@ -56,6 +57,7 @@ final class Binding {
       Map<String, Long> starts,
       Map<String, String> views,
       @Nullable Map<String, List<Long>> truncations,
+      Sources.@Nullable Logs firstLogs,
       boolean knowsAhead,
       boolean accepted) {}
 
@@ -76,6 +78,8 @@ final class Binding {
 
   /** The ids of the present topics, and of those that earlier settings had. */
   private final Map<String, String> knownTopics = new TreeMap<>();
+
+  private final Sources.Logs firstLogs = new Sources.Logs(new TreeMap<>(), new TreeMap<>());
 
   /** Creates the topics that the program writes. */
   Binding(Settings settings, Broker broker, ParleyApi parley) {
@@ -108,7 +112,7 @@ final class Binding {
 
   /** Returns what identifies the records of the topics. Call it after {@link #renew}. */
   Sources sources() {
-    return new Sources(knownTopics, truncations);
+    return new Sources(new Sources.Logs(knownTopics, truncations), firstLogs);
   }
 
   /**
@@ -148,6 +152,7 @@ final class Binding {
             new TreeMap<>(),
             views,
             truncations,
+            firstLogs,
             before == null ? !hasRun : before.knowsAhead(),
             accept);
     List<String> changes = new ArrayList<>();
@@ -171,7 +176,13 @@ final class Binding {
       before.topics().forEach(now.topics()::putIfAbsent);
       now.starts().putAll(before.starts());
       Optional.ofNullable(before.truncations()).ifPresent(truncations::putAll);
+      Sources.Logs known =
+          Objects.requireNonNullElse(
+              before.firstLogs(), new Sources.Logs(before.topics(), truncations));
+      firstLogs.topicIds().putAll(known.topicIds());
+      firstLogs.truncations().putAll(known.truncations());
     }
+    knownTopics.forEach(firstLogs.topicIds()::putIfAbsent);
     ViewReach reach =
         hasRun && views.size() > 1 ? Status.of(settings, broker).reach() : ViewReach.NONE;
     changes.addAll(reach.overlaps(settings, parley));

@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  * topic of its own with the reason in a header. A user <b>mends</b> it by sending a readable
  * version to the input, with the header {@link #RECORD}.
  *
- * <p>A dead letter can have a <b>placeholder</b> in Parley. That is an entry which views reject, so
- * that the period's account and its statement show that a record is missing. It quotes nothing of
- * the record, because it has no key by which an erasure could find it.
+ * <p>A dead letter has a <b>placeholder</b> in Parley. That is an entry which views reject, so that
+ * their totals are partial and their periods do not close by themselves. It quotes nothing of the
+ * record, because it has no key by which an erasure could find it.
  */
 final class DeadLetter {
   /** The header that says why a record is a dead letter. */
@@ -126,8 +126,7 @@ final class DeadLetter {
   }
 
   /**
-   * Returns the placeholder's payload in a stream of copies. It is not JSON, so that any view
-   * rejects it, because the program does not know the views.
+   * Returns the placeholder's payload in a stream of copies. Any view rejects it by its media type.
    */
   static byte[] amongCopies(Place place) {
     return ("Kafka's record " + place + " is a dead letter").getBytes(UTF_8);

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.parley.app.statement.ProducerProgress;
 import io.parley.app.statement.Records;
+import io.parley.app.view.EntryReader;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.Identity;
 import io.parley.replica.NewEntry;
@@ -114,11 +115,12 @@ final class Delivery {
       // lacks those entries.
       var _ = parley.register(ProducerProgress.registerOf(settings.stream), cursor);
     }
-    // This appends the placeholders if they are enabled. If they are not, or Parley refuses them,
-    // the progress notes that there are dead letters which no statement shows.
-    if (!deadLetters.isEmpty()
-        && !(settings.placeholders && noteIfAccepted(parley.append(placeholders, cursor)))) {
-      unaccounted = now;
+    if (!placeholders.isEmpty()) {
+      if (settings.placeholders) {
+        appendPlaceholders(placeholders);
+      } else {
+        unaccounted = now;
+      }
     }
     Marks marks =
         records.isEmpty() ? notes.marks() : notes.marks().with(now, records.get(0).offset());
@@ -139,7 +141,7 @@ final class Delivery {
     String key = Records.read(record.value(), json -> json.getString("key", ""));
     // A key from a payload may have characters that an entry's own key cannot.
     boolean valid = !key.isEmpty() && key.chars().noneMatch(Character::isISOControl);
-    return entry(record.value(), valid ? key : null, numberOf(RECORDS, Place.of(record)));
+    return entry(record.value(), valid ? key : null, numberOf(RECORDS, placeOf(record)));
   }
 
   private NewEntry copy(ConsumerRecord<byte[], byte[]> record) {
@@ -154,7 +156,11 @@ final class Delivery {
    * then have the same number, and count once.
    */
   private Place firstPlaceOf(ConsumerRecord<byte[], byte[]> record) {
-    return sources.mendedBy(record.headers()).orElseGet(() -> Place.of(record));
+    return sources.mendedBy(record.headers()).orElseGet(() -> placeOf(record));
+  }
+
+  private Place placeOf(ConsumerRecord<byte[], byte[]> record) {
+    return sources.placeOf(record.topic(), record.partition(), record.offset());
   }
 
   private NewEntry entry(byte[] json, @Nullable String key, Identity identity) {
@@ -212,17 +218,32 @@ final class Delivery {
     append(items.subList(items.size() / 2, items.size()));
   }
 
+  /** Throws unless Parley has them all, because its totals would otherwise seem complete. */
+  private void appendPlaceholders(List<NewEntry> entries) {
+    HttpResponse<String> response = parley.append(entries, cursor);
+    if (noteIfAccepted(response)) {
+      return;
+    }
+    if (entries.size() > 1) {
+      entries.forEach(one -> appendPlaceholders(List.of(one)));
+    } else if (response.statusCode() != 409) {
+      // A conflict means that the record has a placeholder in another form.
+      throw new ParleyApi.UnavailableException(
+          "the placeholder of a dead letter: " + ParleyApi.reasonOf(response), null);
+    }
+  }
+
   private void refuse(ConsumerRecord<byte[], byte[]> record, String reason) {
     if (settings.rollsUp()) {
       // A roll-up stands for many good events, so it is retried instead of becoming a dead letter.
-      throw new ParleyApi.UnavailableException("roll-up " + Place.of(record) + ": " + reason, null);
+      throw new ParleyApi.UnavailableException("roll-up " + placeOf(record) + ": " + reason, null);
     }
     Place place = firstPlaceOf(record);
     counts = counts.plus(Counts.DEAD_LETTER);
     placeholders.add(
         new NewEntry(
             settings.stream,
-            "text/plain",
+            EntryReader.PLACEHOLDER,
             DeadLetter.amongCopies(place),
             new EntryAttributes(null, numberOf(PLACEHOLDERS, place), null)));
     deadLetters.add(

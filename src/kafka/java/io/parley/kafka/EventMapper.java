@@ -57,7 +57,7 @@ final class EventMapper extends ContextualProcessor<byte[], byte[], byte[], byte
   @Override
   public void process(Record<byte[], byte[]> record) {
     RecordMetadata at = context().recordMetadata().orElseThrow();
-    Place place = new Place(at.topic(), at.partition(), at.offset());
+    Place place = sources.placeOf(at.topic(), at.partition(), at.offset());
     Optional<Place> mended = sources.mendedBy(record.headers());
     // In a view without a time, a mended record belongs to the period of the first.
     long millis =

@@ -3,14 +3,20 @@ package io.parley.kafka;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.jspecify.annotations.Nullable;
 
-/** Where a record is in Kafka. */
-record Place(String topic, int partition, long offset) {
-  private static final Pattern TEXT = Pattern.compile("([^/]+)/(\\d{1,9})/(\\d{1,18})");
+/**
+ * Where a record is in Kafka.
+ *
+ * @param source tells it from an earlier record at the same offset, and is null for the first; see
+ *     {@link Sources}
+ */
+record Place(String topic, int partition, long offset, @Nullable String source) {
+  private static final Pattern TEXT =
+      Pattern.compile("([^/]+)/(\\d{1,9})/(\\d{1,18})(?:@([\\w~-]{1,64}))?");
 
-  static Place of(ConsumerRecord<?, ?> record) {
-    return new Place(record.topic(), record.partition(), record.offset());
+  Place(String topic, int partition, long offset) {
+    this(topic, partition, offset, null);
   }
 
   /** Empty unless the text has the form of {@link #toString}. */
@@ -19,12 +25,15 @@ record Place(String topic, int partition, long offset) {
     return parts.matches()
         ? Optional.of(
             new Place(
-                parts.group(1), Integer.parseInt(parts.group(2)), Long.parseLong(parts.group(3))))
+                parts.group(1),
+                Integer.parseInt(parts.group(2)),
+                Long.parseLong(parts.group(3)),
+                parts.group(4)))
         : Optional.empty();
   }
 
   @Override
   public String toString() {
-    return topic + "/" + partition + "/" + offset;
+    return topic + "/" + partition + "/" + offset + (source == null ? "" : "@" + source);
   }
 }

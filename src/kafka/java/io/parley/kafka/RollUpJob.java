@@ -142,7 +142,7 @@ final class RollUpJob implements AutoCloseable {
                     .withName(EVENTS)
                     .withNumberOfPartitions(partitions))
             .process(
-                () -> new Accumulator(settings, watermark),
+                () -> new Accumulator(settings, sources, watermark),
                 added(builder, Accumulator.stores(settings)));
     var letters = results.process(() -> deadLetters(true));
     letters.to(settings.deadLetters(), Produced.with(bytes, bytes));

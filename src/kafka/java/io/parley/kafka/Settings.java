@@ -103,7 +103,7 @@ final class Settings {
     stream = value("stream", "", StreamPattern::requireName);
     id = pointer("id");
     key = pointer("key");
-    placeholders = get("placeholders").orElse("").equals("true");
+    placeholders = get("placeholders").orElse("true").equals("true");
     if (!get("placeholders").orElse("true").matches("true|false")) {
       throw wrong("placeholders", "true or false");
     }

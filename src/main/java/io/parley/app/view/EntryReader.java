@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * agree.
  */
 public final class EntryReader {
+  /** The media type of an entry that stands for a missing event, and that every view rejects. */
+  public static final String PLACEHOLDER = "text/vnd.parley.placeholder";
+
   /** What a dry run shows of a computed value: a value of a JSON tree, or why there is none. */
   public record Preview(@Nullable Object value, @Nullable String error) {}
 
@@ -222,6 +225,9 @@ public final class EntryReader {
   }
 
   private EntryValues valuesOf(Entry entry) throws UnreadableException {
+    if (entry.mediaType().equals(PLACEHOLDER)) {
+      throw new UnreadableException("payload: it stands for a record that could not be delivered");
+    }
     return needsJson
         ? EntryValues.of(view, entry.payload(), selection)
         : new EntryValues(new Payload(null, false), view);
