@@ -6,13 +6,13 @@ import {withEdits} from '../edits.js';
 import {plainName} from '../names.js';
 import {table} from '../table.js';
 import {badge, button, empty, field, filter, footer, hint, input, loading, notice, panel, select} from '../ui.js';
-import {exactly, isDuration, rounded, withUnit} from './views/figures.js';
+import {exactly, isDuration, partialMark, rounded, withUnit} from './views/figures.js';
 import {labelOf} from './views/labels.js';
 
 /** @import {Column} from '../table.js' */
 /** @import {Context, Section} from './views/detail.js' */
 /** @typedef {{name: string, value: string, at: string, key?: string, problem?: string, numberReadAs?: string}} Threshold */
-/** @typedef {{period?: string, items: {name: string, total: string, crossed: boolean}[]}} Usage */
+/** @typedef {{period?: string, items: {name: string, total: string, crossed: boolean, partial?: boolean}[]}} Usage */
 
 const PAGE = 200;
 const KINDS = ['count', 'sum', 'unique', 'max'];
@@ -32,7 +32,7 @@ export function thresholds({tab, query, definition, isReady, draw, signal}) {
     let next;
     try {
       const list = await get(`${path('views', view, 'thresholds')}?limit=${PAGE}${ofKey && `&${ofKey}`}`, {signal});
-      next = {list, usage: asked && isReady() ? await get(`${path('views', view, 'usage')}?${ofKey}`, {signal}) : undefined};
+      next = {list, usage: asked && isReady() ? await get(`${path('views', view, 'usage')}?${ofKey}&partial=true`, {signal}) : undefined};
     } catch (failure) {
       if (!(failure instanceof Refusal && [400, 403, 404].includes(failure.status))) {
         throw failure;
@@ -94,7 +94,7 @@ export function thresholds({tab, query, definition, isReady, draw, signal}) {
   /** @param {Threshold} threshold */
   function used({name, value}) {
     const item = shown.usage?.items.find(one => one.name === name);
-    return item ? [item.crossed && badge('warning', 'Reached'), ' ', amount(item.total, value)] : '–';
+    return item ? [item.crossed && badge('warning', 'Reached'), ' ', item.partial && [partialMark(), ' '], amount(item.total, value)] : '–';
   }
 
   function columns() {

@@ -20,11 +20,13 @@ public final class Thresholds {
   private final Nodes nodes;
   private final String viewPath;
   private final String view;
+  private final boolean allowsPartial;
 
-  Thresholds(Nodes nodes, String viewPath, String view) {
+  Thresholds(Nodes nodes, String viewPath, String view, boolean allowsPartial) {
     this.nodes = nodes;
     this.viewPath = viewPath;
     this.view = view;
+    this.allowsPartial = allowsPartial;
   }
 
   /** The name of the stream that has the notices. */
@@ -75,7 +77,11 @@ public final class Thresholds {
     return new ViewPages(nodes, viewPath + "/thresholds").items(Threshold::new);
   }
 
-  /** A key's totals for the present period, one for each threshold that applies to it. */
+  /**
+   * A key's totals for the present period, one for each threshold that applies to it.
+   *
+   * @throws PartialResultException if they would leave entries out; see {@link View#allowPartial}
+   */
   public List<Usage> usage(String key) {
     return read(viewPath + "/usage", key);
   }
@@ -91,7 +97,7 @@ public final class Thresholds {
 
   private List<Usage> read(String path, String key) {
     String query = Nodes.withParameter(path, "key", Arguments.attribute("key", key));
-    return Outcome.of(RepeatableCall.read(nodes, query)).objects("items", Usage::new);
+    return ViewPages.read(nodes, query, allowsPartial).objects("items", Usage::new);
   }
 
   /**
@@ -209,7 +215,7 @@ public final class Thresholds {
       return json.isTrue("crossed");
     }
 
-    /** Whether the total lacks expired entries. */
+    /** Whether the total may lack entries. */
     public boolean partial() {
       return json.isTrue("partial");
     }

@@ -24,18 +24,18 @@ public final class View extends ViewQuery {
   private final boolean confirmed;
 
   View(Nodes nodes, String name) {
-    this(nodes, name, false);
+    this(nodes, name, false, Shape.DEFAULT);
   }
 
-  private View(Nodes nodes, String name, boolean confirmed) {
-    super(nodes, "views/" + Arguments.name("view", name), ViewSelection.ALL, Shape.DEFAULT);
+  private View(Nodes nodes, String name, boolean confirmed, Shape shape) {
+    super(nodes, "views/" + Arguments.name("view", name), ViewSelection.ALL, shape);
     this.name = name;
     this.confirmed = confirmed;
   }
 
   /** The same view, with another replication level for {@link #define} and {@link #delete}. */
   public View withLevel(ReplicationLevel level) {
-    return new View(nodes.withLevel(level), name, confirmed);
+    return new View(nodes.withLevel(level), name, confirmed, shape);
   }
 
   /**
@@ -46,7 +46,13 @@ public final class View extends ViewQuery {
    * @since 2.0.0
    */
   public View confirmed() {
-    return new View(nodes, name, true);
+    return new View(nodes, name, true, shape);
+  }
+
+  /** The same view, whose totals, closings and {@link Thresholds#usage} may leave entries out. */
+  @Override
+  public View allowPartial() {
+    return new View(nodes, name, confirmed, super.allowPartial().shape);
   }
 
   /**
@@ -172,7 +178,7 @@ public final class View extends ViewQuery {
 
   /** Its thresholds, which warn when a key's total for a period reaches a level. */
   public Thresholds thresholds() {
-    return new Thresholds(nodes, path, name);
+    return new Thresholds(nodes, path, name, shape.allowsPartial());
   }
 
   /** The periods that have entries or statements, the latest first. */
@@ -212,6 +218,8 @@ public final class View extends ViewQuery {
    * that another call or the grace has made, bill from {@link ViewPeriod#statements}.
    *
    * @throws PeriodWaitingException with the nodes that have not reported
+   * @throws PartialResultException if it would leave out rejected, conflicting or lost entries,
+   *     unless you {@link #allowPartial}
    * @throws RefusedException if the period has not ended, or is excluded
    * @throws UnconfirmedException if the closing may have been done, or outlasts the client's
    *     timeout. It then goes on; call again for its result
@@ -239,7 +247,9 @@ public final class View extends ViewQuery {
   }
 
   private CompletableFuture<ViewStatement> close(String query) {
-    return RepeatableCall.closePeriod(nodes, MemberCalls.request("POST", query, ""))
+    String target = shape.allowsPartial() ? Nodes.withParameter(query, "partial", "true") : query;
+    return PartialResultException.ifIncomplete(
+            RepeatableCall.closePeriod(nodes, MemberCalls.request("POST", target, "")))
         .thenApply(statement -> new ViewStatement(nodes, statement));
   }
 
@@ -248,8 +258,8 @@ public final class View extends ViewQuery {
   }
 
   /**
-   * Issues a link to one customer's totals, entries and statements in this view. It is not stored,
-   * so an application can issue one for each visit. It shows {@link LinkOptions#everything}.
+   * Issues a link to one customer's totals and statements in this view. It is not stored, so an
+   * application can issue one for each visit. It shows {@link LinkOptions#totals}.
    *
    * @param lifetime from a second to 90 days
    * @throws RefusedException if the caller can read no such view
@@ -260,7 +270,7 @@ public final class View extends ViewQuery {
 
   /** As {@link #linkForKey}, without waiting. */
   public CompletableFuture<CustomerLink> linkForKeyAsync(String key, Duration lifetime) {
-    return linkForKeyAsync(key, lifetime, LinkOptions.everything());
+    return linkForKeyAsync(key, lifetime, LinkOptions.totals());
   }
 
   /**
@@ -290,7 +300,7 @@ public final class View extends ViewQuery {
 
   /** As {@link #linkForSite}, without waiting. */
   public CompletableFuture<CustomerLink> linkForSiteAsync(String site, Duration lifetime) {
-    return linkForSiteAsync(site, lifetime, LinkOptions.everything());
+    return linkForSiteAsync(site, lifetime, LinkOptions.totals());
   }
 
   /**

@@ -11,6 +11,7 @@ public final class ViewOmissions {
   private final long conflicts;
   private final boolean expired;
   private final boolean includesErased;
+  private final boolean partial;
 
   ViewOmissions(JsonObject page) {
     JsonObject omitted = page.object("omitted");
@@ -18,6 +19,7 @@ public final class ViewOmissions {
     this.conflicts = omitted.findNumber("conflicts").orElse(0);
     this.expired = omitted.isTrue("expired");
     this.includesErased = page.isTrue("includesErased");
+    this.partial = page.isTrue("partial");
   }
 
   /** The number of entries that the view cannot read, and that may belong to the query. */
@@ -38,6 +40,16 @@ public final class ViewOmissions {
   /** Whether figures from a statement include entries that were erased since. */
   public boolean includesErased() {
     return includesErased;
+  }
+
+  /**
+   * Whether the totals may be wrong for any reason. Besides the above, the view may be behind, a
+   * producer may have dead letters, or a voided event may count.
+   *
+   * @since 2.0.0
+   */
+  public boolean partial() {
+    return partial;
   }
 
   @Override
@@ -80,5 +92,14 @@ public final class ViewOmissions {
    */
   public boolean isIncludesErased() {
     return includesErased();
+  }
+
+  /**
+   * A getter for JSON-B.
+   *
+   * @hidden
+   */
+  public boolean isPartial() {
+    return partial();
   }
 }

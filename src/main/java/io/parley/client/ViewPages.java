@@ -10,13 +10,14 @@ import java.util.stream.Stream;
  * Reads the pages of a view's result, or of a list like it: the first at once, and the others as
  * they are consumed.
  *
+ * @param allowsPartial whether to accept a page that the node refuses as incomplete
  * @param check sees each page before its items are used, even an empty one, and may throw
  */
-record ViewPages(Nodes nodes, String query, Consumer<JsonObject> check) {
+record ViewPages(Nodes nodes, String query, boolean allowsPartial, Consumer<JsonObject> check) {
   static final int PAGE = 1000;
 
   ViewPages(Nodes nodes, String query) {
-    this(nodes, query, page -> {});
+    this(nodes, query, false, page -> {});
   }
 
   <T> Stream<T> items(Function<JsonObject, T> item) {
@@ -43,8 +44,23 @@ record ViewPages(Nodes nodes, String query, Consumer<JsonObject> check) {
 
   private JsonObject page(int limit, String position) {
     String path = Nodes.withParameter(query, "limit", Integer.toString(limit)) + position;
-    JsonObject page = Outcome.of(RepeatableCall.read(nodes, path));
+    JsonObject page = read(nodes, path, allowsPartial);
     check.accept(page);
     return page;
+  }
+
+  /**
+   * Reads totals. It asks for partial ones only after a refusal, because the node would then not
+   * wait for a view that is filling.
+   */
+  static JsonObject read(Nodes nodes, String path, boolean allowsPartial) {
+    try {
+      return Outcome.of(PartialResultException.ifIncomplete(RepeatableCall.read(nodes, path)));
+    } catch (PartialResultException e) {
+      if (!allowsPartial) {
+        throw e;
+      }
+      return Outcome.of(RepeatableCall.read(nodes, Nodes.withParameter(path, "partial", "true")));
+    }
   }
 }

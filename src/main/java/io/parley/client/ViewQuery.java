@@ -22,8 +22,8 @@ import java.util.stream.Stream;
  * pages as it is consumed, each with its own timeout. If the view is still filling when that
  * expires, it throws an {@link UnavailableException} that says how far the view is.
  *
- * <p>A view with a period takes the totals of expired entries from its statements. Where those lack
- * the detail, the call or its stream throws a {@link PartialResultException}.
+ * <p>If totals would leave out entries that are rejected, in conflict or expired, the call or its
+ * stream throws a {@link PartialResultException}. See {@link #allowPartial}.
  *
  * @since 1.0.0
  */
@@ -44,7 +44,7 @@ public class ViewQuery {
   final Nodes nodes;
   final String path;
   private final ViewSelection selection;
-  private final Shape shape;
+  final Shape shape;
 
   /**
    * What a result shows of the selected entries.
@@ -244,7 +244,10 @@ public class ViewQuery {
     return shaped(new Shape(shape.values, shape.sort, count, shape.allowsPartial, shape.formulas));
   }
 
-  /** Totals may lack expired entries, instead of throwing a {@link PartialResultException}. */
+  /**
+   * Totals may lack entries, instead of throwing a {@link PartialResultException}. {@link
+   * ViewTotal#omissions} says which.
+   */
   public ViewQuery allowPartial() {
     return shaped(new Shape(shape.values, shape.sort, shape.limit, true, shape.formulas));
   }
@@ -304,13 +307,13 @@ public class ViewQuery {
   /** What the totals of these entries lack, even if there are no totals. */
   public ViewOmissions omissions() {
     return new ViewOmissions(
-        Outcome.of(RepeatableCall.read(nodes, withFormulas(ViewSelection.ALL).totalsPath(""))));
+        ViewPages.read(nodes, withFormulas(ViewSelection.ALL).totalsPath(""), true));
   }
 
   private Stream<ViewTotal> totalsPer(String window, String[] by) {
     String query =
         Nodes.withParameter(totalsPath(window, by), "sort", String.join(",", shape.sort));
-    return new ViewPages(nodes, query, this::requireWhole)
+    return new ViewPages(nodes, query, shape.allowsPartial, page -> {})
         .pages((int) Math.min(shape.limit, ViewPages.PAGE))
         .flatMap(
             page -> {
@@ -326,14 +329,6 @@ public class ViewQuery {
         .with("by", List.of(String.join(",", names("by", by))))
         .with("values", List.of(String.join(",", shape.values)))
         .addTo(shape.formulas.addTo(path + "/totals"));
-  }
-
-  private void requireWhole(JsonObject page) {
-    if (!shape.allowsPartial && page.isTrue("partial")) {
-      throw new PartialResultException(
-          "These totals may be too low: entries have expired, and no statement has what was asked."
-              + " Ask for whole periods without unique values, or call allowPartial()");
-    }
   }
 
   private static List<String> names(String what, String[] names) {

@@ -190,7 +190,7 @@ public final class ViewStatement {
 
   private Stream<StatementLine> read(String query) {
     requireWhole();
-    return new ViewPages(nodes, query, this::check).items(StatementLine::new);
+    return new ViewPages(nodes, query, false, this::check).items(StatementLine::new);
   }
 
   private void check(JsonObject page) {

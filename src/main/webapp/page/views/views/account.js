@@ -15,7 +15,7 @@ import {reworded} from './advice.js';
 /** @typedef {typeof COUNTS[number]} Count */
 /** @typedef {Partial<Record<Count, number | null>>} Counts one that is null or absent is unknown */
 /** @typedef {Counts & {sites?: (Counts & {site: string | null})[]}} Account */
-/** @typedef {{omitted?: {rejected: number, conflicts: number, expired: boolean}, includesErased?: boolean}} Omissions */
+/** @typedef {{omitted?: {rejected: number, conflicts: number, expired: boolean, behind?: boolean, deadLetters?: boolean, mayCountVoided?: boolean}, includesErased?: boolean}} Omissions */
 
 const COUNTS = /** @type {const} */ (['received', 'billed', 'unbilled', 'repeated', 'voided', 'rejected', 'conflicts', 'erased', 'lost']);
 const LOSSES = /** @type {const} */ (['conflicts', 'erased', 'lost']);
@@ -83,19 +83,27 @@ export async function readAccount(view, listed, signal) {
 }
 
 /**
- * A note on a page of totals, or false if there is nothing to say.
+ * How a page of totals differs from what was sent, in sentences.
  * @param {Omissions} page
- * @param {boolean} isExpiryShown whether another notice says that entries have expired
- * @param {string} rejectedAddress
  */
-export function omissionsNote({omitted, includesErased}, isExpiryShown, rejectedAddress) {
-  const {rejected = 0, conflicts = 0, expired = false} = omitted ?? {};
-  const texts = [
+export function gapsOf({omitted, includesErased}) {
+  const {rejected = 0, conflicts = 0, expired, deadLetters, mayCountVoided} = omitted ?? {};
+  return [
     rejected > 0 && `They leave out ${entries(rejected)} ${MEANINGS.rejected}.`,
     conflicts > 0 && `They leave out ${entries(conflicts)} ${MEANINGS.conflicts}.`,
-    expired && !isExpiryShown && 'They may lack entries that have expired or were lost.',
+    expired && 'They may lack entries that have expired or were lost.',
+    deadLetters && 'They may lack records that a producer could not deliver.',
+    mayCountVoided && 'They may count entries that were voided.',
     includesErased && 'They come from statements that include entries which were erased since.',
-  ].filter(Boolean);
-  const reasons = rejected + conflicts > 0 && el('a', {href: rejectedAddress}, 'See the reasons');
+  ].filter(text => typeof text === 'string');
+}
+
+/**
+ * A note on pages of totals, or false if there is nothing to say.
+ * @type {(pages: Omissions[], rejectedAddress: string) => HTMLElement | false}
+ */
+export function omissionsNote(pages, rejectedAddress) {
+  const texts = [...new Set(pages.flatMap(gapsOf))];
+  const reasons = pages.some(({omitted}) => omitted?.rejected || omitted?.conflicts) && el('a', {href: rejectedAddress}, 'See the reasons');
   return texts.length > 0 && notice('warning', el('strong', {}, 'These totals differ from what was sent.'), ` ${texts.join(' ')} `, reasons);
 }

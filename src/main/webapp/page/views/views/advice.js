@@ -9,6 +9,7 @@ const REWORDINGS = [
   [/add --from (\S+)/g, 'enter $1 as the From period'],
   [/with from=PERIOD \(--from in the command\)/g, 'with a From period'],
   [/see parley views rejected \S*[^\s.]/g, 'see Rejected in the view'],
+  [/ with parley close --partial/g, ' under Periods'],
   [/see parley status/g, 'see Sites'],
   [/ with parley close/g, ' under Periods'],
   [/ from parley correct STREAM --list/g, ' of corrections'],
@@ -28,3 +29,9 @@ export function rethrowReworded(failure) {
   }
   throw failure;
 }
+
+/**
+ * What a request would leave out, if the node has refused it for that.
+ * @type {(failure: unknown) => string | undefined}
+ */
+export const omissionOf = failure => (failure instanceof Refusal && failure.problem.omission ? reworded(failure.problem.omission) : undefined);

@@ -3,9 +3,9 @@
 import {Refusal, call, path} from '../../client.js';
 import {el} from '../../dom.js';
 import {count} from '../../text.js';
-import {button} from '../../ui.js';
+import {button, notice} from '../../ui.js';
 import {readAccount} from './account.js';
-import {rethrowReworded} from './advice.js';
+import {omissionOf, rethrowReworded} from './advice.js';
 import {numericValues, tile} from './figures.js';
 import {labelOf} from './labels.js';
 import {isSite, missingList, titleOf} from './marks.js';
@@ -32,10 +32,7 @@ export function closeButton(tab, view, listed, closed) {
       : `This puts ${parts.filter(Boolean).join(' and ')} of ${period} into a signed ${isSupplement ? 'supplement' : 'statement'}, which never changes.`;
     const content = [el('p', {}, text), unbilled > 0 && amounts(status), account, !isSupplement && el('p', {}, 'Later entries and corrections go into a supplement. A closed period keeps its definition.')];
     tab.dialog({title: `Close ${period}`, verb: 'Close period', content}, async () => {
-      const message = await close(tab, where).catch(async failure => {
-        await tab.confirm('Force closing', consequences(failure));
-        return close(tab, `${where}?force=true`);
-      });
+      const message = await closeAsking(tab, where, {});
       closed();
       return message;
     });
@@ -43,6 +40,17 @@ export function closeButton(tab, view, listed, closed) {
 
   return button(isSupplement ? 'Add supplement' : 'Close', tab.action(open));
 }
+
+/**
+ * Closes the period. After a refusal, it asks whether to accept a partial statement, or to force the closing.
+ * @type {(tab: View, where: string, accepted: Record<string, string>) => Promise<string>}
+ */
+const closeAsking = (tab, where, accepted) =>
+  close(tab, Object.keys(accepted).length > 0 ? `${where}?${new URLSearchParams(accepted)}` : where).catch(async failure => {
+    const omission = omissionOf(failure);
+    await (omission ? tab.confirm('Close without them', notice('warning', omission)) : tab.confirm('Force closing', consequences(failure)));
+    return closeAsking(tab, where, {...accepted, [omission ? 'partial' : 'force']: 'true'});
+  });
 
 /**
  * What the statement will bill over all keys.

@@ -85,7 +85,7 @@ export const exactly = (exact, {unit}) => (unit ? `${exact} ${unit}` : exact);
  */
 export const figure = (exact, how) => (typeof exact === 'string' ? el('span', {title: exactly(exact, how)}, rounded(exact, how)) : '–');
 
-export const partialMark = () => badge('warning', 'Partial', 'The view has not read the whole log yet');
+export const partialMark = () => badge('warning', 'Partial', 'These figures may leave entries out');
 
 /**
  * A large figure. It is a button if the chart can show its value.

@@ -9,6 +9,7 @@ import {path} from '../../client.js';
 import {el} from '../../dom.js';
 import {badge} from '../../ui.js';
 import {messageOf} from '../../view.js';
+import {gapsOf} from './account.js';
 import {figure, headOf, numericValues} from './figures.js';
 import {labelOf} from './labels.js';
 import {readSoFar} from './requests.js';
@@ -107,13 +108,9 @@ async function outcomeOf(status, closed) {
 }
 
 /** @param {Remarks} remarks */
-function markOf({isEarly, isExpired, omitted, includesErased, warnings = []}) {
-  const gaps = [
-    isEarly && 'The view has not read the whole log.',
-    (isExpired || omitted?.expired) && 'Some entries have expired or were lost.',
-    omitted && omitted.rejected + omitted.conflicts > 0 && 'It leaves out rejected or conflicting entries.',
-  ].filter(Boolean);
-  const doubts = [...(includesErased ? ['It includes entries that were erased.'] : []), ...warnings];
+function markOf(remarks) {
+  const gaps = [...(remarks.isEarly ? ['The view has not read the whole log.'] : []), ...gapsOf(remarks)];
+  const doubts = remarks.warnings ?? [];
   return gaps.length + doubts.length > 0 && badge('warning', gaps.length > 0 ? 'Partial' : 'Check', [...gaps, ...doubts].join('\n'));
 }
 

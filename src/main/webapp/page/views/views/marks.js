@@ -37,7 +37,7 @@ import {addressOf} from './query.js';
 /** @typedef {{label: string, tone: Tone, text: string}} Mark */
 
 /** @param {{number: number}} statement */
-export const titleOf = ({number}) => `${number > 1 ? 'Supplement' : 'Statement'} ${number}`;
+export const titleOf = ({number}) => `Statement ${number}`;
 
 /** @type {(statement: Statement, more?: Record<string, string>) => string} */
 export const statementAddress = ({view, period, number}, more) => addressOf({view, show: 'statement', period, number: String(number), ...more});

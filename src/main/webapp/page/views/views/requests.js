@@ -15,16 +15,18 @@ const DOWNLOAD_TIMEOUT = 3_600_000;
 
 /**
  * Reads results. If the view is still behind the log, it reads the partial results that the view has so far.
+ * Totals may always be partial, so the caller must show the remarks.
  * @type {(where: string, isReady: boolean, signal: AbortSignal) => Promise<{page: any, remarks: Remarks}>}
  */
-export const readSoFar = (where, isReady, signal) => read(where, !isReady, signal).catch(failure => (isBehind(failure) ? read(where, true, signal) : Promise.reject(failure)));
+export const readSoFar = (where, isReady, signal) => read(where, !isReady || where.includes('/totals?'), signal).catch(failure => (isBehind(failure) ? read(where, true, signal) : Promise.reject(failure)));
 
 /** @type {(where: string, partial: boolean, signal: AbortSignal) => Promise<{page: any, remarks: Remarks}>} */
 export async function read(where, partial, signal) {
   const page = exact(await (await call('GET', `${where}${partial ? '&partial=true' : ''}`, {signal})).text());
   const {omitted, includesErased, warnings} = page;
-  // If no partial result was asked for, the node marks one as partial only when entries have expired.
-  return {page, remarks: {omitted, includesErased, warnings, isEarly: page.partial === true && partial, isExpired: page.partial === true && !partial}};
+  // Only totals say why they are partial.
+  const isEarly = page.partial === true && (!omitted || omitted.behind === true);
+  return {page, remarks: {omitted, includesErased, warnings, isEarly, isExpired: omitted?.expired === true}};
 }
 
 /** @param {unknown} failure */

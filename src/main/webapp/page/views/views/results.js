@@ -5,7 +5,7 @@ import {el} from '../../dom.js';
 import {List} from '../../list.js';
 import {empty, keyed, notice} from '../../ui.js';
 import {isInvalid, messageOf} from '../../view.js';
-import {omissionsNote} from './account.js';
+import {gapsOf, omissionsNote} from './account.js';
 import {reworded} from './advice.js';
 import {partialMark} from './figures.js';
 import {marked} from './formulas.js';
@@ -17,9 +17,6 @@ import {isBehind, read, readSoFar} from './requests.js';
 
 /** After a read, the next waits this many times as long as it took, so that an open tab does not keep a node busy. */
 const REST = 10;
-
-const EXPIRED =
-  'These totals are partial. Statements stand in for expired entries only in whole periods, not for unique values, and not if the entries expired before the period was closed. Try a range of whole periods, or a later one.';
 
 /**
  * One page of the totals, the entries or the periods that a query asks for.
@@ -87,6 +84,11 @@ export class Results {
   /** Whether any of the figures was read before the view reached the end of the log. */
   get isPartial() {
     return [...this.#remarks.values()].some(one => one.isEarly);
+  }
+
+  /** Whether any of the figures leaves something out, for now or for good. */
+  get hasGaps() {
+    return this.isPartial || [...this.#remarks.values()].some(one => gapsOf(one).length > 0);
   }
 
   /**
@@ -162,24 +164,19 @@ export class Results {
     }
   }
 
-  /** Marks a page that was read before the view reached the end of the log. */
+  /** Marks a page that leaves something out. */
   mark() {
-    return this.isPartial && keyed('/partial', partialMark());
+    return this.hasGaps && keyed('/partial', partialMark());
   }
 
   /** What the reader has to know before relying on the results. */
   notes() {
     const all = this.#problem ? [] : [...this.#remarks.values()];
-    const isExpired = all.some(one => one.isExpired);
-    const most = (/** @type {'rejected' | 'conflicts'} */ name) => Math.max(0, ...all.map(one => one.omitted?.[name] ?? 0));
-    const omitted = {rejected: most('rejected'), conflicts: most('conflicts'), expired: all.some(one => one.omitted?.expired)};
-    const reasons = addressOf({view: this.#query.get('view') ?? '', show: 'rejected'});
-    const omissions = omissionsNote({omitted, includesErased: all.some(one => one.includesErased)}, isExpired, reasons);
+    const omissions = omissionsNote(all, addressOf({view: this.#query.get('view') ?? '', show: 'rejected'}));
     const warnings = [...new Set(all.flatMap(one => one.warnings ?? []))];
     return [
       warnings.length > 0 && keyed('/warnings', notice('warning', warnings.map(text => el('p', {}, reworded(text))))),
       omissions && keyed('/omitted', omissions),
-      isExpired && keyed('/expired', notice('warning', el('strong', {}, 'Expired entries are missing'), el('p', {}, EXPIRED))),
     ];
   }
 

@@ -54,7 +54,7 @@ export function totals(context) {
   function tileOf({name, label, how}) {
     const choices = [...numericValues(definition), ...furtherTiles.map(one => one.name).filter(one => !Number.isNaN(Number(whole?.values[one])))];
     const choose = () => ask(changed(query, {chart: name, sort: undefined}));
-    return tile(label, whole?.values[name], how, charted !== undefined && choices.length > 1 && choices.includes(name) && {isCharted: name === charted, choose}, results.isPartial);
+    return tile(label, whole?.values[name], how, charted !== undefined && choices.length > 1 && choices.includes(name) && {isCharted: name === charted, choose}, results.hasGaps);
   }
 
   /** @type {(name: string, isLargestFirst?: boolean) => Order} */

@@ -199,8 +199,8 @@ public final class Trial {
       warnings.add(
           new Warning(
               "entries-rejected",
-              "entries: %s of the latest %s are rejected, the newest for %s"
-                  .formatted(reasons.size(), entries.size(), reasons.get(0))));
+              "entries: %s of the latest %s are rejected, the newest because %s"
+                  .formatted(reasons.size(), entries.size(), Rejections.plain(reasons.get(0)))));
       warnings.addAll(TimeRules.ofRejections(view));
     }
     for (int i = 0; i < view.fields().size(); i++) {

@@ -80,6 +80,9 @@ public final class ApiException extends CommandException {
     if (status == 401 && response.request().headers().firstValue("Authorization").isEmpty()) {
       return "the node needs a login: give --user or --token-file, or set PARLEY_USER";
     }
+    if (problem.has("omission")) {
+      return problem.text("omission") + " To accept a partial result, add --partial";
+    }
     String hint = Http.hint(status, response.headers().firstValue("Location").orElse(null));
     if (problem.text("detail").contains("disk is full")) {
       hint = " (free some space there, and repeat the command)";

@@ -132,10 +132,16 @@ public final class ThresholdsCommand {
         description = "Such as 2027-01 (default: the present one).")
     @Nullable String period;
 
+    @Option(names = "--partial", description = "Accept totals that leave entries out.")
+    boolean partial;
+
     @Override
     void execute() {
       String query =
-          "key=" + Api.encode(key) + (period == null ? "" : "&period=" + Api.encode(period));
+          "key="
+              + Api.encode(key)
+              + (period == null ? "" : "&period=" + Api.encode(period))
+              + (partial ? "&partial=true" : "");
       Fields usage = api().retrying(() -> api().get(path() + "/usage?" + query));
       Table table = new Table("PERIOD", "NAME", "VALUE", ">TOTAL", ">AT", "CROSSED");
       for (Fields one : usage.objects("items")) {
@@ -149,7 +155,7 @@ public final class ThresholdsCommand {
       }
       print(usage, () -> table.print(terminal()));
       if (usage.objects("items").stream().anyMatch(one -> one.flag("partial"))) {
-        terminal().error("warning: these totals lack entries that have expired");
+        terminal().error("warning: these totals are partial");
       }
     }
   }

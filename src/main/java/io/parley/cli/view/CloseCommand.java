@@ -31,6 +31,12 @@ public final class CloseCommand extends OnePeriod {
   boolean force;
 
   @Option(
+      names = "--partial",
+      description =
+          "Close it although it leaves out rejected, conflicting or lost entries, or dead letters.")
+  boolean partial;
+
+  @Option(
       names = "--dry-run",
       description = "Only show the period's account and what it would bill, and close nothing.")
   boolean dryRun;
@@ -140,7 +146,10 @@ public final class CloseCommand extends OnePeriod {
   }
 
   private Api.Reply post() {
-    String path = periodPath() + "/statements" + (force ? "?force=true" : "");
+    Query query = new Query();
+    query.add("force", force ? "true" : null);
+    query.add("partial", partial ? "true" : null);
+    String path = periodPath() + "/statements" + (force || partial ? "?" + query : "");
     try {
       return filling().await(() -> api().send(api().request(path).POST(BodyPublishers.noBody())));
     } catch (ApiException e) {

@@ -15,11 +15,13 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Fetches the whole result of a query as the node's CSV. */
 public final class CsvDownload {
   private static final String CSV = "text/csv";
+  private static final Pattern HYPHEN = Pattern.compile("-(.)");
 
   private final Api api;
   private final @Nullable Filling filling;
@@ -113,10 +115,12 @@ public final class CsvDownload {
     JsonObject items = new JsonObject();
     for (String item : omitted.split(",", -1)) {
       String[] parts = item.strip().split("=", 2);
-      items.addProperty(parts[0], parts.length == 2 ? parts[1] : "true");
+      String name =
+          HYPHEN.matcher(parts[0]).replaceAll(one -> one.group(1).toUpperCase(Locale.ROOT));
+      items.addProperty(name, parts.length == 2 ? parts[1] : "true");
     }
     Fields all = new Fields(items);
-    return Fields.of("omitted", all, "includesErased", all.flag("includes-erased"));
+    return Fields.of("omitted", all, "includesErased", all.flag("includesErased"));
   }
 
   /** Counts the rows of CSV as it arrives, whatever its separator. For one thread. */

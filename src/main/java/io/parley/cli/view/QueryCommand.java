@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -25,6 +26,13 @@ import picocli.CommandLine.Option;
 /** Prints all pages of a view's query as a table, as lines of JSON or as CSV. */
 abstract class QueryCommand extends OneView {
   static final int ENTRIES_PAGE = 1000;
+
+  private static final List<Map.Entry<String, String>> DOUBTS =
+      List.of(
+          Map.entry("behind", "lack entries that the view has yet to read"),
+          Map.entry("expired", "lack entries that have expired or were lost"),
+          Map.entry("deadLetters", "lack a producer's dead letters"),
+          Map.entry("mayCountVoided", "count voided events"));
 
   /** How a table shows the items of a result. */
   static final class Layout {
@@ -71,7 +79,10 @@ abstract class QueryCommand extends OneView {
       description = "How long to wait for a view that is filling (default: 1h).")
   Duration limit = Duration.ofHours(1);
 
-  @Option(names = "--partial", description = "Do not wait, and use what the view has read so far.")
+  @Option(
+      names = "--partial",
+      description =
+          "Accept a result that leaves entries out, and do not wait for a view that is filling.")
   boolean partial;
 
   private final String resource;
@@ -157,8 +168,8 @@ abstract class QueryCommand extends OneView {
   }
 
   private void checkArguments() {
-    if (csv && (wantsJson() || partial)) {
-      throw CommandException.usage("--csv takes no --json or --partial");
+    if (csv && (wantsJson() || (partial && !resource.equals("totals")))) {
+      throw CommandException.usage("--csv takes no --json, and --partial only for totals");
     }
     if (!csv && (separator != null || output.path != null)) {
       throw CommandException.usage("--separator and --output need --csv");
@@ -193,11 +204,7 @@ abstract class QueryCommand extends OneView {
     } while (!after.isEmpty() && left > 0);
     warnings.forEach(this::note);
     if (incomplete) {
-      terminal()
-          .error(
-              partial
-                  ? "warning: the view has not read the whole log, or entries have expired, so the result is partial"
-                  : "warning: entries have expired and their statements lack what was asked, so the result is partial");
+      terminal().error("warning: the result is partial");
     }
     return page;
   }
@@ -242,9 +249,9 @@ abstract class QueryCommand extends OneView {
               "note: the view has %s, which no total or search includes; see parley views rejected %s"
                   .formatted(uncounted(view), name));
     }
-    if (omitted.flag("expired") && !page.flag("partial")) {
-      terminal().error("warning: these totals may lack entries that have expired or were lost");
-    }
+    DOUBTS.stream()
+        .filter(doubt -> omitted.flag(doubt.getKey()))
+        .forEach(doubt -> terminal().error("warning: these totals may " + doubt.getValue()));
     if (page.flag("includesErased")) {
       terminal().error("note: these totals include billed entries that were erased since");
     }

@@ -88,7 +88,9 @@ final class ViewRoutes {
 
   private static Reply usage(MemoryNode node, Call call) {
     return Reply.json(
-        thresholds(node, call).usage(call.parameter("key"), call.parameter("period"), null));
+        thresholds(node, call)
+            .usage(
+                call.parameter("key"), call.parameter("period"), call.parameter("partial"), null));
   }
 
   private static ThresholdCalls thresholds(MemoryNode node, Call call) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.parley.client.Codec;
 import io.parley.client.ConfirmationRequiredException;
+import io.parley.client.LinkOptions;
 import io.parley.client.View;
 import io.parley.client.ViewTotal;
 import java.time.Duration;
@@ -146,7 +147,7 @@ class ViewWarningsTest {
   }
 
   @Test
-  void showingMoreMustBeConfirmedOnlyIfTheViewHasLinks() {
+  void showingMoreMustBeConfirmedOnlyIfALinkWouldShowIt() {
     add("{'n':1,'cost':2}");
     define("'key':'/n','values':{'n':{'sum':'/n'}}");
     View other = cluster.client().view("other");
@@ -154,20 +155,22 @@ class ViewWarningsTest {
     var unused = other.linkForKey("1", Duration.ofHours(1));
     String values = "'values':{'n':{'sum':'/n'}}";
     assertEquals(List.of(), define("'key':'/n','fields':{'f':'/n'}," + values));
-    unused = view.linkForKey("1", Duration.ofHours(1));
+    unused = view.linkForKey("1", Duration.ofHours(1), LinkOptions.totals().withFields("f"));
     for (String more :
         List.of(
             "'key':'/n','fields':{'f':'/cost'}," + values,
-            "'key':'/cost','fields':{'f':'/n'}," + values,
-            "'key':'/n','values':{'cost':{'sum':'/cost'}}")) {
+            "'key':'/cost','fields':{'f':'/n'}," + values)) {
       assertEquals(List.of("confirmation-required"), view.dryRunWarningCodes(definition(more)));
       assertEquals(List.of(), view.defineIfAbsent(definition(more)).warningCodes());
       assertThrows(ConfirmationRequiredException.class, () -> define(more), more);
     }
-    assertEquals(List.of(), define("'key':'/n'," + values));
-    String cost = "'key':'/n','values':{'cost':{'sum':'/cost'}}";
-    view.confirmed().define(definition(cost));
-    assertEquals(List.of(), define(cost));
+    // The link does not name these, so they stay hidden.
+    assertEquals(
+        List.of(), define("'key':'/n','fields':{'g':'/cost'},'values':{'cost':{'sum':'/cost'}}"));
+    String again = "'key':'/n','values':{'n':{'sum':'/cost'}}";
+    assertThrows(ConfirmationRequiredException.class, () -> define(again));
+    view.confirmed().define(definition(again));
+    assertEquals(List.of(), define(again));
   }
 
   @Test

@@ -103,25 +103,29 @@ public interface ViewsContract extends ClientContract {
     refused("unknown-name", view("n1")::delete);
   }
 
+  private static String claimsOf(CustomerLink link) {
+    String claims = link.token().replaceAll("^parley_|\\..*", "");
+    return new String(Base64.getUrlDecoder().decode(claims), StandardCharsets.UTF_8);
+  }
+
   @Test
   default void aLinkIsIssuedAndRevoked() {
     Duration hour = Duration.ofHours(1);
     refused("unknown-name", () -> view("n1").linkForKey("acme", hour));
     View view = define("'key':'/who'");
     CustomerLink link = view.linkForKey("\"Acme\", Inc.", hour);
-    assertEquals(
-        List.of("link-shows-payloads", "link-shows-values"), link.warningCodes().subList(0, 2));
-    assertTrue(link.warnings().get(0).contains("whole payloads"));
+    assertEquals(List.of("link-unknown-key"), link.warningCodes());
+    assertTrue(claimsOf(link).contains("\"shows\":\"totals\""));
     assertEquals("/parley/page/customer.html", link.url().getPath());
     assertEquals("token=" + link.token(), link.url().getFragment());
     assertFalse(link.toString().contains(link.token()));
     assertTrue(view.linkForSite("york", Duration.ofDays(30)).expires().isAfter(link.expires()));
     refused("invalid-request", () -> view.linkForKey("", hour));
     LinkOptions named = LinkOptions.fields().withSellerName("N").withCustomerName("\"A\"");
-    String claims = view.linkForKey("acme", hour, named).token().replaceAll("^parley_|\\..*", "");
     assertTrue(
-        new String(Base64.getUrlDecoder().decode(claims), StandardCharsets.UTF_8)
+        claimsOf(view.linkForKey("acme", hour, named.withValues("count").withFields()))
             .contains("\"shows\":\"fields\",\"sellerName\":\"N\""));
+    refused("invalid-request", () -> view.linkForKey("acme", hour, named.withFields("note")));
     refused(
         "invalid-request",
         () -> view.linkForSite("york", hour, LinkOptions.totals().withCustomerName("")));

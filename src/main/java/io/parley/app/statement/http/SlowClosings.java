@@ -15,7 +15,7 @@ import java.util.function.Supplier;
  */
 final class SlowClosings {
   /** What a request asks for. */
-  record Order(String view, String period, boolean force) {}
+  record Order(String view, String period, boolean force, boolean partial) {}
 
   private final Map<Order, CompletableFuture<Statements.Closed>> slow = new ConcurrentHashMap<>();
 

@@ -18,6 +18,7 @@ import io.parley.app.statement.service.Books;
 import io.parley.app.statement.service.ClosingNotes;
 import io.parley.app.statement.service.ClosingRefusedException;
 import io.parley.app.statement.service.Credit;
+import io.parley.app.statement.service.IncompleteException;
 import io.parley.app.statement.service.PeriodStatus;
 import io.parley.app.statement.service.StatementReader;
 import io.parley.app.statement.service.Statements;
@@ -25,6 +26,7 @@ import io.parley.app.statement.service.VisibleBooks;
 import io.parley.app.view.Period;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.ViewLimits;
+import io.parley.app.view.http.OmissionsJson;
 import io.parley.app.view.http.ViewType;
 import io.parley.app.view.index.ViewRow;
 import io.parley.app.view.query.PageToken;
@@ -107,7 +109,7 @@ public final class StatementQuery {
     this.type = new ViewType(views, statements, rights).within(scope);
     this.view = type.get(name);
     this.slice = type.slice(view, parameters);
-    this.json = slice.isAll() ? StatementJson.WHOLE : StatementJson.SLICED;
+    this.json = new StatementJson(slice);
     this.parameters = parameters;
     StatementRights.require(StatementRights.cover(rights, view.definition()), name);
   }
@@ -294,7 +296,7 @@ public final class StatementQuery {
   /** Orders the period's next statement, and does not wait for it. */
   public CompletableFuture<Statements.Closed> close(String period, String by) {
     return statements
-        .close(view, period, isForced(), by)
+        .close(view, period, isForced(), isPartial(), by)
         .exceptionally(
             failure -> {
               throw refusal(failure);
@@ -311,6 +313,9 @@ public final class StatementQuery {
               detail,
               Json.object().add("missing", Json.strings(refused.missing())).build());
     }
+    if (failure instanceof IncompleteException) {
+      return OmissionsJson.refusal(String.valueOf(failure.getMessage()));
+    }
     return failure instanceof ViewBehindException behind
         ? type.refusal(behind)
         : new CompletionException(failure);
@@ -318,6 +323,10 @@ public final class StatementQuery {
 
   boolean isForced() {
     return QueryFlag.of("force", parameter("force"));
+  }
+
+  boolean isPartial() {
+    return QueryFlag.of("partial", parameter("partial"));
   }
 
   /** Makes the body of the response to a closing, without waiting. Call it before the closing. */
@@ -364,7 +373,7 @@ public final class StatementQuery {
   }
 
   Breakdown breakdown(ViewDefinition definition) {
-    return Breakdown.of(definition, parameters);
+    return Breakdown.of(definition, slice.columns(), parameters);
   }
 
   int limit(int byDefault) {

@@ -113,7 +113,7 @@ public class StatementResource {
   /** Makes the period's next statement. */
   @POST
   @Path("{period}/statements")
-  @QueryNames("force")
+  @QueryNames({"force", "partial"})
   public void close(
       @PathParam("view") String view,
       @PathParam("period") String period,
@@ -128,7 +128,7 @@ public class StatementResource {
     Function<Statements.Closed, byte[]> json = query.closingResponse();
     responses.when(
         closings.await(
-            new SlowClosings.Order(view, period, query.isForced()),
+            new SlowClosings.Order(view, period, query.isForced(), query.isPartial()),
             () -> query.close(period, by),
             task -> scheduler.after(CLOSING_WAIT, task)),
         uri,

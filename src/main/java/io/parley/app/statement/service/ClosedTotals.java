@@ -7,6 +7,8 @@ import io.parley.app.statement.ReadHeaders;
 import io.parley.app.statement.Statement;
 import io.parley.app.view.Fate;
 import io.parley.app.view.Measure;
+import io.parley.app.view.Omissions;
+import io.parley.app.view.Omissions.Doubt;
 import io.parley.app.view.Period;
 import io.parley.app.view.Reading;
 import io.parley.app.view.Window;
@@ -157,17 +159,19 @@ public final class ClosedTotals implements BilledPeriods.Totals {
   }
 
   @Override
-  public boolean isPartial() {
+  public Omissions omissions(ViewReader rows) {
+    return Gaps.ofTotals(parts, ledger.definition(), rows, selection)
+        .with(Doubt.EXPIRED, partial || lacksUnbilled(rows))
+        .with(Doubt.INCLUDES_ERASED, includesErased);
+  }
+
+  /** Whether the pages so far lack expired entries, because no statement has what was asked. */
+  boolean isPartial() {
     return partial;
   }
 
-  @Override
-  public boolean includesErased() {
-    return includesErased;
-  }
-
-  @Override
-  public boolean lacksUnbilled(ViewReader rows) {
+  /** Whether selected entries may have expired, or got lost at a site, before they were billed. */
+  private boolean lacksUnbilled(ViewReader rows) {
     // Retention normally waits for a final statement. An unbilled entry can be gone only if a site
     // has lost it, or if it expired without that wait. Without either sign, the review of all
     // periods below is spared.

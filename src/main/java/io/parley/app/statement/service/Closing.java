@@ -47,9 +47,10 @@ final class Closing implements Unbilled.Observer {
   /**
    * Who wants a statement.
    *
+   * @param partial whether the statement may have {@link Gaps}
    * @param by null if the period is due
    */
-  record Order(String view, Period period, boolean force, @Nullable String by) {}
+  record Order(String view, Period period, boolean force, boolean partial, @Nullable String by) {}
 
   private final Writes writer;
   private final Ledger ledger;
@@ -107,13 +108,25 @@ final class Closing implements Unbilled.Observer {
     List<Period> periods =
         Stream.concat(owed.before(order.period()).stream(), Stream.of(order.period())).toList();
 
+    for (Period period : order.partial() ? List.<Period>of() : periods) {
+      PeriodStatus status =
+          ledger.reviewer.status(rows, chain, period, parts.time().getAsLong(), List.of());
+      String gaps = Gaps.ofClosing(parts, ledger, rows, chain, status).orElse(null);
+      if (gaps != null) {
+        throw new IncompleteException(gaps);
+      }
+    }
     Chain extended = chain;
     for (Period period : periods) {
       // A supplement for owed credits can concern a period that has not ended yet.
       boolean forced = order.force() || parts.time().getAsLong() < period.end();
       Closing closing =
           new Closing(
-              parts, ledger, extended, new Order(order.view(), period, forced, order.by()), rows);
+              parts,
+              ledger,
+              extended,
+              new Order(order.view(), period, forced, order.partial(), order.by()),
+              rows);
       Summary summary = closing.write(state, rows, missing).orElse(null);
       if (summary == null && period.equals(order.period())) {
         return Optional.empty();

@@ -11,7 +11,6 @@ import io.parley.app.view.Measure;
 import io.parley.app.view.Period;
 import io.parley.app.view.PeriodRange;
 import io.parley.app.view.TimeRules;
-import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.index.Observations;
 import io.parley.app.view.index.PeriodRows;
 import io.parley.app.view.index.Sums;
@@ -22,8 +21,6 @@ import io.parley.app.view.query.Total;
 import io.parley.app.view.query.TotalsQuery;
 import io.parley.app.view.service.DroppedVersions;
 import io.parley.app.view.service.SiteReports;
-import io.parley.replica.RegisterCell;
-import io.parley.replica.StreamPattern;
 import io.parley.text.internal.Warning;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -46,12 +43,6 @@ import org.jspecify.annotations.Nullable;
 public final class ClosingNotes {
   /** The most sites or omissions that the warnings name. */
   private static final int SHOWN = 10;
-
-  /**
-   * The most streams whose producers are checked. Each costs a query, and a view may read a stream
-   * for each customer.
-   */
-  private static final int MAX_PRODUCERS = 100;
 
   private static final long DAY = TimeUnit.DAYS.toMicros(1);
 
@@ -267,27 +258,10 @@ public final class ClosingNotes {
                     sites.size() > SHOWN ? " and " + (sites.size() - SHOWN) + " more" : "")));
   }
 
-  /**
-   * The warnings from {@link ProducerProgress}. A stream without entries is found only if the view
-   * names it.
-   */
   private Stream<Warning> producers(Period period) {
-    ViewDefinition view = ledger.definition();
     long now = parts.time().getAsLong();
-    return Stream.concat(
-            view.streams().stream().map(StreamPattern::text),
-            parts.log().local().streams().keySet().stream().filter(view::reads))
-        .distinct()
-        .limit(MAX_PRODUCERS)
-        .flatMap(
-            stream ->
-                parts
-                    .store()
-                    .only(RegisterCell.KIND, ProducerProgress.registerOf(stream))
-                    .filter(cell -> !cell.isExpired(now))
-                    .map(RegisterCell::value)
-                    .stream()
-                    .flatMap(value -> ProducerProgress.warnings(stream, value, period, now)));
+    return Gaps.producers(parts, ledger.definition())
+        .flatMap(one -> ProducerProgress.warnings(one.getKey(), one.getValue(), period, now));
   }
 
   /**

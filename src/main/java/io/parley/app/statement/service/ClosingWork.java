@@ -4,6 +4,7 @@ import io.parley.app.statement.Chain;
 import io.parley.app.statement.RowsChangedException;
 import io.parley.app.statement.Statement;
 import io.parley.app.view.columns.IndexClosedException;
+import io.parley.app.view.index.ViewReader;
 import io.parley.app.view.service.ViewBehindException;
 import io.parley.crdt.VersionVector;
 import io.parley.node.error.MergeConflictException;
@@ -221,8 +222,9 @@ final class ClosingWork {
                 if (rows.isCurrent()) {
                   ledger.reviewed = review;
                   nextReview.put(ledger, now + review.work() * MICROS_PER_ROW);
+                  List<PeriodStatus> due = dueWithoutGaps(ledger, rows, chain, now);
                   if (!awaitsAdministrator(ledger)) {
-                    orderDue(view, review, reports, now);
+                    orderDue(view, due, reports, now);
                   }
                 }
               });
@@ -240,16 +242,34 @@ final class ClosingWork {
     }
   }
 
+  /** The due periods that lack no report or entry, the latest first. It notes the others' gaps. */
+  private List<PeriodStatus> dueWithoutGaps(Ledger ledger, ViewReader rows, Chain chain, long now) {
+    List<PeriodStatus> due = new ArrayList<>();
+    String earliest = null;
+    for (PeriodStatus one : ledger.reviewed.periods()) {
+      if (one.due().orElse(Long.MAX_VALUE) <= now && one.missing().isEmpty()) {
+        String gaps = Gaps.ofClosing(parts, ledger, rows, chain, one).orElse(null);
+        if (gaps == null) {
+          due.add(one);
+        } else {
+          earliest = gaps;
+        }
+      }
+    }
+    ledger.gaps = earliest;
+    return due;
+  }
+
   private boolean awaitsAdministrator(Ledger ledger) {
-    return restores.holds(ledger.view) || ConflictHolds.holds(ledger);
+    return restores.holds(ledger) || ConflictHolds.holds(ledger);
   }
 
   /**
-   * Orders the earliest period that is due and lacks no report. The periods come latest first, so
-   * that is the last match. The order reuses the last barrier if that was written after the period
-   * was due.
+   * Orders the earliest of these periods that is due at this node. The periods come latest first,
+   * so that is the last match. The order reuses the last barrier if that was written after the
+   * period was due.
    */
-  private void orderDue(String view, PeriodReviewer.Review review, Reports reports, long now) {
+  private void orderDue(String view, List<PeriodStatus> due, Reports reports, long now) {
     if (!reports.isWritable()
         || !reports.unreachable().isEmpty()
         || now < nextTry.getOrDefault(view, 0L)
@@ -258,15 +278,15 @@ final class ClosingWork {
     }
     // The rank is this node's place among the node ids, so the lowest node gets the first turn.
     long turn = now - TURN * reports.rank(parts.writer().state().current().node());
-    review.periods().stream()
-        .filter(one -> one.due().orElse(Long.MAX_VALUE) <= turn && one.missing().isEmpty())
+    due.stream()
+        .filter(one -> one.due().getAsLong() <= turn)
         .reduce((later, earlier) -> earlier)
         .ifPresent(
             one ->
                 orders.offer(
                     new Closer(
                         parts,
-                        new Closing.Order(view, one.period(), false, null),
+                        new Closing.Order(view, one.period(), false, false, null),
                         barrier != null
                                 && barrier.timestamp() >= one.due().getAsLong()
                                 && reports.isStable(barrier)
@@ -312,7 +332,7 @@ final class ClosingWork {
           && closer.order.by() != null
           && !closer.result.isCompletedExceptionally()) {
         // A user's successful closing ends the view's hold after a restore.
-        restores.confirm(ledger.view);
+        restores.confirm(ledger);
         nextReview.remove(ledger);
       }
       // The next period may be due as well.
@@ -327,7 +347,10 @@ final class ClosingWork {
   private void failed(String view, RuntimeException e) {
     nextTry.put(view, parts.time().getAsLong() + RETRY);
     // A node that is stopping takes no commit, and readiness reports a failing store.
-    boolean expected = e instanceof ReplicationException || e instanceof MergeConflictException;
+    boolean expected =
+        e instanceof ReplicationException
+            || e instanceof MergeConflictException
+            || e instanceof IncompleteException;
     LOG.log(
         expected ? System.Logger.Level.DEBUG : System.Logger.Level.WARNING,
         "The periods of view \"" + view + "\" will be tried again: " + cause(e),

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the rows of one view so that they agree with the view's statements.
@@ -63,6 +64,9 @@ final class Ledger {
 
   /** The result of the last background review, which retention and metrics read without a query. */
   volatile Review reviewed = Review.NONE;
+
+  /** What keeps the earliest due period from closing by itself, as of that review. */
+  volatile @Nullable String gaps;
 
   Ledger(View view, Views views, StatementReader reader, Supplier<SiteReports> sites) {
     this.sites = sites;

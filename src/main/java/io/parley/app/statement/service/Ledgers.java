@@ -88,6 +88,11 @@ final class Ledgers {
     return ledger == null ? List.of() : ledger.reviewed.periods();
   }
 
+  /** See {@link Ledger#gaps}. */
+  Optional<String> gaps(String view) {
+    return Optional.ofNullable(ledgers.get(view)).map(ledger -> ledger.gaps);
+  }
+
   /** Takes note of the corrections in a commit, whose events must be kept until the next review. */
   void committed(Changes changes) {
     unreviewed.committed(changes);

@@ -1,6 +1,5 @@
 package io.parley.app.statement.service;
 
-import io.parley.app.view.service.Graces;
 import io.parley.app.view.service.View;
 import io.parley.app.view.service.Views;
 import io.parley.json.DefinitionJson;
@@ -13,8 +12,8 @@ import java.util.List;
 /**
  * Keeps periods from closing by themselves after a restore or an import. The data may lack
  * statements that customers already have, so a closing could issue their numbers again. A view is
- * held until an administrator closes one of its periods, or changes its grace. Another change of
- * the definition ends no hold, because repeating a lost price is one of the steps after a restore.
+ * held until an administrator closes one of its periods. No change of the definition ends the hold,
+ * because repeating a lost price or a lost view is one of the steps after a restore.
  *
  * <p>The hold is replicated, because the other nodes may have been started empty. Thread-safe.
  */
@@ -40,8 +39,8 @@ final class Restores {
   /** One warning for each view that is held. It may read the store. */
   List<String> describe(Collection<Ledger> ledgers) {
     return ledgers.stream()
-        .map(ledger -> ledger.view)
         .filter(this::holds)
+        .map(ledger -> ledger.view)
         .map(
             view ->
                 ("view \"%s\": no period closes by itself, because a restore or an import may have lost"
@@ -75,37 +74,35 @@ final class Restores {
     if (needed && time > recorded(RESTORED) && parts.reports().isWritable()) {
       record(RESTORED, time);
     }
-    if (!warnings.isEmpty() && parts.reports().isWritable()) {
-      ledgers.stream().map(ledger -> ledger.view).filter(this::holds).forEach(this::saveGrace);
-    }
-  }
-
-  /** Lets the hold outlast the settling of a conflict, which drops the definition that has lost. */
-  private void saveGrace(View view) {
-    if (!Graces.isSaved(parts.views(), view)) {
-      long since = Graces.since(parts.views(), view);
-      StatementWriter.commit(parts.writer(), batch -> Graces.save(batch, view, since));
-    }
   }
 
   /**
-   * Whether a view waits for an administrator: it closes by itself, and since the latest restore it
-   * was neither confirmed, nor created, nor given another grace.
+   * Whether a view that closes by itself waits for an administrator. One that was defined since the
+   * restore waits if it has a period from before it, and has issued no statement since.
    */
-  boolean holds(View view) {
+  boolean holds(Ledger ledger) {
+    View view = ledger.view;
     if (view.definition().grace() == null) {
       return false;
     }
     long latest = latest();
-    return latest > recorded(CONFIRMED + view.name()) && latest > Graces.since(parts.views(), view);
+    List<PeriodStatus> periods = ledger.reviewed.periods();
+    return latest > recorded(CONFIRMED + view.name())
+        && (view.stored().time() < latest
+            || (periods.stream()
+                    .filter(one -> one.state() != PeriodStatus.State.EXCLUDED)
+                    .anyMatch(one -> one.period().start() < latest)
+                && periods.stream()
+                    .flatMap(one -> one.statements().stream())
+                    .noneMatch(one -> one.summary().place().opened() > latest)));
   }
 
   /**
    * Call it when an administrator's request has found a period of the view closed, or closed it.
    */
-  void confirm(View view) {
-    if (holds(view)) {
-      record(CONFIRMED + view.name(), latest());
+  void confirm(Ledger ledger) {
+    if (holds(ledger)) {
+      record(CONFIRMED + ledger.view.name(), latest());
     }
   }
 

@@ -4,12 +4,14 @@ import io.parley.access.Caller;
 import io.parley.app.statement.Billing;
 import io.parley.app.statement.Chain;
 import io.parley.app.statement.Statement;
+import io.parley.app.view.Omissions;
 import io.parley.app.view.Period;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.index.PeriodRows;
 import io.parley.app.view.index.Tolerance;
 import io.parley.app.view.index.ViewReader;
 import io.parley.app.view.index.ViewRow;
+import io.parley.app.view.query.Selection;
 import io.parley.app.view.query.TotalsQuery;
 import io.parley.app.view.service.BilledPeriods;
 import io.parley.app.view.service.Overruns;
@@ -179,6 +181,11 @@ public final class Statements implements BilledPeriods, StatementHolds {
   }
 
   @Override
+  public Omissions omissions(View view, ViewReader rows, Selection selection) {
+    return Gaps.ofTotals(parts, view.definition(), rows, selection);
+  }
+
+  @Override
   public ClosedTotals totals(View view, TotalsQuery query) {
     Ledger ledger = ledgers.of(view);
     return new ClosedTotals(parts, ledger, loadChainAndKeepBounds(ledger), reader, query);
@@ -245,11 +252,14 @@ public final class Statements implements BilledPeriods, StatementHolds {
    * Orders the next statement of a period. It waits for some seconds for the nodes to report, and
    * then for the statement to become final.
    *
+   * @param partial whether it may leave out entries that no earlier statement has left out
    * @param by the user
-   * @return fails with a {@link ClosingRefusedException}, a {@link MergeConflictException} if no
-   *     statement can follow the view's others, or a {@link ReplicationException}
+   * @return fails with a {@link ClosingRefusedException}, an {@link IncompleteException}, a {@link
+   *     MergeConflictException} if no statement can follow the view's others, or a {@link
+   *     ReplicationException}
    */
-  public CompletableFuture<Closed> close(View view, String period, boolean force, String by) {
+  public CompletableFuture<Closed> close(
+      View view, String period, boolean force, boolean partial, String by) {
     Ledger ledger = ledgers.of(view);
     try {
       // This gives the view the bounds of its closed periods, which periodNamed needs.
@@ -263,9 +273,15 @@ public final class Statements implements BilledPeriods, StatementHolds {
           "period: got %s, want one from %s on, which the view names in \"since\""
               .formatted(named.name(), ledger.definition().since()));
     }
-    CompletableFuture<Closed> result = work.order(new Closing.Order(view.name(), named, force, by));
+    CompletableFuture<Closed> result =
+        work.order(new Closing.Order(view.name(), named, force, partial, by));
     onOrder.run();
     return result;
+  }
+
+  /** Orders a statement that may be partial. */
+  public CompletableFuture<Closed> close(View view, String period, boolean force, String by) {
+    return close(view, period, force, true, by);
   }
 
   /**
@@ -333,6 +349,13 @@ public final class Statements implements BilledPeriods, StatementHolds {
     for (String view : ledgers.names()) {
       warnings.addAll(
           PeriodWarnings.of(view, work.problems().get(view), reviewed(view), parts.time()));
+      ledgers
+          .gaps(view)
+          .ifPresent(
+              gaps ->
+                  warnings.add(
+                      "view \"%s\": a period does not close by itself. %s To accept a partial statement, close the period with parley close --partial"
+                          .formatted(view, gaps)));
     }
     return warnings;
   }

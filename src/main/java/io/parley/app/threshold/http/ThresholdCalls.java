@@ -2,6 +2,7 @@ package io.parley.app.threshold.http;
 
 import io.parley.access.Scope;
 import io.parley.api.http.Paging;
+import io.parley.api.http.QueryFlag;
 import io.parley.api.http.TextBody;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
@@ -14,6 +15,7 @@ import io.parley.app.threshold.service.Thresholds;
 import io.parley.app.threshold.service.Usage;
 import io.parley.app.view.Period;
 import io.parley.app.view.ViewRights;
+import io.parley.app.view.http.OmissionsJson;
 import io.parley.app.view.http.ViewType;
 import io.parley.app.view.query.Slice;
 import io.parley.app.view.service.View;
@@ -110,7 +112,11 @@ public final class ThresholdCalls {
    * @param scope null unless the caller has come with a link, whose views the guard has checked
    */
   public JsonObjectBuilder usage(
-      @Nullable String key, @Nullable String period, @Nullable Scope scope) {
+      @Nullable String key,
+      @Nullable String period,
+      @Nullable String partial,
+      @Nullable Scope scope) {
+    boolean accepted = QueryFlag.of("partial", partial);
     EntryAttributes.check("key", key);
     View view = views.get(viewName);
     List<String> keys = scope == null ? keysOfUser(view, key) : keysOfLink(view, key, scope);
@@ -119,7 +125,13 @@ public final class ThresholdCalls {
     }
     Period asked =
         period == null ? thresholds.presentPeriod(view) : view.definition().periodNamed(period);
-    List<Usage> usage = views.within(scope).caughtUp(() -> thresholds.usage(view, asked, keys));
+    ViewType type = views.within(scope);
+    Slice slice = type.slice(view, Map.of());
+    List<Usage> usage =
+        type.caughtUp(() -> thresholds.usage(view, asked, keys, slice)).stream()
+            .filter(one -> slice.columns().has(one.threshold().value()))
+            .toList();
+    usage.forEach(one -> OmissionsJson.require(one.omissions(), accepted, viewName));
     return Json.object()
         .add("period", asked.name())
         .add("items", Json.array(usage, ThresholdCalls::json));
@@ -176,6 +188,6 @@ public final class ThresholdCalls {
             .add("key", usage.key())
             .add("total", usage.total())
             .add("crossed", usage.isCrossed());
-    return usage.partial() ? json.add("partial", true) : json;
+    return usage.omissions().isEmpty() ? json : json.add("partial", true);
   }
 }

@@ -36,11 +36,12 @@ public class UsageResource {
       @PathParam("view") String view,
       @QueryParam("key") @Nullable String key,
       @QueryParam("period") @Nullable String period,
+      @QueryParam("partial") @Nullable String partial,
       @Context HttpServletRequest request) {
     ThresholdCalls calls =
         new ThresholdCalls(
             thresholds.get(), views.get(), statements.get(), ViewReads.rights(request), view);
     Scope scope = RequestContext.of(request).caller().scope();
-    return Responses.json(reads.limited(request, () -> calls.usage(key, period, scope)));
+    return Responses.json(reads.limited(request, () -> calls.usage(key, period, partial, scope)));
   }
 }

@@ -3,11 +3,14 @@ package io.parley.app.threshold.service;
 import io.parley.app.statement.service.ClosedTotals;
 import io.parley.app.statement.service.Statements;
 import io.parley.app.view.Measure;
+import io.parley.app.view.Omissions;
 import io.parley.app.view.Period;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.ViewLimits;
+import io.parley.app.view.index.ViewReader;
 import io.parley.app.view.query.ResultPage;
 import io.parley.app.view.query.Selection;
+import io.parley.app.view.query.Slice;
 import io.parley.app.view.query.Total;
 import io.parley.app.view.query.TotalsQuery;
 import io.parley.app.view.service.View;
@@ -17,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -57,18 +61,31 @@ final class Meter {
     return forEachKey.isEmpty() ? byKey.keySet() : null;
   }
 
+  /** A key's usage for its notices, which are due even if the total lacks something. */
   List<Usage> of(String key) {
+    return of(key, Slice.ALL, (totals, rows) -> Omissions.NONE);
+  }
+
+  List<Usage> of(
+      String key, Slice slice, BiFunction<ClosedTotals, ViewReader, Omissions> omissions) {
     if (forEachKey.isEmpty() && !byKey.containsKey(key)) {
       return List.of();
     }
-    ClosedTotals totals = totals(key);
-    List<Total> found = page(totals, null).items();
-    return usage(key, found.isEmpty() ? null : found.get(0), totals.isPartial());
+    ClosedTotals totals = totals(key, slice);
+    return totals
+        .read(
+            false,
+            rows -> {
+              List<Total> found = totals.page(rows, null, 1).items();
+              return usage(
+                  key, found.isEmpty() ? null : found.get(0), omissions.apply(totals, rows));
+            })
+        .value();
   }
 
   /** Passes on the usage of all keys that have entries, a page at a time. */
   void forEachPage(Consumer<Stream<Usage>> action) {
-    ClosedTotals totals = totals(null);
+    ClosedTotals totals = totals(null, Slice.ALL);
     String after = null;
     do {
       ResultPage<Total> page = page(totals, after);
@@ -77,17 +94,27 @@ final class Meter {
               .flatMap(
                   total ->
                       Stream.ofNullable(total.group().get(0))
-                          .flatMap(key -> usage(key, total, totals.isPartial()).stream())));
+                          .flatMap(key -> usage(key, total, Omissions.NONE).stream())));
       after = page.next();
     } while (after != null);
   }
 
-  private ClosedTotals totals(@Nullable String key) {
+  private ClosedTotals totals(@Nullable String key, Slice slice) {
     List<String> names = view.definition().values().stream().map(Measure::name).toList();
     return statements.totals(
         view,
         new TotalsQuery(
-            new Selection(stream -> true, period.start(), period.end(), key, Map.of(), Set.of()),
+            new Selection(
+                stream -> true,
+                period.start(),
+                period.end(),
+                key,
+                null,
+                Map.of(),
+                Set.of(),
+                null,
+                null,
+                slice),
             null,
             List.of(Selection.KEY),
             values.stream().map(names::indexOf).toList(),
@@ -98,13 +125,13 @@ final class Meter {
     return totals.read(false, rows -> totals.page(rows, after, ViewLimits.GROUPS)).value();
   }
 
-  private List<Usage> usage(String key, @Nullable Total total, boolean partial) {
+  private List<Usage> usage(String key, @Nullable Total total, Omissions omissions) {
     return Stream.concat(forEachKey.stream(), byKey.getOrDefault(key, List.of()).stream())
         .map(
             one -> {
               String figure =
                   total == null ? null : total.values().get(values.indexOf(one.value()));
-              return new Usage(one, key, figure == null ? "0" : figure, partial);
+              return new Usage(one, key, figure == null ? "0" : figure, omissions);
             })
         .toList();
   }

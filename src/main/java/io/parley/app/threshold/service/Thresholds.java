@@ -1,8 +1,10 @@
 package io.parley.app.threshold.service;
 
+import io.parley.app.statement.service.ClosedTotals;
 import io.parley.app.statement.service.Statements;
 import io.parley.app.view.Period;
 import io.parley.app.view.index.RemovalSet;
+import io.parley.app.view.query.Slice;
 import io.parley.app.view.service.View;
 import io.parley.app.view.service.Views;
 import io.parley.crdt.InvalidInputException;
@@ -237,10 +239,10 @@ public final class Thresholds {
    * The usage of some keys, sorted by key, value and level. It may block and fail as {@link
    * Statements#totals} does.
    */
-  public List<Usage> usage(View view, Period period, List<String> keys) {
+  public List<Usage> usage(View view, Period period, List<String> keys, Slice slice) {
     Meter meter = new Meter(parts.statements(), view, period, of(view.name()));
     return keys.stream()
-        .flatMap(key -> meter.of(key).stream())
+        .flatMap(key -> meter.of(key, slice, ClosedTotals::omissions).stream())
         .sorted(
             Comparator.comparing(Usage::key)
                 .thenComparing(one -> one.threshold().value())

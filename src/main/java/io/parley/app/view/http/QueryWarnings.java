@@ -32,9 +32,6 @@ final class QueryWarnings {
               "view-changing",
               "the view is still reading its changed periods, so they mix the old and the new definition"));
     }
-    if (!page.items().isEmpty() && rows.mayCountVoided(selection.from())) {
-      warnings.add(VoidWarning.upTo(rows.lastUnread()));
-    }
     if (page.items().isEmpty() && page.next() == null) {
       new TreeMap<>(selection.fields())
           .forEach(

@@ -9,19 +9,21 @@ import io.parley.api.text.Times;
 import io.parley.app.view.EntryReader;
 import io.parley.app.view.EventTime;
 import io.parley.app.view.Measure;
+import io.parley.app.view.Omissions;
 import io.parley.app.view.Reading;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.ViewLimits;
 import io.parley.app.view.query.ResultPage;
 import io.parley.app.view.query.Total;
 import io.parley.app.view.query.TotalsQuery;
-import io.parley.app.view.service.View;
 import io.parley.replica.Entry;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,13 +39,16 @@ public final class ViewCsv {
   private final ViewQuery query;
   private final ViewDefinition view;
 
+  /** The positions of the fields and of the values that the caller may see. */
+  private final List<Integer> fields;
+
+  private final List<Integer> values;
+
   ViewCsv(ViewQuery query) {
-    if (query.allowsPartial()) {
-      throw RequestException.invalid(
-          "partial: got true, want it only for JSON, because CSV cannot say that it is partial");
-    }
     this.query = query;
     this.view = query.definition();
+    this.fields = query.columns().fieldPositions(view);
+    this.values = query.columns().valuePositions(view);
   }
 
   CsvRequest.Table totals() {
@@ -68,7 +73,7 @@ public final class ViewCsv {
       private ResultPage<Total> page(@Nullable String after) {
         ViewQuery.Totals page = query.totals(totals, after, limit);
         headers = headersOf(page.omissions(), !page.warnings().isEmpty());
-        return whole(page.page());
+        return page.page().value();
       }
 
       @Override
@@ -82,21 +87,12 @@ public final class ViewCsv {
   private static Map<String, String> headersOf(Omissions omissions, boolean warnings) {
     String counts = "rejected=" + omissions.rejected() + ", conflicts=" + omissions.conflicts();
     String flags =
-        (omissions.expired() ? ", expired" : "")
-            + (omissions.includesErased() ? ", includes-erased" : "")
+        omissions.doubts().stream()
+                .sorted()
+                .map(doubt -> ", " + doubt.name().toLowerCase(Locale.ROOT).replace('_', '-'))
+                .collect(Collectors.joining())
             + (warnings ? ", warnings" : "");
-    return omissions.rejected() + omissions.conflicts() == 0 && flags.isEmpty()
-        ? Map.of()
-        : Map.of("Parley-Omitted", counts + flags);
-  }
-
-  private static ResultPage<Total> whole(View.Result<ResultPage<Total>> page) {
-    if (page.partial()) {
-      throw RequestException.invalid(
-          "These totals would lack expired entries, which CSV cannot say. Ask for JSON, or for whole periods"
-              + " without unique values. A statement that is itself partial has a CSV of its own");
-    }
-    return page.value();
+    return omissions.isEmpty() && !warnings ? Map.of() : Map.of("Parley-Omitted", counts + flags);
   }
 
   private void total(CsvWriter csv, TotalsQuery totals, Total total) throws IOException {
@@ -130,8 +126,8 @@ public final class ViewCsv {
   CsvRequest.Table entries() {
     int limit = entriesLimit();
     List<String> columns = new ArrayList<>(List.of("time", "key", "stream", "site"));
-    view.fields().forEach(field -> columns.add(field.name()));
-    view.values().stream()
+    query.columns().fields(view).forEach(field -> columns.add(field.name()));
+    query.columns().values(view).stream()
         .filter(value -> value.kind() != Measure.Kind.COUNT)
         .forEach(value -> columns.add(value.name()));
     columns.addAll(REFERENCE);
@@ -148,10 +144,10 @@ public final class ViewCsv {
     csv.text(reading.key());
     csv.text(found.entry().stream());
     csv.text(found.row().site());
-    for (List<String> field : reading.fields()) {
-      csv.text(cell(field));
+    for (int i : fields) {
+      csv.text(cell(reading.fields().get(i)));
     }
-    for (int i = 0; i < view.values().size(); i++) {
+    for (int i : values) {
       Measure.Kind kind = view.values().get(i).kind();
       List<String> value = reading.values().get(i);
       if (kind.readsNumbers() && value.size() == 1) {
@@ -186,6 +182,10 @@ public final class ViewCsv {
   }
 
   private int entriesLimit() {
+    if (query.allowsPartial()) {
+      throw RequestException.invalid(
+          "partial: got true, want it only for JSON, because CSV cannot say that it is partial");
+    }
     return Paging.limit(query.parameter("limit"), Paging.MAX, Paging.MAX);
   }
 

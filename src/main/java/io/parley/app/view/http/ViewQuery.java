@@ -8,13 +8,15 @@ import io.parley.api.problem.RequestException;
 import io.parley.api.text.Json;
 import io.parley.api.text.Quoted;
 import io.parley.api.text.WarningJson;
+import io.parley.app.view.Omissions;
+import io.parley.app.view.Omissions.Doubt;
 import io.parley.app.view.Reading;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.ViewLimits;
-import io.parley.app.view.index.Counts;
 import io.parley.app.view.index.Tolerance;
 import io.parley.app.view.index.ViewReader;
 import io.parley.app.view.index.ViewRow;
+import io.parley.app.view.query.Columns;
 import io.parley.app.view.query.EntryOrder;
 import io.parley.app.view.query.QueryParser;
 import io.parley.app.view.query.ResultPage;
@@ -134,7 +136,7 @@ public final class ViewQuery {
         ViewJson.page(
             totals.page(),
             total -> ViewJson.total(definition, query, total),
-            WarningJson.add(totals.omissions().json(), totals.warnings()));
+            WarningJson.add(OmissionsJson.of(totals.omissions()), totals.warnings()));
   }
 
   /** As {@link #readTotals}. The result also reads the entries. */
@@ -192,6 +194,10 @@ public final class ViewQuery {
     return Paging.limit(parameter("limit"), byDefault, ViewLimits.GROUPS);
   }
 
+  Columns columns() {
+    return slice.columns();
+  }
+
   boolean showsPayloads() {
     return type.showsPayloads();
   }
@@ -206,10 +212,17 @@ public final class ViewQuery {
 
   /**
    * Reads one page of totals. For a view with periods, it goes through the statements, which supply
-   * the figures of closed periods whose rows have expired.
+   * the figures of closed periods whose rows have expired. It refuses totals that leave something
+   * out, unless the caller accepts that.
    */
   Totals totals(TotalsQuery query, @Nullable String after, int limit) {
-    record Read(ResultPage<Total> page, Counts omitted, boolean expired, List<Warning> warnings) {}
+    record Read(ResultPage<Total> page, Omissions omissions, List<Warning> warnings) {}
+    if (lag.isPresent() && !allowsPartial()) {
+      throw new RequestException(
+          ProblemKind.BEHIND,
+          "view %s: %s; try again later, ask another node, or add partial=true"
+              .formatted(Quoted.of(view.name()), lag.get().text()));
+    }
     Selection selection = query.selection();
     BilledPeriods.Totals closed =
         hasPeriods ? type.caughtUp(() -> statements.totals(view, query)) : null;
@@ -225,10 +238,14 @@ public final class ViewQuery {
                   limit);
           return new Read(
               page,
-              rows.omitted(selection),
               closed == null
-                  ? mayHaveExpired(selection)
-                  : closed.isPartial() || closed.lacksUnbilled(rows),
+                  ? statements
+                      .omissions(view, rows, selection)
+                      .with(Doubt.EXPIRED, mayHaveExpired(selection))
+                      .with(
+                          Doubt.MAY_COUNT_VOIDED,
+                          !page.items().isEmpty() && rows.mayCountVoided(selection.from()))
+                  : closed.omissions(rows),
               QueryWarnings.of(definition(), selection, rows, page));
         };
     View.Result<Read> read =
@@ -236,15 +253,11 @@ public final class ViewQuery {
             ? read(selection, action)
             : type.caughtUp(() -> closed.read(allowsPartial(), action));
     Read value = read.value();
+    Omissions omissions = value.omissions().with(Doubt.BEHIND, read.partial() || lag.isPresent());
+    OmissionsJson.require(omissions, allowsPartial(), view.name());
     return new Totals(
-        new View.Result<>(
-            value.page(),
-            read.partial() || lacksWrites() || (closed != null && closed.isPartial())),
-        new Omissions(
-            value.omitted().rejected(),
-            value.omitted().conflicts(),
-            value.expired(),
-            closed != null && closed.includesErased()),
+        new View.Result<>(value.page(), !omissions.isEmpty()),
+        omissions,
         Stream.of(
                 RollUpWarnings.of(definition(), query, this::newest),
                 lagWarning(),
@@ -316,7 +329,7 @@ public final class ViewQuery {
   }
 
   private EntryOrder entryOrder() {
-    return new QueryParser(definition(), parameters).entryOrder();
+    return new QueryParser(definition(), parameters, slice).entryOrder();
   }
 
   private Selection searchSelection() {

@@ -12,7 +12,7 @@ public record Counts(
     this(entries, duplicates, conflicts, rejected, 0, 0);
   }
 
-  static Counts of(ViewRow.Status status, int count) {
+  public static Counts of(ViewRow.Status status, int count) {
     return switch (status) {
       case COUNTED -> new Counts(count, 0, 0, 0);
       case DUPLICATE -> new Counts(0, count, 0, 0);

@@ -147,7 +147,7 @@ final class Intake {
     Correction correction = Correction.in(entry).orElse(null);
     boolean inForce = correction == null || keepInForce(entry, part, correction);
     boolean hasPeriods = build.view.period() != null;
-    // A view without periods has no accounts. It only warns that it may count a voided event; see
+    // A view without periods has no accounts. It only reports that it may count a voided event; see
     // ViewReader.mayCountVoided. That can follow from a correction that is not in force, or from an
     // unread entry with an identity, whose rivals a correction of it would have voided too.
     boolean mayCountVoided = correction == null ? entry.header().identity() != null : !inForce;

@@ -3,19 +3,16 @@ package io.parley.app.view.index;
 import io.parley.app.view.EntryReader;
 import io.parley.app.view.EventTime;
 import io.parley.app.view.Period;
+import io.parley.app.view.Reading;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.query.Selection;
 import io.parley.app.view.trace.Trace;
-import java.util.function.Predicate;
 
 /**
  * Counts the rejected entries and conflicts that a query's totals leave out, so that the response
  * can mention them. See {@link ViewReader#omitted}.
  */
 final class OmittedEntries {
-  /** With more rejected entries and conflicts than this, their times are not looked up. */
-  private static final int MAX_OMITTED = 10_000;
-
   private final ViewReader reader;
   private final Build build;
   private final ViewDefinition view;
@@ -46,38 +43,36 @@ final class OmittedEntries {
         .count();
   }
 
-  /**
-   * Counts the rejected entries and conflicts that have rows. One without a readable time may
-   * belong to any range, and always counts.
-   */
+  /** Counts the rejected entries and conflicts that have rows. */
   private Counts listed(Selection selection) {
-    Predicate<ViewRow> inTime =
-        row ->
-            EntryReader.isUndated(view, row.reading())
-                || (selection.from() <= row.reading().time()
-                    && row.reading().time() < selection.to());
-    // A customer link must not learn of other customers' entries, so its own are counted one by
-    // one.
-    if (!selection.slice().isAll()) {
-      Counts[] counts = {Counts.NONE};
-      reader.forEachListed(
-          selection,
-          row -> counts[0] = counts[0].plus(Counts.of(row.status(), inTime.test(row) ? 1 : 0)));
-      return counts[0];
-    }
     Counts all = build.counts(selection.streams());
-    Counts everywhere = build.counts(stream -> true);
-    // The streams' counts are exact if they are zero, or if the query has no bounds. With too many
-    // rows to look up, they serve as an upper bound.
-    if (all.rejected() + all.conflicts() == 0
-        || everywhere.rejected() + everywhere.conflicts() > MAX_OMITTED
-        || (selection.from() == EventTime.MIN && selection.to() == EventTime.MAX)) {
+    boolean isWhole =
+        selection.from() == EventTime.MIN
+            && selection.to() == EventTime.MAX
+            && !selection.needsKey()
+            && !selection.needsSite();
+    // The streams' counts are exact if they are zero, or if the query selects all their entries.
+    if (all.rejected() + all.conflicts() == 0 || isWhole) {
       return new Counts(0, 0, all.conflicts(), all.rejected());
     }
-    return reader.rejected(Selection.ALL, null, MAX_OMITTED).items().stream()
-        .filter(row -> selection.streams().test(row.stream()))
-        .filter(inTime)
-        .map(row -> Counts.of(row.status(), 1))
-        .reduce(Counts.NONE, Counts::plus);
+    Counts[] counts = {Counts.NONE};
+    reader.forEachListed(
+        selection,
+        row ->
+            counts[0] = counts[0].plus(Counts.of(row.status(), mayBelong(row, selection) ? 1 : 0)));
+    return counts[0];
+  }
+
+  private boolean mayBelong(ViewRow row, Selection selection) {
+    Reading reading = row.reading();
+    String key = view.key() == null ? row.entryKey() : reading.key();
+    // A conflict also puts in doubt the entry that counts, which may have another key.
+    return (row.status() == ViewRow.Status.CONFLICT
+            || key == null
+            || selection.key() == null
+            || key.equals(selection.key()))
+        && selection.matchesSite(row.site())
+        && (EntryReader.isUndated(view, reading)
+            || (selection.from() <= reading.time() && reading.time() < selection.to()));
   }
 }

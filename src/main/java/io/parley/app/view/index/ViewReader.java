@@ -90,13 +90,30 @@ public final class ViewReader {
    */
   public boolean mayCountVoided(long from) {
     // The time is 0 if nothing was unread, which must not match a range that begins at or before 0.
-    return view.period() == null && lastUnread() >= Math.max(1, from);
+    long since = Math.max(1, from);
+    return view.period() == null
+        && (build.traces().unreadExpired() >= since
+            || (build.traces().unreadErased() >= since && countsCorrectedIdentity()));
   }
 
-  /** The last time for which {@link #mayCountVoided} holds, if it does for any. */
-  public long lastUnread() {
-    long erased = build.hasCorrections ? build.traces().unreadErased() : 0;
-    return Math.max(erased, build.traces().unreadExpired());
+  /**
+   * Whether an entry counts although a correction names its identity. Only the corrected entry can
+   * tell whether that is a rival, or a later event that has reused the id.
+   */
+  private boolean countsCorrectedIdentity() {
+    String after = null;
+    do {
+      ResultPage<ViewRow> page = revised(after, ViewLimits.GROUPS);
+      if (events(page.items().stream().map(ViewRow::event).collect(Collectors.toSet()))
+          .values()
+          .stream()
+          .flatMap(List::stream)
+          .anyMatch(row -> row.status() == ViewRow.Status.COUNTED && row.identity() != null)) {
+        return true;
+      }
+      after = page.next();
+    } while (after != null);
+    return false;
   }
 
   /**
@@ -163,9 +180,8 @@ public final class ViewReader {
   }
 
   /**
-   * Counts the rejected entries and conflicts that totals may lack. Only the slice, streams and
-   * times select them, and a rejected entry without a readable time may be of any time. If there
-   * are too many to read, it counts those of all times.
+   * Counts the rejected entries and conflicts that totals may lack. Only the slice, streams, key,
+   * site and times select them. A rejected entry without a readable time or key may have any.
    */
   public Counts omitted(Selection selection) {
     return new OmittedEntries(this).count(selection);

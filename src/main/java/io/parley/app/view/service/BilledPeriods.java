@@ -1,10 +1,12 @@
 package io.parley.app.view.service;
 
+import io.parley.app.view.Omissions;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.index.Tolerance;
 import io.parley.app.view.index.ViewReader;
 import io.parley.app.view.index.ViewRow;
 import io.parley.app.view.query.ResultPage;
+import io.parley.app.view.query.Selection;
 import io.parley.app.view.query.Total;
 import io.parley.app.view.query.TotalsQuery;
 import java.util.List;
@@ -38,6 +40,9 @@ public interface BilledPeriods {
    */
   List<ViewRow> lackingCredit(View view, ViewReader rows, List<ViewRow> corrections);
 
+  /** The rejected entries, conflicts and dead letters that the totals of any view would lack. */
+  Omissions omissions(View view, ViewReader rows, Selection selection);
+
   /** Prepares a query for totals of a view with a period. */
   Totals totals(View view, TotalsQuery query);
 
@@ -67,17 +72,7 @@ public interface BilledPeriods {
     /** As {@link ViewReader#totals}. Call it within {@link #read}. */
     ResultPage<Total> page(ViewReader rows, @Nullable String after, int limit);
 
-    /** Whether the pages so far lack expired entries, because no statement has what was asked. */
-    boolean isPartial();
-
-    /**
-     * Whether the pages so far have figures of erased entries, which a statement cannot give up.
-     */
-    boolean includesErased();
-
-    /**
-     * Whether selected entries may have expired, or got lost at a site, before they were billed.
-     */
-    boolean lacksUnbilled(ViewReader rows);
+    /** What the pages so far lack. Call it within {@link #read}. */
+    Omissions omissions(ViewReader rows);
   }
 }

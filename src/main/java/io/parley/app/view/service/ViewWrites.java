@@ -13,7 +13,6 @@ import io.parley.replica.StreamPattern;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Definition;
 import io.parley.replica.internal.StatementStreams;
-import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -66,31 +65,24 @@ final class ViewWrites {
   }
 
   /**
-   * Adds to a write the updates of {@link Overruns}, {@link DroppedVersions} and {@link Graces}.
-   * Retention waits only for a view that is defined, so later statements must know what has expired
-   * while it was not.
+   * Adds to a write the updates of {@link Overruns} and {@link DroppedVersions}. Retention waits
+   * only for a view that is defined, so later statements must know what has expired while it was
+   * not.
    */
   private <T> Write<T> withClosingRecords(
       String name, @Nullable ViewDefinition next, Write<T> write) {
     // Apply pending removals first. The change may discard the index, and only its rows can give
     // the traces of those removals.
-    Optional<View> present =
-        views.all().stream()
-            .filter(view -> view.name().equals(name) && view.hasPeriods())
-            .findAny();
-    present.ifPresent(view -> view.reach(VersionVector.EMPTY));
-    long graceSince = present.map(view -> Graces.since(views, view)).orElse(Long.MAX_VALUE);
+    views.all().stream()
+        .filter(view -> view.name().equals(name) && view.hasPeriods())
+        .forEach(view -> view.reach(VersionVector.EMPTY));
     return new Write<>(
         batch -> {
           ViewDefinition before = Overruns.withPeriods(batch, name);
           DefinitionConflict settled = DefinitionConflicts.in(batch, Views.KIND, name).orElse(null);
-          Definition stored = DefinitionService.present(batch, Views.KIND, name).orElse(null);
           T result = write.operation().stage(batch);
           Overruns.redefined(batch, name, before, next, expiries.get());
           DroppedVersions.redefined(batch, name, before, next, settled);
-          if (stored != null && before != null) {
-            Graces.redefined(batch, stored, before, next, graceSince);
-          }
           return result;
         },
         write.bytes());

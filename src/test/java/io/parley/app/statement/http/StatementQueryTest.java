@@ -171,7 +171,7 @@ class StatementQueryTest {
     Supplier<CompletableFuture<Optional<Statements.Closed>>> post =
         () ->
             closings.await(
-                new SlowClosings.Order("usage", PERIOD, false),
+                new SlowClosings.Order("usage", PERIOD, false, false),
                 () -> query("**").close(PERIOD, "admin"),
                 task -> {
                   timers.add(task);

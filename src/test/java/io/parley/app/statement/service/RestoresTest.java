@@ -139,14 +139,25 @@ class RestoresTest {
   }
 
   @Test
-  void aViewThatIsCreatedAfterTheRestoreDoesNotWait() {
+  void aViewThatTheBackupLacksWaitsToo() {
+    b.node.write(b.node.views.deleting(VIEW));
     restore();
     pass(0);
-    b.node.define("later", COUNTING);
-    b.node.define("later", COUNTING.replace("'n'", "'m'"));
-    pass(0);
-    assertEquals(1, b.statements.held().size());
-    assertFalse(b.statements.held().get(0).contains("later"));
+    define("P1D");
+    assertWaits();
+    b.close(JANUARY, false);
+    pass(40);
+    assertEquals(1, statements(FEBRUARY));
+  }
+
+  @Test
+  void aLaterViewWithoutAPeriodFromBeforeTheRestoreDoesNotWait() {
+    restore();
+    pass(40);
+    b.node.define("later", COUNTING.replace("'use'", "'new'"));
+    b.node.append("new", "acme", null, "{'t':'2027-03-05T10:00:00Z'}");
+    pass(30);
+    assertEquals(1, b.statements.reviewed("later").get(0).statements().size());
   }
 
   private void assertWaits() {
@@ -156,14 +167,10 @@ class RestoresTest {
   }
 
   @Test
-  void aNewGraceEndsTheWait() {
+  void aNewGraceDoesNotEndTheWait() {
     restore();
     pass(5);
     define("P2D");
-    pass(0);
-    assertEquals(1, statements(JANUARY));
-    define("P1D");
-    pass(0);
-    assertEquals(List.of(), b.statements.held());
+    assertWaits();
   }
 }

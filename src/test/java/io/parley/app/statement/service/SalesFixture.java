@@ -101,7 +101,12 @@ abstract class SalesFixture {
     return close(period).figures().values().get(0);
   }
 
+  /** The totals, which may be partial. */
   static JsonObject totals(StatementNode at, String query) {
+    return wholeTotals(at, query + "&partial=true");
+  }
+
+  static JsonObject wholeTotals(StatementNode at, String query) {
     Map<String, List<String>> parameters = new HashMap<>();
     Stream.of(query.split("&"))
         .map(pair -> pair.split("=", 2))

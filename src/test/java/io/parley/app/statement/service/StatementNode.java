@@ -59,13 +59,22 @@ final class StatementNode {
     } while (statements.advance());
   }
 
+  /** Orders a statement that may be partial. */
   CompletableFuture<Statements.Closed> order(String period, boolean force) {
-    return statements.close(node.views.get(VIEW), period, force, "ann");
+    return statements.close(node.views.get(VIEW), period, force, true, "ann");
   }
 
   /** Lets the network run until the closing has ended. */
   Statements.Closed close(String period, boolean force) {
-    CompletableFuture<Statements.Closed> result = order(period, force);
+    return await(order(period, force));
+  }
+
+  /** As {@link #close}, without accepting a partial statement. */
+  Statements.Closed closeWhole(String period, boolean force) {
+    return await(statements.close(node.views.get(VIEW), period, force, false, "ann"));
+  }
+
+  private Statements.Closed await(CompletableFuture<Statements.Closed> result) {
     for (advance(); !result.isDone(); advance()) {
       network.round();
     }

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.app.sink.Message;
 import io.parley.app.view.Correction;
+import io.parley.app.view.query.Slice;
 import io.parley.app.view.service.View;
 import io.parley.local.LocalNetwork;
 import io.parley.node.error.ReplicationException;
@@ -79,7 +80,7 @@ class NoticesTest extends ThresholdFixture {
     View view = a.node.views.get(VIEW);
     assertFalse(
         a.thresholds
-            .usage(view, a.thresholds.presentPeriod(view), List.of("acme"))
+            .usage(view, a.thresholds.presentPeriod(view), List.of("acme"), Slice.ALL)
             .get(0)
             .isCrossed());
     use("acme", 30);

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.access.Caller;
+import io.parley.access.Disclosure;
 import io.parley.access.ForbiddenException;
 import io.parley.access.Rights;
 import io.parley.access.RightsFormat;
@@ -24,6 +25,7 @@ import io.parley.replica.EntryFilter;
 import io.parley.replica.StreamPattern;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -105,11 +107,24 @@ class ThresholdAccessTest extends ThresholdFixture {
             a.statements,
             caller(streams).rights().narrow(EntryFilter.ALL),
             VIEW)
-        .usage(key, null, new Scope(List.of(VIEW), keys, sites, Instant.MAX))
+        .usage(key, null, null, new Scope(List.of(VIEW), keys, sites, Instant.MAX))
         .build()
         .get("items")
         .toString()
         .replace('"', '\'');
+  }
+
+  @Test
+  void aLinkSeesNoThresholdOfAHiddenValue() {
+    use("acme", 3);
+    var calls = new ThresholdCalls(a.thresholds, a.node.views, a.statements, EntryFilter.ALL, VIEW);
+    for (String value : List.of("n", "mean")) {
+      var display = new Scope.Display(Disclosure.TOTALS, Map.of(VIEW, Set.of(value)), "", "");
+      var link = new Scope(List.of(VIEW), List.of("acme"), List.of(), Instant.MAX, display);
+      assertEquals(
+          value.equals("n") ? 1 : 0,
+          calls.usage(null, null, null, link).build().getJsonArray("items").size());
+    }
   }
 
   @Test

@@ -448,7 +448,6 @@ class ViewRoutesTest {
                     Supplier::get)
                 .stream()
                 .map(Warning::code)
-                .filter(code -> !code.startsWith("link-shows"))
                 .toList();
     assertEquals(List.of("link-unknown-key", "link-unknown-key"), codes.apply("usage"));
     assertEquals(List.of("link-unchecked"), codes.apply("deleted"));

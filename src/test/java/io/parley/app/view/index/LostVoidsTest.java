@@ -2,7 +2,6 @@ package io.parley.app.view.index;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.app.view.EventTime;
 import io.parley.segment.SegmentIndex;
@@ -43,21 +42,18 @@ class LostVoidsTest {
   }
 
   @Test
-  void anErasureBeforeTheUpgradeFlagsItOnceItHasACorrection() throws IOException {
+  void anErasureBeforeTheUpgradeDoesNotFlagItWhileNoCorrectedEventCounts() throws IOException {
     log.readUpTo(SIZE);
     log.erase("k");
     log.readUpTo(SIZE);
     ViewReader upgraded = upgrade();
     assertFalse(upgraded.mayCountVoided(EventTime.MIN));
-    upgraded.build.hasCorrections = true;
-    assertTrue(upgraded.mayCountVoided(EventTime.MIN));
-    assertFalse(upgraded.mayCountVoided(Long.MAX_VALUE));
   }
 
   @Test
   void anErasureAfterTheUpgradeDoesNotFlagIt() throws IOException {
     log.readUpTo(SIZE);
-    upgrade().build.hasCorrections = true;
+    upgrade();
     log.erase("k");
     assertFalse(log.readUpTo(SIZE).mayCountVoided(EventTime.MIN));
   }

@@ -1,0 +1,123 @@
+package io.parley.app.statement.service;
+
+import io.parley.app.statement.Chain;
+import io.parley.app.statement.ProducerProgress;
+import io.parley.app.view.EntryReader;
+import io.parley.app.view.Fate;
+import io.parley.app.view.Fates;
+import io.parley.app.view.Omissions;
+import io.parley.app.view.Omissions.Doubt;
+import io.parley.app.view.Period;
+import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.index.Counts;
+import io.parley.app.view.index.ViewReader;
+import io.parley.app.view.query.Selection;
+import io.parley.crdt.VersionVector;
+import io.parley.replica.RegisterCell;
+import io.parley.replica.StreamPattern;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Finds what totals or a period's next statement would leave out. */
+@NullMarked
+final class Gaps {
+  /**
+   * The most streams whose producers are checked. Each costs a query, and a view may read a stream
+   * for each customer.
+   */
+  private static final int MAX_PRODUCERS = 100;
+
+  private Gaps() {}
+
+  static Omissions ofTotals(
+      Statements.Parts parts, ViewDefinition view, ViewReader rows, Selection selection) {
+    Counts counts = rows.omitted(selection);
+    return new Omissions(counts.rejected(), counts.conflicts(), Set.of())
+        .with(
+            Doubt.DEAD_LETTERS, hasDeadLetters(parts, view, selection.streams(), selection.from()));
+  }
+
+  /**
+   * Describes what the period's next statement would leave out. What an earlier one has left out
+   * was accepted then, and so was an erasure.
+   */
+  static Optional<String> ofClosing(
+      Statements.Parts parts, Ledger ledger, ViewReader rows, Chain chain, PeriodStatus status) {
+    if (!status.statements().isEmpty() && !status.pending().needsStatement()) {
+      return Optional.empty();
+    }
+    Period period = status.period();
+    Fates pending = status.pending().total();
+    Counts unread = unread(ledger.definition(), rows, period, chain.cursor(period));
+    long since =
+        status.statements().stream()
+            .mapToLong(one -> one.summary().place().opened())
+            .reduce(period.start(), Math::max);
+    // In the account, a mended entry cancels a new one. The rows lack those that are gone.
+    Omissions omissions =
+        new Omissions(
+                Math.max(unread.rejected(), pending.count(Fate.REJECTED)),
+                Math.max(unread.conflicts(), pending.count(Fate.CONFLICT)),
+                Set.of())
+            .with(Doubt.EXPIRED, pending.mayHave(Fate.LOST))
+            .with(
+                Doubt.DEAD_LETTERS,
+                hasDeadLetters(parts, ledger.definition(), stream -> true, since));
+    return omissions.isEmpty()
+        ? Optional.empty()
+        : Optional.of(omissions.describe("The statement of " + period.name(), ledger.view.name()));
+  }
+
+  /**
+   * Counts the rejected entries and conflicts beyond a cursor that may belong to a period. One
+   * without a readable time has that of its append, and may be of any period that had begun then.
+   */
+  private static Counts unread(
+      ViewDefinition view, ViewReader rows, Period period, VersionVector cursor) {
+    Counts[] counts = {Counts.NONE};
+    rows.forEachListed(
+        Selection.ALL,
+        row -> {
+          long time = row.reading().time();
+          if (row.stamp().version() > cursor.get(row.stamp().origin())
+              && time >= period.start()
+              && (time < period.end() || EntryReader.isUndated(view, row.reading()))) {
+            counts[0] = counts[0].plus(Counts.of(row.status(), 1));
+          }
+        });
+    return counts[0];
+  }
+
+  private static boolean hasDeadLetters(
+      Statements.Parts parts, ViewDefinition view, Predicate<String> streams, long since) {
+    return producers(parts, view)
+        .filter(one -> streams.test(one.getKey()))
+        .anyMatch(
+            one -> ProducerProgress.deadLetters(one.getKey(), one.getValue(), since).isPresent());
+  }
+
+  /**
+   * The streams with the values of their {@link ProducerProgress}. A stream without entries is
+   * found only if the view names it.
+   */
+  static Stream<Map.Entry<String, byte[]>> producers(Statements.Parts parts, ViewDefinition view) {
+    long now = parts.time().getAsLong();
+    return Stream.concat(
+            view.streams().stream().map(StreamPattern::text),
+            parts.log().local().streams().keySet().stream().filter(view::reads))
+        .distinct()
+        .limit(MAX_PRODUCERS)
+        .flatMap(
+            stream ->
+                parts
+                    .store()
+                    .only(RegisterCell.KIND, ProducerProgress.registerOf(stream))
+                    .filter(cell -> !cell.isExpired(now))
+                    .map(cell -> Map.entry(stream, cell.value()))
+                    .stream());
+  }
+}

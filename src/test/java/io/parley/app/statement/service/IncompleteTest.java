@@ -1,0 +1,171 @@
+package io.parley.app.statement.service;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.parley.api.problem.ProblemKind;
+import io.parley.api.problem.RequestException;
+import io.parley.replica.Entry;
+import io.parley.replica.RetentionLimits;
+import jakarta.json.JsonObject;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+
+/** Totals and closings that would leave something out. */
+@NullMarked
+class IncompleteTest extends SalesFixture {
+  private static final String WITH_GRACE = DATED.replace("'period'", "'grace':'P1D','period'");
+  private static final String WITHOUT_PERIODS = DATED.replace("'period':'month',", "");
+
+  private String whole(String query) {
+    JsonObject page = wholeTotals(a, query);
+    assertFalse(page.containsKey("partial"));
+    return page.getJsonArray("items").getJsonObject(0).getJsonObject("values").getString("n");
+  }
+
+  private void assertRefused(String query, String why) {
+    RequestException refusal = assertThrows(RequestException.class, () -> wholeTotals(a, query));
+    assertEquals(ProblemKind.INCOMPLETE, refusal.kind());
+    assertTrue(String.valueOf(refusal.getMessage()).contains(why), refusal.getMessage());
+    assertTrue(totals(a, query).getBoolean("partial"));
+  }
+
+  private void assertNotClosed(String period, String why) {
+    int before = statements(period);
+    String refusal =
+        assertThrows(IncompleteException.class, () -> a.closeWhole(period, true)).getMessage();
+    assertTrue(String.valueOf(refusal).contains(why), refusal);
+    assertEquals(before, statements(period));
+  }
+
+  private int statements(String period) {
+    return a.status(period).statements().size();
+  }
+
+  @Test
+  void anUnreadableAmountRefusesOnlyTheTotalsThatItMayBelongTo() {
+    define(DATED);
+    sale("1", "2027-01-05", 5);
+    sale("2", "2027-01-06", "'n/a'");
+    sale("3", "2027-02-06", 7);
+    sale(a, "use.a", "globex", "4", "2027-01-07", 11);
+    assertRefused("values=n", "1 entry that the view cannot read");
+    assertRefused("key=acme", "cannot read");
+    assertEquals("23", total(a));
+    assertEquals("7", whole("from=2027-02-01"));
+    assertEquals("11", whole("key=globex"));
+
+    a.node.append("use.a", null, "5", "{'t':'soon','n':1}");
+    assertRefused("from=2027-02-01", "cannot read");
+    assertRefused("key=globex", "cannot read");
+  }
+
+  @Test
+  void aConflictRefusesTotalsAndClosings() {
+    StatementNode b = join("b");
+    define(DATED);
+    sale("1", "2027-01-05", 5);
+    sale(b, "use.a", "acme", "1", "2027-01-05", 6);
+    pass(Duration.ZERO);
+    assertRefused("values=n", "1 entry in conflict");
+    assertNotClosed(JANUARY, "1 entry in conflict");
+  }
+
+  @Test
+  void expiredEntriesRefuseTheTotalsOfTheirTime() {
+    define(WITHOUT_PERIODS);
+    sale("1", "2027-01-05", 5);
+    expire("use.a");
+    sale(a, "use.b", "acme", "2", "2027-03-05", 7);
+    assertRefused("values=n", "expired");
+    assertEquals("7", whole("from=2027-03-02"));
+  }
+
+  @Test
+  void statementsKeepTotalsWholeAfterTheirEntriesHaveExpired() {
+    define(DATED);
+    sale("1", "2027-01-05", 5);
+    a.closeWhole(JANUARY, false);
+    expire("use.a");
+    assertEquals(0, stored("use.a"));
+    assertEquals("5", whole("values=n"));
+    assertRefused("values=n&window=day", "expired");
+  }
+
+  @Test
+  void anErasureAloneRefusesNothing() {
+    define(DATED);
+    sale("1", "2027-01-05", 5);
+    erase(sale("2", "2027-01-06", 7));
+    assertEquals("5", whole("values=n"));
+    assertTrue(a.closeWhole(JANUARY, false).created());
+  }
+
+  @Test
+  void aPeriodWaitsUntilItsEntriesAreMendedWhileOthersClose() {
+    sale("1", "2027-01-05", 5);
+    Entry unreadable = sale("2", "2027-01-06", "'n/a'");
+    sale("3", "2027-02-06", 7);
+    define(WITH_GRACE);
+    pass(Duration.ofDays(3));
+    assertEquals(List.of(0, 1), List.of(statements(JANUARY), statements(FEBRUARY)));
+    assertTrue(a.statements.warnings().toString().contains("2027-01 would leave out 1 entry"));
+    assertNotClosed(JANUARY, "cannot read");
+
+    erase(unreadable);
+    pass(Duration.ofMinutes(2));
+    assertEquals(1, statements(JANUARY));
+    assertEquals(List.of(), a.statements.warnings());
+  }
+
+  @Test
+  void whatAStatementHasAcceptedHoldsNoSupplement() {
+    define(DATED);
+    sale("1", "2027-01-06", "'n/a'");
+    assertEquals(1, close(JANUARY).figures().rejected());
+    assertFalse(a.closeWhole(JANUARY, false).created());
+    sale("2", "2027-01-07", 5);
+    assertTrue(a.closeWhole(JANUARY, false).created());
+    sale("3", "2027-01-08", "'n/a'");
+    assertNotClosed(JANUARY, "1 entry that");
+  }
+
+  @Test
+  void anUnreadableTimeHoldsThePeriodsThatHadBegun() {
+    define(DATED);
+    sale("1", "2027-01-05", 5);
+    a.node.append("use.a", "acme", "2", "{'t':'soon','n':1}");
+    assertNotClosed(JANUARY, "cannot read");
+    assertTrue(a.closeWhole("2027-04", true).created());
+  }
+
+  @Test
+  void lostEntriesHoldAClosing() {
+    define(DATED);
+    sale("1", "2027-01-05", 5);
+    a.limit("use.a", RetentionLimits.NONE, A_SECOND);
+    pass(Duration.ofMinutes(2));
+    assertRefused("values=n", "were lost");
+    assertNotClosed(JANUARY, "were lost");
+  }
+
+  @Test
+  void deadLettersRefuseTotalsAndClosingsOfTheirTime() {
+    define(DATED);
+    sale("1", "2027-01-05", 5);
+    sale("2", "2027-02-05", 7);
+    byte[] progress =
+        "{\"completeUntil\":\"2027-03-01T00:00:00Z\",\"lastUnaccounted\":\"2027-01-09T00:00:00Z\"}"
+            .getBytes(UTF_8);
+    a.node.local.write(batch -> batch.put("producers/use.a", "application/json", progress));
+    assertRefused("values=n", "dead letters");
+    assertNotClosed(JANUARY, "dead letters");
+    assertEquals("7", whole("from=2027-02-01"));
+    assertTrue(a.closeWhole(FEBRUARY, false).created());
+  }
+}
