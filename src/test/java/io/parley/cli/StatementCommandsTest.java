@@ -86,7 +86,11 @@ class StatementCommandsTest extends CommandFixture {
   }
 
   private void reject(String time) {
-    piped("{\"at\":\"%s\",\"tokens\":\"many\"}\n".formatted(time), "append usage.eu").expect(0);
+    piped(
+            "{\"id\":\"%1$s\",\"who\":\"acme\",\"at\":\"%1$s\",\"tokens\":\"many\"}\n"
+                .formatted(time),
+            "append usage.eu")
+        .expect(0);
   }
 
   @Test
@@ -97,11 +101,21 @@ class StatementCommandsTest extends CommandFixture {
     assertEquals(List.of("PERIOD " + COUNTS, "2020-01 4 0 3 0 1 0 0 0"), rows(dry));
     dry.expect(0, "2020-01 has 1 entry that the view rejected", "2020-01 may lack 1 entry");
     parley("statement usage 2020-01").expect(6, "no statement yet");
-    parley("totals usage --from 2020-01-07").expect(0, "these totals leave out 1 rejected entry;");
+    for (String command :
+        List.of(
+            "totals usage",
+            "totals usage --csv",
+            "close usage 2020-01",
+            "close usage 2020-01 --force")) {
+      parley(command).expect(6, "would leave out 2 entries", "add --partial");
+    }
+    parley("totals usage --csv --partial").expect(0, "7.25", "leave out 2 rejected entries");
+    parley("totals usage --from 2020-01-07 --partial")
+        .expect(0, "these totals leave out 1 rejected entry;");
 
     cluster.next(STATEMENTS, problem(409, "period-open", "Not yet"));
     parley("close usage 2020-01").expect(6, "RECEIVED", "2020-01 has 1 entry that");
-    assertEquals(1, rows(parley("close usage 2020-01")).size());
+    assertEquals(1, rows(parley("close usage 2020-01 --partial")).size());
     String billed = "2020-01 4 3 0 0 1 0 0 0";
     assertEquals(billed, rows(parley("statement usage 2020-01 --account")).get(2));
     assertEquals(billed, rows(parley("periods usage --account --state closed")).get(1));
@@ -144,7 +158,8 @@ class StatementCommandsTest extends CommandFixture {
     reject("soon");
     assertEquals(
         List.of("entries-undated", "entries-rejected"), codes("close usage 2020-01 --dry-run"));
-    assertEquals(List.of("entries-undated", "entries-rejected"), codes("close usage 2020-01"));
+    assertEquals(
+        List.of("entries-undated", "entries-rejected"), codes("close usage 2020-01 --partial"));
     assertEquals(List.of("entries-rejected"), codes("statement usage 2020-01"));
     cluster.next(STATEMENTS + "/1", csv("period;number;status;key\r\n"));
     parley("statement usage 2020-01 --csv").expect(0, "statement 1 leaves out 1 entry");
