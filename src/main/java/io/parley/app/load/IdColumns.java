@@ -1,9 +1,12 @@
 package io.parley.app.load;
 
 import io.parley.app.load.option.JsonText;
+import io.parley.app.load.read.HashTable;
 import io.parley.app.load.read.JsonValues.Numeral;
 import io.parley.app.load.read.Line;
 import io.parley.app.load.table.ColumnNames;
+import io.parley.app.load.table.LocalValues;
+import io.parley.app.load.table.Placeholders;
 import jakarta.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,10 +26,9 @@ import org.jspecify.annotations.Nullable;
  * Proposes the columns that identify a row in this export and in the next.
  *
  * <p>A column can be unique in one file by chance, as the customer is in a monthly bill. So a
- * proposal begins with the number of a transaction or else with a time, and takes more columns only
- * to tell rows apart. A time that several rows share is a poor id. Only their order could tell
- * those rows apart, and a filtered export would number them differently. See {@link OwnNumbers} for
- * how a number is recognised in any language.
+ * proposal begins with the number of a transaction, and takes more columns only to tell rows apart.
+ * It never has a time, because a row whose time is corrected would then count twice. See {@link
+ * OwnNumbers} for how a number is recognised in any language.
  */
 final class IdColumns {
   /** The most rows in the {@link #sample}. */
@@ -37,7 +39,7 @@ final class IdColumns {
   private static final String NUMBER = "(id|uuid|guid|no|nr|number|ref|reference)";
   private static final Pattern TRANSACTION =
       Pattern.compile(
-          "id|uuid|guid|invoice|order|receipt|(invoice|order|receipt|transaction|payment|event|request) ?"
+          "id|uuid|guid|invoice|order|receipt|beleg|(invoice|order|receipt|transaction|payment|event|request) ?"
               + NUMBER);
 
   /** Matches the names of columns whose digits are a code, and no amount. */
@@ -63,21 +65,37 @@ final class IdColumns {
   /**
    * The proposed columns.
    *
-   * @param numbered whether rows may share the values, in this file or in a later one
-   * @param coarse whether the id rests on a date without a precise time. A later file with the rest
-   *     of that day may give other rows the same ids, so {@code replace} is not proposed
-   * @param vague whether only their order would tell the rows of one date or time apart
+   * @param numbered whether rows may share the values
    */
-  record Proposal(List<String> columns, boolean numbered, boolean coarse, boolean vague) {
+  record Proposal(List<String> columns, boolean numbered) {
     JsonObject options() {
       return JsonText.object(
-          "idField", String.join(",", columns), "rowIds", numbered, "replace", !coarse);
+          "idField", String.join(",", columns), "rowIds", numbered, "replace", true);
     }
 
-    String flags() {
-      return "--id-field "
-          + JsonText.quote(String.join(",", columns))
-          + (numbered ? " --row-ids" : "");
+    boolean vague() {
+      return false;
+    }
+
+    /**
+     * Whether each stored row that counts has such an id, and shares it only if they are numbered.
+     */
+    boolean fits(StoredRows stored) {
+      HashTable seen = new HashTable();
+      for (StoredRows.Event event = stored.next(); event != null; event = stored.next()) {
+        Map<?, ?> row = event.fields();
+        if (row.isEmpty()) {
+          continue;
+        }
+        long id = HashTable.hash(id(row, columns));
+        if (!columns.stream().allMatch(name -> isValue(row.get(name)))
+            || (!numbered && seen.get(id) != 0)
+            || stored.count() > Plan.MAX_READ) {
+          return false;
+        }
+        seen.put(id, 1);
+      }
+      return stored.gap() == null;
     }
   }
 
@@ -85,7 +103,7 @@ final class IdColumns {
     if (rows++ == 0) {
       line.fields().keySet().forEach(name -> filled.add(name.toString()));
     }
-    filled.removeIf(name -> !fits(line.fields().get(name)));
+    filled.removeIf(name -> !isValue(line.fields().get(name)));
     // Long rows would fill the heap.
     if (line.payload().length() > 10_000) {
       return;
@@ -99,9 +117,12 @@ final class IdColumns {
     }
   }
 
-  private static boolean fits(@Nullable Object value) {
+  private static boolean isValue(@Nullable Object value) {
     return value instanceof Numeral
-        || (value instanceof String text && !text.isBlank() && text.length() <= MAX_VALUE_CHARS);
+        || (value instanceof String text
+            && !text.isBlank()
+            && !Placeholders.is(text)
+            && text.length() <= MAX_VALUE_CHARS);
   }
 
   /** A column's name as words in lower case. */
@@ -114,74 +135,50 @@ final class IdColumns {
     return !UNSTABLE.matcher(words(name)).find();
   }
 
-  /**
-   * Returns the proposal; null if the rows have neither a number of their own nor a time.
-   *
-   * @param rewritten columns that must not be part of the id
-   */
   @Nullable Proposal propose(Set<String> rewritten, @Nullable String keyField) {
-    List<String> usable =
-        filled.stream().filter(name -> !rewritten.contains(name) && mayIdentify(name)).toList();
+    return propose(keyField);
+  }
+
+  /** Returns the proposal; null if the rows have no number of their own. */
+  @Nullable Proposal propose(@Nullable String keyField) {
+    List<String> usable = filled.stream().filter(this::mayIdentify).toList();
     Comparator<String> byValues = Comparator.comparingLong(name -> distinct(List.of(name)));
     Optional<String> time =
-        usable.stream().filter(name -> values(name).allMatch(TimeCoverage::isTime)).max(byValues);
+        filled.stream()
+            .filter(name -> isStable(name) && values(name).allMatch(TimeCoverage::isTime))
+            .max(byValues);
     Optional<String> number =
         usable.stream()
             .filter(IdColumns::isTransaction)
             .max(byValues)
-            .or(() -> ownNumber(rewritten, keyField, time.orElse(null)));
-    String first = number.or(() -> time).orElse(null);
-    if (first == null || sample.isEmpty()) {
+            .or(() -> ownNumber(keyField, time.orElse(null)));
+    if (number.isEmpty() || sample.isEmpty()) {
       return null;
     }
-    List<String> chosen = new ArrayList<>(List.of(first));
-    if (number.isEmpty() && values(first).noneMatch(value -> value.contains(":"))) {
-      usable.stream().filter(this::isTimeOfDay).findFirst().ifPresent(chosen::add);
-    }
-    // A time is precise if it has a time of day, and tells more than half of the rows apart.
-    boolean precise =
-        number.isEmpty()
-            && values(chosen.get(chosen.size() - 1)).allMatch(value -> value.contains(":"))
-            && 2 * distinct(chosen) > sample.size();
-    // Another shop's file may have the same numbers, and another customer's the same times.
-    usable.stream()
-        .filter(
-            name ->
-                TimeCoverage.isShop(name)
-                    || (number.isEmpty() && name.equalsIgnoreCase(keyField))
-                    || (number.isEmpty() && words(name).equals("sku")))
-        .limit(2)
-        .forEach(chosen::add);
-    // Add each further column that tells more rows apart.
-    for (String name : usable) {
-      long before = distinct(chosen);
-      chosen.add(name);
-      if (chosen.size() > MAX_COLUMNS || distinct(chosen) == before) {
-        chosen.remove(chosen.size() - 1);
+    List<String> chosen = new ArrayList<>(List.of(number.get()));
+    // Another shop's file may have the same numbers.
+    usable.stream().filter(TimeCoverage::isShop).limit(2).forEach(chosen::add);
+    // Add the column that tells the most rows apart, for as long as that helps.
+    while (chosen.size() < MAX_COLUMNS && distinct(chosen) < sample.size()) {
+      Optional<List<String>> best =
+          usable.stream()
+              .map(name -> Stream.concat(chosen.stream(), Stream.of(name)).toList())
+              .max(Comparator.comparingLong(this::distinct));
+      if (best.isEmpty() || distinct(best.get()) == distinct(chosen)) {
+        break;
       }
+      chosen.add(best.get().getLast());
     }
-    // The time of day begins at index 11 of an ISO time. If it is always midnight, the column is
-    // really a date.
-    boolean coarse =
-        number.isEmpty()
-            && (!precise || values(first).allMatch(value -> value.startsWith("00:00", 11)));
-    boolean vague =
-        (coarse && chosen.size() == 1) || (number.isEmpty() && distinct(chosen) < sample.size());
-    return new Proposal(chosen, number.isEmpty() || distinct(chosen) < rows, coarse, vague);
-  }
-
-  private boolean isTimeOfDay(String name) {
-    return !Totals.isLength(name) && values(name).allMatch(CLOCK.asMatchPredicate());
+    return new Proposal(chosen, distinct(chosen) < rows);
   }
 
   /** The first column that has the exporter's own number, whatever its name. */
-  private Optional<String> ownNumber(
-      Set<String> rewritten, @Nullable String keyField, @Nullable String time) {
+  private Optional<String> ownNumber(@Nullable String keyField, @Nullable String time) {
     List<String> times = time == null ? List.of() : values(time).toList();
     Object leftmost =
         sample.stream().flatMap(row -> row.keySet().stream()).findFirst().orElse(null);
     return filled.stream()
-        .filter(name -> !rewritten.contains(name) && !name.equalsIgnoreCase(keyField))
+        .filter(name -> !name.equalsIgnoreCase(keyField) && !hasTimes(name))
         .filter(name -> isStable(name) && !name.contains(",") && !isCounter(name))
         .filter(
             name ->
@@ -207,16 +204,29 @@ final class IdColumns {
     return TRANSACTION.matcher(words(name)).matches();
   }
 
-  /** Whether a column can be part of an id: it is no amount, no counter, and unlikely to change. */
+  /**
+   * Whether a column can be part of an id: it is no amount, time or counter, and unlikely to
+   * change.
+   */
   private boolean mayIdentify(String name) {
     boolean code =
         isTransaction(name) || TimeCoverage.isShop(name) || CODE.matcher(words(name)).matches();
     return isStable(name)
         && !name.contains(",")
         && !isCounter(name)
+        && !hasTimes(name)
         && values(name)
             .filter(AMOUNT.asMatchPredicate())
             .allMatch(value -> code && value.matches("\\d+"));
+  }
+
+  private boolean hasTimes(String name) {
+    return values(name)
+        .anyMatch(
+            value ->
+                TimeCoverage.isTime(value)
+                    || LocalValues.isAnyDate(value)
+                    || CLOCK.matcher(value).matches());
   }
 
   private Stream<String> values(String name) {

@@ -2,6 +2,7 @@ package io.parley.app.load.read;
 
 import io.parley.app.load.option.BadLineException;
 import io.parley.app.load.option.Limits;
+import io.parley.app.load.option.LoadException;
 import io.parley.app.load.option.LoadOptions;
 import io.parley.app.load.option.Option;
 import io.parley.app.load.option.Problem;
@@ -19,8 +20,10 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -184,6 +187,23 @@ public final class Input implements Closeable {
       return "cloudevents";
     }
     return options.has(Option.TEXT) ? "text" : "json";
+  }
+
+  /**
+   * The names in a table's header even if its rows have faults, or those in the first JSON rows.
+   */
+  public Set<String> columns(int maxRows) throws IOException {
+    Set<String> names = new HashSet<>();
+    try {
+      rewind(Listener.NONE, false);
+      for (Line line = next(); line != null && rows <= maxRows; line = next()) {
+        line.fields().keySet().forEach(name -> names.add(name.toString()));
+      }
+    } catch (LoadException e) {
+      TableOptions table = format.table();
+      names.addAll(table == null ? List.of() : table.header());
+    }
+    return names;
   }
 
   /** A column that differs from one of these only in case is given its spelling. */

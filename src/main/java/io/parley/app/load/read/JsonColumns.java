@@ -132,7 +132,7 @@ final class JsonColumns {
   void requireNames(Consumer<Problem> warnings) {
     for (String names : options.list(Option.LEAVE_OUT)) {
       for (String name : ColumnNames.split(names, seen)) {
-        if (ColumnNames.alike(name, seen).isEmpty()) {
+        if (ColumnNames.alike(name, seen).isEmpty() && !options.mayLack(names)) {
           throw new LoadException(ColumnNames.noSuchColumn(Option.LEAVE_OUT, name, seen));
         }
       }

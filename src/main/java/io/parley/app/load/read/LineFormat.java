@@ -10,6 +10,7 @@ import io.parley.app.load.option.Option;
 import io.parley.app.load.option.Problem;
 import io.parley.app.load.read.JsonValues.Numeral;
 import io.parley.app.load.table.ColumnNames;
+import io.parley.app.load.table.Placeholders;
 import io.parley.app.load.table.TableOptions;
 import io.parley.merkle.Hash;
 import io.parley.replica.EntryAttributes;
@@ -23,6 +24,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -111,10 +113,9 @@ public final class LineFormat {
       json = JsonValues.write(value);
       line = json;
     }
-    String rowId =
-        options.has(Option.ROW_IDS) && !options.has(Option.ID_FIELD)
-            ? rowId(content(json, value))
-            : null;
+    String unconverted = json;
+    Object parsed = value;
+    Supplier<String> rowId = () -> rowId(content(unconverted, parsed));
     if (table != null) {
       Map<String, String> record = cells(value);
       List<Problem> problems = table.convert(record, typed, place);
@@ -128,7 +129,16 @@ public final class LineFormat {
       json = JsonValues.write(value);
     }
     String idField = options.text(Option.ID_FIELD);
-    String id = idField == null ? rowId : id(value, idField, place);
+    String id = null;
+    if (idField != null) {
+      id = id(value, idField, place);
+      // Two fees with the order number "--" are not one order, so only their content can tell.
+      if (Placeholders.is(String.valueOf(find(value, idFields(value, idField).get(0))))) {
+        id += "/" + numbering.apply(rowId.get());
+      }
+    } else if (options.has(Option.ROW_IDS)) {
+      id = rowId.get();
+    }
     if (id != null && options.has(Option.ROW_IDS)) {
       id = numbering.apply(id);
     } else if (id != null && idField != null && options.has(Option.LINES)) {
@@ -364,8 +374,14 @@ public final class LineFormat {
    */
   private Object fieldIn(Object value, Option option, String field, String place) {
     Object found = find(value, field);
+    String advice =
+        options.inherits(option)
+            ? ". The stream remembers this column. To load this file without it, give %s ''. To change it for all files, use --remember"
+                .formatted(option.flag())
+            : "";
     if (table != null && found == null) {
-      throw new LoadException(ColumnNames.noSuchColumn(option, field, cells(value).keySet()));
+      String fault = ColumnNames.noSuchColumn(option, field, cells(value).keySet()).message();
+      throw new LoadException(Problem.of(fault + advice).settledBy(option));
     }
     if (found != null && JsonValues.isScalar(found) && (table == null || !lacks(value, field))) {
       return found;
@@ -384,10 +400,10 @@ public final class LineFormat {
               .or("One entry for each element", Option.ELEMENTS, true);
     } else if (option == Option.KEY_FIELD && lacks(value, field)) {
       problem =
-          Problem.at(place, fault + "; give such entries a key with --missing-key")
+          Problem.at(place, fault + "; give such entries a key with --missing-key" + advice)
               .or("Give them the key none", Option.MISSING_KEY, "none");
     } else {
-      problem = Problem.at(place, fault).settledBy(option);
+      problem = Problem.at(place, fault + advice).settledBy(option);
     }
     throw new BadLineException(problem.in(field));
   }

@@ -68,7 +68,7 @@ final class Header {
       for (String name : ColumnNames.split(named, columns())) {
         List<String> found =
             columns().contains(name) ? List.of(name) : ColumnNames.alike(name, columns());
-        if (found.isEmpty() && !names.unterminated()) {
+        if (found.isEmpty() && !names.unterminated() && !options.given.mayLack(named)) {
           throw new LoadException(ColumnNames.noSuchColumn(Option.LEAVE_OUT, name, columns()));
         }
         leftOut.addAll(found);

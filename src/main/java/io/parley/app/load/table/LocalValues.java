@@ -327,7 +327,7 @@ public final class LocalValues {
   }
 
   /** Includes other languages. Those are loaded as text, so they stop no load. */
-  static boolean isAnyDate(String cell) {
+  public static boolean isAnyDate(String cell) {
     var wordy = WORDY_DATE.matcher(cell.replace('\u00a0', ' ').replace('\u202f', ' '));
     return isDate(cell) || (wordy.matches() && !MonthNames.meanings(wordy.group(1)).isEmpty());
   }

@@ -36,6 +36,8 @@ public final class TableOptions {
   /** The conversion of each column of the header that was read last. */
   private Map<String, Conversion> bound = Map.of();
 
+  private List<String> header = List.of();
+
   /** The columns of the stream's earlier files: see {@link #spellAs}. */
   private Collection<String> known = List.of();
 
@@ -110,6 +112,7 @@ public final class TableOptions {
 
   /** Finds the columns that the options name in a header, and returns them. */
   public Set<String> bind(Collection<String> all, Set<String> leftOut, Consumer<Problem> warnings) {
+    header = List.copyOf(all);
     Map<String, Conversion> found = new LinkedHashMap<>();
     for (Conversion conversion : conversions) {
       for (String name : ColumnNames.select(conversion.option, conversion.columns, all, warnings)) {
@@ -131,6 +134,11 @@ public final class TableOptions {
     return found.keySet();
   }
 
+  /** The columns of the header that was read last. */
+  public List<String> header() {
+    return header;
+  }
+
   /** The option that names the column's format, if any does. */
   public @Nullable Option optionFor(String column) {
     Conversion conversion = bound.get(column);
@@ -139,7 +147,7 @@ public final class TableOptions {
 
   /**
    * Converts, in place, the values whose format the user has named. Returns a problem for each
-   * value that does not have its format.
+   * value that does not have its format. A placeholder, such as n/a, stays as it is written.
    *
    * @param typed the columns to leave alone, because a workbook has them as numbers or dates
    *     already
@@ -158,15 +166,15 @@ public final class TableOptions {
               record.put(column, converted);
             }
           } catch (IllegalArgumentException e) {
-            Problem problem =
-                Problem.at(
-                        place,
-                        "%s: got %s, %s".formatted(column, JsonText.shown(cell), e.getMessage()))
-                    .in(column);
-            problems.add(
-                e instanceof ZoneNames.AmbiguousException zone
-                    ? zone.offer(problem)
-                    : problem.settledBy(conversion.option));
+            String fault = "%s: got %s, %s".formatted(column, JsonText.shown(cell), e.getMessage());
+            if (e instanceof ZoneNames.AmbiguousException zone) {
+              problems.add(zone.offer(Problem.at(place, fault).in(column)));
+            } else if (!Placeholders.is(cell)) {
+              String advice =
+                  ". Correct or empty the cell, or give the column another format. To keep the column as it is, name it with --verbatim instead";
+              problems.add(
+                  Problem.at(place, fault + advice).in(column).settledBy(conversion.option));
+            }
           }
         });
     return problems;
