@@ -2,6 +2,7 @@
 
 import {el} from '../dom.js';
 import {button, field, input, keyed, panel, select, toolbar} from '../ui.js';
+import {QUESTIONS, columnFields, replacing} from './columns.js';
 
 /** @import {Options} from './upload.js' */
 /** @typedef {(options: Options) => void} Change */
@@ -64,11 +65,8 @@ const GROUPS = {
   },
 };
 
-/** @type {Record<string, Option>} These have fields of their own. */
-const ALWAYS_SHOWN = {idField: {label: 'ID columns', example: 'receipt,line'}, keyField: {label: 'Key column', example: 'customer'}};
-
 /** @type {Record<string, Option>} */
-export const OPTIONS = Object.assign({}, ALWAYS_SHOWN, ...Object.values(GROUPS));
+export const OPTIONS = Object.assign({}, QUESTIONS, ...Object.values(GROUPS));
 
 /** @type {(name: string, value: Options[string]) => string} Such as "Sheet: Sales". */
 export function optionText(name, value) {
@@ -127,14 +125,9 @@ export function answerForm(name, start, answer) {
  * @param {(name: string) => void} add
  */
 export function optionsPanel({options, columns, adding, isRemembered, fileOf}, change, add) {
-  /** @type {(name: string, help: string) => HTMLElement} */
-  function column(name, help) {
-    const onchange = (/** @type {{target: HTMLInputElement}} */ event) => change(patched(options, {[name]: event.target.value.trim()}));
-    // The key makes a new control when an answer changes the value.
-    return keyed(`${name}=${options[name]}`, field(OPTIONS[name].label, input(name, {value: options[name], required: false, list: 'load-columns', placeholder: 'None', onchange}), help));
-  }
+  const answering = (/** @type {string} */ name) => ({onchange: (/** @type {{target: HTMLInputElement}} */ event) => change(patched(options, replacing({[name]: event.target.value.trim()})))});
   const chips = Object.entries(options)
-    .filter(([name]) => !(name in ALWAYS_SHOWN))
+    .filter(([name]) => !(name in QUESTIONS))
     .map(([name, value]) => {
       const text = optionText(name, name === 'supersede' ? fileOf(String(value)) : value);
       return button(`${text} ×`, () => change(patched(options, {[name]: false})), {class: 'choice', 'aria-label': `Remove the option ${text}`});
@@ -148,14 +141,13 @@ export function optionsPanel({options, columns, adding, isRemembered, fileOf}, c
     more.append(el('optgroup', {label: title}, Object.entries(group).map(([value, {label}]) => el('option', {value, selected: value === adding}, label))));
   }
   return panel(
-    {title: 'Options', description: isRemembered ? 'These are the choices of the stream’s last file' : 'The stream remembers how to read its next file'},
+    {title: 'Options', description: isRemembered ? 'These are the choices of the stream’s last file' : 'Check these once. The stream remembers them for its next files'},
     el(
       'div',
       {class: 'form'},
-      el('div', {class: 'fields'}, column('idField', 'What identifies a row, so that a corrected export can replace it. Join several with commas.'), column('keyField', 'What a row is about, such as the customer.')),
+      el('div', {class: 'fields'}, columnFields(options, columns, answering)),
       keyed('/chosen', toolbar(chips, more)),
       adding && answerForm(adding, '', patch => change(patched(options, patch))),
-      el('datalist', {id: 'load-columns', 'data-key': '/columns'}, columns.map(value => el('option', {value}))),
     ),
   );
 }

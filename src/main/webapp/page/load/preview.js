@@ -5,6 +5,7 @@ import {highlighted} from '../payload.js';
 import {table} from '../table.js';
 import {capitalised, number} from '../text.js';
 import {badge, panel} from '../ui.js';
+import {replacing} from './columns.js';
 import {patched} from './options.js';
 
 /** @import {Column} from '../table.js' */
@@ -12,16 +13,18 @@ import {patched} from './options.js';
 
 const MAX_CHARACTERS = 600;
 
-/** @type {(report: Report, options: Options, change: (options: Options) => void) => unknown} */
-export function preview({columns: stored, entries, format}, options, change) {
+/** @type {(report: Report, options: Options, remembered: Options, change: (options: Options) => void) => unknown} */
+export function preview({columns: stored, entries, format}, options, remembered, change) {
   const leftOut = Array.isArray(options.leaveOut) ? options.leaveOut : [];
   const columns = [...stored.filter(one => !leftOut.includes(one.name)), ...leftOut.map(name => ({name, kind: 'left out', empty: 0, example: ''}))];
   /** @param {{name: string}} column */
   function tick({name}) {
     const checked = leftOut.includes(name);
     const names = checked ? leftOut.filter(other => other !== name) : [...leftOut, name];
-    const onchange = () => change(patched({...options, leaveOut: false}, {leaveOut: names.length > 0 && names}));
-    return el('input', {type: 'checkbox', checked, onchange, disabled: format === 'cloudevents', 'aria-label': `Leave out ${name}`, 'data-key': `${name}=${checked}`});
+    const onchange = () => change(patched({...options, leaveOut: false}, {leaveOut: names.length > 0 && names, ...(name === options.keyField && replacing({keyField: ''}))}));
+    // The node leaves such a column out of every file.
+    const isFixed = [remembered.leaveOut].flat().includes(name);
+    return el('input', {type: 'checkbox', checked, onchange, disabled: isFixed || format === 'cloudevents', 'aria-label': `Leave out ${name}`, 'data-key': `${name}=${checked}`});
   }
   /** @type {(head: string, name: 'id' | 'key') => Column<Sample>[]} */
   const ifAny = (head, name) => (entries.some(one => one[name]) ? [[head, one => one[name], 'text']] : []);

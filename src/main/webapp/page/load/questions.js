@@ -4,11 +4,13 @@
  */
 
 import {el} from '../dom.js';
+import {table} from '../table.js';
 import {count, number} from '../text.js';
 import {button, hint, keyed, notice} from '../ui.js';
 import {OPTIONS, answerForm, patched, without} from './options.js';
 import {totalAfter} from './totals.js';
 
+/** @import {Column} from '../table.js' */
 /** @import {Tone} from '../ui.js' */
 /** @import {Change} from './options.js' */
 /** @import {Choice, Options, Problem, Report} from './upload.js' */
@@ -52,10 +54,11 @@ function answers({choices, option = '', column}, {options, change, mayCorrect}) 
   if (column && choices.some(choice => choice.options.verbatim)) {
     all.push({label: `Leave out ${column}`, options: {leaveOut: [column]}});
   }
-  /** @param {Choice} choice */
-  function answer(choice) {
-    const total = choice.totals?.[0];
-    return el('div', {}, button(choice.label, () => change(patched(rest, choice.options)), {disabled: !mayCorrect && corrects(choice)}), total && el('p', {}, totalAfter(total)));
+  /** @type {(choice: Choice, index: number) => HTMLElement} */
+  function answer(choice, index) {
+    // A row with a known ID and other values is usually the exporter's correction.
+    const attributes = {disabled: !mayCorrect && corrects(choice), class: index === 0 && Boolean(choice.options.replace) && 'primary'};
+    return el('div', {}, button(choice.label, () => change(patched(rest, choice.options)), attributes), choice.totals?.map(total => el('p', {}, totalAfter(total))));
   }
   return [
     all.length > 0 && el('div', {class: 'load-answers'}, all.map(answer)),
@@ -64,10 +67,25 @@ function answers({choices, option = '', column}, {options, change, mayCorrect}) 
   ];
 }
 
+/** @param {Problem} problem the rows that it is about, each stored one above its version in the file */
+function rowsOf({rows = []}) {
+  const versions = rows.flatMap(({line, stored, file}) => [
+    ...(stored ? [{place: 'Stored', cells: stored, other: file}] : []),
+    ...(file ? [{place: line ? `Line ${number(line)}` : 'This file', cells: file, other: stored}] : []),
+  ]);
+  const textOf = (/** @type {unknown} */ cell = '') => (typeof cell === 'string' ? cell : JSON.stringify(cell));
+  /** @type {Column<(typeof versions)[0]>[]} */
+  const columns = [...new Set(versions.flatMap(({cells}) => Object.keys(cells)))].map(name => [
+    name,
+    ({cells, other}) => el(other && textOf(other[name]) !== textOf(cells[name]) ? 'strong' : 'span', {}, textOf(cells[name]) || '–'),
+  ]);
+  return versions.length > 0 && table(versions, {label: 'Rows in question', stacked: true, columns: [['Row', one => one.place], ...columns]});
+}
+
 /** @type {(tone: Tone, title: string, problem: Problem, context: Context, ...more: unknown[]) => HTMLElement} */
 function note(tone, title, problem, context, ...more) {
   const head = el('p', {}, el('strong', {}, title), tone !== 'info' && problem.count > 1 && ` · ${number(problem.count)} times`);
-  return keyed(problem.message, notice(tone, el('div', {class: 'load-note'}, head, el('p', {}, context.words.of(problem)), answers(problem, context), more)));
+  return keyed(problem.message, notice(tone, el('div', {class: 'load-note'}, head, el('p', {}, context.words.of(problem)), rowsOf(problem), answers(problem, context), more)));
 }
 
 /**

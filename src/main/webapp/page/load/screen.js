@@ -1,6 +1,6 @@
 /** Loads a file: tries it, asks about what is ambiguous, stores it, and proposes a view. */
 
-import {Refusal, get, path} from '../client.js';
+import {get} from '../client.js';
 import {el} from '../dom.js';
 import {requireStreamName} from '../entry.js';
 import {matches} from '../patterns.js';
@@ -8,6 +8,7 @@ import {count, number, size} from '../text.js';
 import {button, field, heading, hint, input, keyed, notice, toolbar} from '../ui.js';
 import {messageOf} from '../view.js';
 import {addressOf} from '../views/views/query.js';
+import {loadsOf, proposedColumns, rememberNone, replacing, withNone} from './columns.js';
 import {onFile} from './drop.js';
 import {historyPanel} from './history.js';
 import {optionsPanel, patched} from './options.js';
@@ -34,7 +35,14 @@ export function loadScreen(view, stream) {
   let upload;
   /** @type {Options} */
   let options = {};
+  /** @type {Options} the columns that the stream remembers */
+  let remembered = {};
   let isRemembered = false;
+  let mayPropose = true;
+  /** @type {string[]} the options that the page has chosen for the user */
+  let proposed = [];
+  /** @type {string[] | undefined} the streams whose files have this file's columns; undefined until there is one */
+  let alike;
   let adding = '';
   /** @type {Load[]} */
   let loads = [];
@@ -79,26 +87,51 @@ export function loadScreen(view, stream) {
    */
   async function readLoads(signal) {
     // Without the right to see the loads, the dry run says which right is missing.
-    const known = await get(path('streams', requireStreamName(stream), 'loads'), {signal}).catch(refusal =>
-      refusal instanceof Refusal && refusal.status === 403 ? {items: [], options: {}} : Promise.reject(refusal),
-    );
-    loads = known.items;
-    return known.options;
+    const known = await loadsOf(requireStreamName(stream), signal);
+    [loads, remembered] = [known.items, known.columns];
+    return patched({...known.options, ...replacing(remembered)}, {});
   }
 
-  /** @param {AbortSignal} signal */
+  /**
+   * Tries the file. It then moves it to the stream that has its columns, or answers the stream's open questions, and tries again.
+   * @type {(signal: AbortSignal) => Promise<void>}
+   */
   async function dryRun(signal) {
-    tried = upload && (await sendFile(stream, upload, {options, dryRun: true, signal, onProgress}));
+    const report = upload && (await sendFile(stream, upload, {options: withNone(options, remembered), dryRun: true, alike: !isNamed && !alike, signal, onProgress}));
+    if (report?.alike?.length) {
+      alike = report.alike.includes(stream) ? [stream] : report.alike;
+      if (alike.length === 1 && alike[0] !== stream) {
+        [stream] = alike;
+        return openStream(signal);
+      }
+    }
+    if (mayPropose && report?.problems.length === 0) {
+      const answers = proposedColumns(report, options, remembered);
+      [mayPropose, proposed] = [false, Object.keys(answers)];
+      if (proposed.length > 0) {
+        options = patched(options, answers);
+        return dryRun(signal);
+      }
+    }
+    tried = report;
   }
 
   /** @param {AbortSignal} signal */
   async function openStream(signal) {
-    const remembered = await readLoads(signal);
-    isRemembered = Object.keys(remembered).length > 0;
-    // If the stream remembers no options, keep the user's choices of how to read the file. Answers about earlier rows were for
-    // another stream or file, so they are always cleared.
-    options = patched(isRemembered ? remembered : options, {overlap: false, missing: false, replace: false, unmatchedRows: false, supersede: false, reload: false, force: false});
+    const earlier = Object.keys(remembered).filter(name => name !== 'leaveOut');
+    const known = await readLoads(signal);
+    [isRemembered, mayPropose] = [Object.keys(known).length > 0, true];
+    // If the stream remembers no options, keep the user's choices of how to read the file. Columns and answers about earlier rows
+    // were for another stream or file, so they are always cleared.
+    const stale = [...earlier, ...proposed, 'overlap', 'missing', 'replace', 'removedRows', 'unmatchedRows', 'supersede', 'reload', 'force'];
+    options = isRemembered ? known : patched(options, Object.fromEntries(stale.map(name => [name, false])));
     await dryRun(signal);
+  }
+
+  /** @param {string} name */
+  function nameStream(name) {
+    [stream, isNamed, loads, alike] = [name, true, [], undefined];
+    run('Checking', openStream);
   }
 
   /** @param {File} [file] */
@@ -106,7 +139,7 @@ export function loadScreen(view, stream) {
     if (busy?.verb === 'Loading') {
       view.toast('warning', 'Wait until this file is loaded.');
     } else if (file) {
-      [upload, tried, options, loads] = [undefined, undefined, {}, []];
+      [upload, tried, options, loads, alike] = [undefined, undefined, {}, [], undefined];
       stream = isNamed ? stream : streamFor(file.name);
       run('Checking', async signal => {
         const chosen = await uploadOf(file);
@@ -128,7 +161,8 @@ export function loadScreen(view, stream) {
     run('Loading', async signal => {
       try {
         // The node finishes a load even if this screen is left, so the request is not aborted.
-        const report = await sendFile(stream, file, {options, dryRun: false, onProgress});
+        const report = await sendFile(stream, file, {options: withNone(options, remembered), dryRun: false, onProgress});
+        await rememberNone(stream, options, remembered);
         const {items} = await get('views', {signal}).catch(() => ({items: []}));
         const reading = items.filter((/** @type {{definition: {streams?: string[]}}} */ one) => one.definition.streams?.some(pattern => matches(pattern, stream)));
         loaded = {report, views: reading.map((/** @type {{name: string}} */ one) => one.name)};
@@ -146,11 +180,7 @@ export function loadScreen(view, stream) {
       // Otherwise the same file could not be chosen again after it was edited.
       target.value = '';
     }
-    /** @param {{target: HTMLInputElement}} event */
-    function named({target}) {
-      [stream, isNamed, loads] = [target.value.trim(), true, []];
-      run('Checking', openStream);
-    }
+    const named = (/** @type {{target: HTMLInputElement}} */ event) => nameStream(event.target.value.trim());
     const pick = () => /** @type {HTMLElement | null} */ (document.querySelector('.drop-zone input'))?.click();
     const disabled = busy?.verb === 'Loading';
     const title = upload ? `${upload.name} · ${size(upload.size)}` : 'Drop a file anywhere on this page';
@@ -165,7 +195,7 @@ export function loadScreen(view, stream) {
         button(upload ? 'Choose another file' : 'Choose a file', pick, {disabled, class: !upload && 'primary'}),
         el('input', {type: 'file', hidden: true, onchange: picked}),
       ),
-      keyed(`/stream ${isNamed || stream}`, field('Stream', input('stream', {value: stream, list: 'load-streams', disabled, autocapitalize: 'off', spellcheck: 'false', onchange: named}), 'A new name creates a stream.')),
+      keyed(`/stream ${stream}`, field('Stream', input('stream', {value: stream, list: 'load-streams', disabled, autocapitalize: 'off', spellcheck: 'false', onchange: named}), `${alike?.length === 1 ? 'Its files have the columns of this one. ' : ''}A new name creates a stream.`)),
       el('datalist', {id: 'load-streams', 'data-key': '/streams'}, streams.map(value => el('option', {value}))),
     );
   }
@@ -176,6 +206,10 @@ export function loadScreen(view, stream) {
    */
   function plan(words) {
     const file = upload;
+    if (alike && alike.length > 1 && !busy) {
+      const answers = [...alike.map(name => button(name, () => nameStream(name))), button(`${streams.includes(stream) ? 'The' : 'A new'} stream ${stream}`, () => nameStream(stream))];
+      return keyed('/alike', notice('info', el('div', {class: 'load-note'}, el('strong', {}, 'Several streams have the columns of this file. Which is it for?'), toolbar(answers))));
+    }
     if (tried && file && !busy) {
       const said = notes(tried, {options, change, words, mayCorrect: view.user.may('parley-corrector')});
       return planPanel(tried, stream, said, () => load(file));
@@ -208,13 +242,6 @@ export function loadScreen(view, stream) {
     draw();
   }
 
-  /** @param {Options} ids */
-  function idProposal(ids) {
-    const again = loads.length > 0 ? ' Load the earlier files again with the same ID first.' : '';
-    const text = `If a later export may change rows, identify each row by ${ids.idField}. A changed row can then replace its old version.${again}`;
-    return keyed('/ids', notice('info', el('div', {class: 'load-note'}, el('p', {}, text), toolbar(button(`Use ${ids.idField} as the ID`, () => change({...options, idField: ids.idField, rowIds: ids.rowIds}))))));
-  }
-
   function draw() {
     const isAsking = upload && !loaded && busy?.verb !== 'Loading';
     const columns = tried?.columns.map(column => column.name) ?? [];
@@ -228,9 +255,8 @@ export function loadScreen(view, stream) {
         el(
           'div',
           {class: 'stack', 'data-key': '/dry-run'},
-          tried?.proposedIds && idProposal(tried.proposedIds),
           optionsPanel({options, columns, adding, isRemembered, fileOf: words.fileOf}, change, add),
-          tried && preview(tried, options, change),
+          tried && preview(tried, options, remembered, change),
         ),
       historyPanel(view, stream, loads, () => run('Checking', signal => readLoads(signal).then(() => dryRun(signal))), isAsking ? supersede => change(patched(options, {supersede, missing: false})) : undefined),
     );

@@ -6,12 +6,13 @@ import {size} from '../text.js';
 /** @typedef {Record<string, string | number | boolean | string[]>} Options the flags of `parley append`, in camel case */
 /** @typedef {{column: string, before: string, after: string, unit?: string}} Total a column's sum in the whole stream */
 /** @typedef {{label: string, options: Options, totals?: Total[]}} Choice */
-/** @typedef {{message: string, code?: string, text?: string, count: number, column?: string, option?: string, choices: Choice[]}} Problem `text` is the message without flags */
+/** @typedef {{line?: number, stored?: Record<string, unknown>, file?: Record<string, unknown>}} Rivals a row of a question, as the stream and the file have it */
+/** @typedef {{message: string, code?: string, text?: string, count: number, column?: string, option?: string, choices: Choice[], rows?: Rivals[]}} Problem `text` is the message without flags */
 /** @typedef {{name: string, kind: string, empty: number, example: string}} ColumnKind */
 /** @typedef {{line: number, id?: string, key?: string, json?: string, text?: string}} Sample */
 /** @typedef {Record<'rows' | 'new' | 'known' | 'changed' | 'repeated' | 'erased' | 'voided', number>} Counts */
 /** @typedef {{missing?: number, missingRows?: {file: string, json: string}[], totals?: Total[]}} Plan */
-/** @typedef {Counts & Plan & {format: string, compared: boolean, entries: Sample[], columns: ColumnKind[], problems: Problem[], warnings: Problem[], load?: string, superseded?: number, proposedIds?: Options}} Report */
+/** @typedef {Counts & Plan & {format: string, compared: boolean, entries: Sample[], columns: ColumnKind[], problems: Problem[], warnings: Problem[], load?: string, superseded?: number, proposedIds?: Options, alike?: string[]}} Report */
 /** @typedef {{name: string, size: number, body: Blob}} Upload */
 
 /** These are the node's limits. A server may refuse a larger body without saying why. */
@@ -40,11 +41,11 @@ export async function uploadOf(file) {
 /**
  * @param {string} stream
  * @param {Upload} upload
- * @param {{options: Options, dryRun: boolean, signal?: AbortSignal, onProgress(rows: number): void}} how
+ * @param {{options: Options, dryRun: boolean, alike?: boolean, signal?: AbortSignal, onProgress(rows: number): void}} how
  * @returns {Promise<Report>}
  */
-export async function sendFile(stream, {name, body}, {options, dryRun, signal, onProgress}) {
-  const query = new URLSearchParams({file: name, options: JSON.stringify(options), dryRun: String(dryRun), progress: 'true'});
+export async function sendFile(stream, {name, body}, {options, dryRun, alike, signal, onProgress}) {
+  const query = new URLSearchParams({file: name, options: JSON.stringify(options), dryRun: String(dryRun), progress: 'true', ...(alike && {alike: 'true'})});
   const response = await call('POST', `${path('streams', stream, 'loads')}?${query}`, {body, signal, timeout: TIMEOUT, headers: {'Content-Type': 'application/octet-stream'}});
   const reader = /** @type {ReadableStream} */ (response.body).pipeThrough(new TextDecoderStream()).getReader();
   let rest = '';

@@ -25,7 +25,7 @@ const FLAG = /(?<![\w-])--([a-z]+(?:-[a-z]+)*)/g;
 const USE = /(such as |as in |\b(?:an?|another) )?(?<![\w-])--([a-z]+(?:-[a-z]+)*)( '[^']*'| \S*[^\s.,;:)])?/g;
 
 /** @type {Record<string, string>} The flags that are no options of a load, but have a place on the screen. */
-const CONTROLS = {undo: '“Undo” under Loads', loads: 'the table Loads', dryRun: 'check'};
+const CONTROLS = {undo: '“Undo” under Loads', loads: 'the table Loads', dryRun: 'check', remember: '“Columns” on the stream’s page'};
 
 /** @param {string} flag without its dashes */
 const nameOf = flag => flag.replace(/-(.)/g, (_, letter) => letter.toUpperCase());

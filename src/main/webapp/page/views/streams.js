@@ -7,6 +7,7 @@ import {entryPanel} from '../entries.js';
 import {COLUMNS, appendButton} from '../entry.js';
 import {eraseKeyButton} from '../erase.js';
 import {List} from '../list.js';
+import {columnsButton} from '../load/columns.js';
 import {loadButton} from '../load/drop.js';
 import {loadScreen} from '../load/screen.js';
 import {table} from '../table.js';
@@ -69,7 +70,9 @@ function browse(view, query) {
     const stream = query.getAll('stream').find(pattern => !pattern.includes('*'));
     const key = query.get('key') ?? undefined;
     const corrections = el('a', {href: addressOf(new URLSearchParams([['show', 'corrections'], ...query]))}, 'Corrections');
-    const tools = [corrections, eraseKeyButton(view, {stream, key}, entries.onErased), loadButton(view, stream), appendButton(view, {stream, key})];
+    const propose = () => (location.hash = `#views?${new URLSearchParams({show: 'proposal', stream: stream ?? ''})}`);
+    const own = stream && [columnsButton(view, stream), view.user.may('parley-admin') && button('Propose a view', propose)];
+    const tools = [corrections, own, eraseKeyButton(view, {stream, key}, entries.onErased), loadButton(view, stream), appendButton(view, {stream, key})];
     view.show(
       heading('Streams', 'Follow new entries, or find them by stream, key and time', tools),
       searchForm(query, search),

@@ -8,6 +8,7 @@
 
 import {path, send} from '../../../client.js';
 import {el} from '../../../dom.js';
+import {loadsOf} from '../../../load/columns.js';
 import {OPTIONS} from '../../../load/options.js';
 import {zoneOf} from '../../../statement/time.js';
 import {count, number} from '../../../text.js';
@@ -23,7 +24,7 @@ import {definitionOf} from './definition.js';
 import {hoursFormula} from './durations.js';
 import {extrasAmong, isTicked, largestFirst, totalOf} from './extras.js';
 import {linesOf, ordersOf, usesAny} from './lines.js';
-import {hasFractions, isMoney, isQuantity, likeness, unitIn, whyNoSum} from './meanings.js';
+import {anyWord, hasFractions, isMoney, isQuantity, likeness, unitIn, whyNoSum, wordsOf} from './meanings.js';
 import {timesAmong} from './times.js';
 
 /** @import {View} from '../../../view.js' */
@@ -35,7 +36,13 @@ import {timesAmong} from './times.js';
 
 const SHOWN = 6;
 
-/** Such columns are listed first, but never chosen for the user. */
+/** A customer's link shows the first value, so these are listed after the other amounts of money. */
+const INTERNAL = anyWord('costs?|cogs|profit|margin|einkauf*|*kosten|gewinn');
+
+/** The only column with such a name is chosen as the amount. */
+const MAIN = /^(total|amount|(grand|order|line) total|total (amount|price)|revenue|sales|betrag|summe|gesamt(betrag|preis)?|umsatz)$/;
+
+/** Such columns are listed first. Only the stream's customer column is chosen for the user. */
 const PERSON = /customer|client|account|tenant|user|\bactor|mail|kunde/i;
 const TIME_OR_MONEY = /^(\d{4}-\d\d(-\d\d|$)|\d+([-/.])\d\d?\3\d+( |$)|\d+:\d\d|-?\d*[.,]\d+$)/;
 
@@ -57,23 +64,27 @@ export async function proposal(tab, stream) {
   const progress = (/** @type {number} */ rows) => tab.show(head(), empty('Reading the stream…', count(rows, 'row')));
   try {
     progress(0);
-    const sheet = await readColumns(stream, tab.signal, progress);
-    return sheet.keys.texts.length > 0 ? ask(tab, head, stream, sheet) : tab.show(head(), empty('No rows', 'The stream has no JSON entries that count. Load a CSV, xlsx or JSON file into it first.'));
+    const [sheet, {columns}] = await Promise.all([readColumns(stream, tab.signal, progress), loadsOf(stream, tab.signal)]);
+    return sheet.keys.texts.length > 0 ? ask(tab, head, stream, sheet, columns.keyField) : tab.show(head(), empty('No rows', 'The stream has no JSON entries that count. Load a CSV, xlsx or JSON file into it first.'));
   } catch (failure) {
     tab.show(head(), notice('bad', messageOf(failure)));
   }
 }
 
-/** @type {(tab: View, head: () => HTMLElement, stream: string, sheet: Sheet) => void} */
-function ask(tab, head, stream, sheet) {
+/** @type {(tab: View, head: () => HTMLElement, stream: string, sheet: Sheet, customerColumn: unknown) => void} */
+function ask(tab, head, stream, sheet, customerColumn) {
   const {currencies, columns, keys, states} = sheet;
   const times = timesAmong(columns);
   const orders = ordersOf(sheet, times);
   const extrasFor = extrasAmong(sheet, orders);
   const numeric = sheet.amounts.filter(one => !one.isDuration);
-  const amounts = ranked(sheet.amounts, one => !one.isElement && !orders.repeated.includes(one) && !(!one.isDuration && whyNoSum(one, numeric)));
+  const addsUp = (/** @type {Column & Amount} */ one) => !one.isElement && !orders.repeated.includes(one) && !(!one.isDuration && whyNoSum(one, numeric));
+  const isTakings = (/** @type {Column & Amount} */ one) => addsUp(one) && isMoney(one) && !INTERNAL.test(wordsOf(one));
+  const mains = numeric.filter(one => addsUp(one) && MAIN.test(wordsOf(one)));
+  const amounts = ranked(sheet.amounts, one => Number(addsUp(one)) + Number(mains.includes(one)) - Number(INTERNAL.test(wordsOf(one)) && numeric.some(isTakings)) / 2);
   const isNobody = (/** @type {Column} */ one) => mostly(one, text => TIME_OR_MONEY.test(text)) || [...times, ...currencies].some(other => other.path === one.path);
   const customers = [keys, ...ranked(columns, one => Number(PERSON.test(one.name)) - 2 * Number(isNobody(one)))].filter(one => one.values.length > 0);
+  const named = columns.find(one => one.name.toLowerCase() === String(customerColumn ?? '').toLowerCase());
   const signs = states.filter(one => one.values.length <= SHOWN).flatMap(signsOf);
   const withTime = (/** @type {Time} */ time) => ({time, isUtc: time.saysUtc || undefined});
   // These answers hold for one amount only, so another amount opens them again.
@@ -85,13 +96,14 @@ function ask(tab, head, stream, sheet) {
     return {amount: one, ...aboutAmount, unit: unitIn(one), ...((isOther || unitIn(one)) && {currency: null})};
   }
 
-  /** @type {Answers} The initial answers. Even a file's only numeric column is not preselected as the amount, because it may be a version or an id. */
+  /** @type {Answers} The initial answers. Only its name makes a column the amount, because even a file's only number may be a version or an id. */
   const answers = {
     amount: amounts.length > 0 ? undefined : null,
     ...aboutAmount,
+    ...(mains.length === 1 && withAmount(mains[0])),
     ...(times.length === 1 && !mostly(times[0], Number) && !times[0].localDays('UTC').includes('') && withTime(times[0])),
     zone: Intl.DateTimeFormat().resolvedOptions().timeZone ?? 'UTC',
-    customer: keys.texts.includes('') ? undefined : keys,
+    customer: named ?? (!keys.texts.includes('') ? keys : customerColumn === '' && keys.values.length === 0 ? null : undefined),
     rows: states.length > 0 ? undefined : 'all',
     unticked: new Map(),
     extras: new Map(),

@@ -51,7 +51,7 @@ class ApiLoadIT extends ApiTest {
     assertEquals("replace", asked.getJsonArray("problems").getJsonObject(0).getString("option"));
     String replacing = "{\"idField\":\"id\",\"replace\":true}";
     assertEquals(List.of(0, 1, 1), counts(upload(corrected, replacing, "").is(200).json()));
-    assertEquals(IDS, api.get(loads).is(200).json().get("options").toString());
+    assertEquals(IDS, api.get(loads).is(200).json().get("columns").toString());
 
     Answer undone = api.post(loads + "/undo", JSON, "{\"load\":\"" + first + "\"}");
     // The corrected file has both rows too, so they count until that is undone as well.
@@ -59,6 +59,35 @@ class ApiLoadIT extends ApiTest {
     Answer last = api.post(loads + "/undo", JSON, "{\"load\":\"sales.csv\"}");
     assertEquals(2, last.is(200).json().getInt("voided"));
     api.post(loads + "/undo", JSON, "{\"load\":\"unknown.csv\"}").is(409);
+  }
+
+  @Test
+  void aStreamsColumnsAreSetLaterAndHoldForTheNextFile() {
+    upload(bytes("id,who,mail,price\n7,Ann,a@example.org,2.50\n"), "{}", "").is(200);
+    String columns = "{\"keyField\":\"who\",\"idField\":\"id\",\"leaveOut\":[\"mail\"]}";
+    api.call("PATCH", loads + "/columns", bytes("{\"sheet\":\"a\"}"), "Content-Type", JSON).is(400);
+    JsonObject set =
+        api.call("PATCH", loads + "/columns", bytes(columns), "Content-Type", JSON).is(200).json();
+    assertEquals(set, api.get(loads).is(200).json().get("columns"));
+
+    byte[] next = bytes("id,who,mail,price\n9,Bob,b@example.org,4.00\n");
+    JsonObject entry =
+        upload(next, "{}", "&dryRun=true").is(200).json().getJsonArray("entries").getJsonObject(0);
+    assertEquals(List.of("9", "Bob"), List.of(entry.getString("id"), entry.getString("key")));
+    assertEquals("{\"id\":\"9\",\"who\":\"Bob\",\"price\":\"4.00\"}", entry.getString("json"));
+  }
+
+  @Test
+  void aDryRunNamesTheStreamThatHasTheFilesColumns() {
+    String options = "{\"leaveOut\":[\"mail\"],\"date\":[\"day=d.M.y\"]}";
+    upload(bytes("day,mail,price,%s\n1.3.2026,a,2,x\n".formatted(stream)), options, "").is(200);
+    String other = "/streams/other-" + stream + "/loads?file=a.csv&dryRun=true&alike=true";
+    byte[] alike = bytes("%s;PRICE;day;mail\ny;2,5;2.3.2026;b\n".formatted(stream));
+    assertEquals(
+        "[\"" + stream + "\"]",
+        api.call("POST", other, alike).is(200).json().get("alike").toString());
+    byte[] unlike = bytes("%s,hours\ny,2\n".formatted(stream));
+    assertEquals(List.of(), api.call("POST", other, unlike).is(200).json().getJsonArray("alike"));
   }
 
   @Test

@@ -41,7 +41,8 @@ class LoadPageTest {
     node.responses.put(
         "loads",
         json("""
-            {'options':{},'items':[{'load':'%s@1','file':'hours-1.csv','entries':4,'replaced':0,
+            {'options':{},'columns':{'idField':'','keyField':''},
+             'items':[{'load':'%s@1','file':'hours-1.csv','entries':4,'replaced':0,
              'time':'2027-01-01T00:00:00Z','state':'finished'}]}
             """
                 .formatted(SOURCE))
@@ -103,6 +104,57 @@ class LoadPageTest {
     page.see(keyed("Options"), "Rows missing from this file: Void them");
     page.press("Load");
     page.seeMatch(keyed("/loaded"), "Loaded into hours.*6.50 hours after.*");
+  }
+
+  @Test
+  void aQuestionShowsItsRowsAndEveryTotal() throws IOException {
+    String choice =
+        """
+        {'label':'%s','options':{'missing':'%1$s'},'totals':[
+          {'column':'Amount','before':'225.00','after':'300.00'},
+          {'column':'Duration','before':'43200','after':'%d','unit':'seconds'}]}
+        """;
+    reply(
+        "{}",
+        true,
+        """
+        'problems':[{'count':1,'message':'does it correct them?','choices':[%s,%s],
+          'rows':[{'line':2,'stored':{'Day':'3 March','Task':''},'file':{'Day':'3 March','Task':'Workshop'}}]}]
+        """
+            .formatted(choice.formatted("void", 46800), choice.formatted("keep", 79200)));
+    open("'parley-writer','parley-corrector'");
+
+    page.seeMatch(
+        keyed("Rows in question"), ".*Stored\\s+3 March\\s+–\\s+Line 2\\s+3 March\\s+Workshop\\s*");
+    page.seeMatch(".load-answers", "void.*300.00.*13.00 hours.*keep.*300.00.*22.00 hours.*");
+    assertEquals(List.of(), page.accessibilityViolations("main"));
+  }
+
+  @Test
+  void theFirstLoadTakesTheProposedIdAndRemembersThatThereIsNoCustomer() {
+    node.responses.put("loads", json("{'options':{},'columns':{},'items':[]}").toString());
+    node.responses.put("columns", "{}");
+    reply("{}", true, "'proposedIds':{'idField':'Job','rowIds':false,'replace':true}");
+    reply("{'idField':'Job'}", true, "");
+    reply("{'idField':'Job'}", false, "");
+    open("'parley-writer'");
+
+    page.see(PLAN, "Ready to load into hours.");
+    assertEquals("Job", page.find("[name=idField]").getDomProperty("value"));
+    page.press("Load");
+    page.see("Loaded into hours");
+    assertTrue(node.requests.contains("PATCH " + LOADS + "/columns"));
+  }
+
+  @Test
+  void aFileThatFitsSeveralStreamsWaitsForAChoice() {
+    reply("{}", true, "'alike':['north','south']");
+    open("'parley-writer'");
+
+    page.seeMatch(keyed("/alike"), "Several streams.*north\\s+south\\s+A new stream hours");
+    assertEquals(List.of(), page.browser().findElements(By.cssSelector(LOAD_BUTTON)));
+    page.press("south");
+    page.find("[name=stream][value=south]");
   }
 
   @Test
@@ -289,8 +341,12 @@ class LoadPageTest {
   }
 
   private static String request(String options, boolean dryRun) {
-    return "POST %s?file=hours-2.csv&options=%s&dryRun=%s&progress=true"
-        .formatted(LOADS, URLEncoder.encode(json(options).toString(), UTF_8), dryRun);
+    return "POST %s?file=hours-2.csv&options=%s&dryRun=%s&progress=true%s"
+        .formatted(
+            LOADS,
+            URLEncoder.encode(json(options).toString(), UTF_8),
+            dryRun,
+            dryRun ? "&alike=true" : "");
   }
 
   private static JsonObject json(String text) {

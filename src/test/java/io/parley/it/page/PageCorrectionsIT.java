@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
 
 /** Takes a till's export from a dropped file to a verified credit, all on the page. */
 @NullMarked
@@ -134,7 +135,10 @@ class PageCorrectionsIT extends ApiTest {
     String tips = Files.readString(Path.of("src/test/resources/exports/small/tips.csv"));
     page.logIn(server);
     page.browser().executeScript(DROP, "tips.csv", tips);
-    page.see("Use Receipt as the ID");
+    page.find("[name=idField][value=Receipt]");
+    page.find("[name=keyField][value=Customer]")
+        .sendKeys(Keys.chord(Keys.CONTROL, "a"), Keys.DELETE, "\t");
+    page.seeMatch(keyed("First entries"), "(?!.*Key).*");
     page.press("Load");
     page.see("Loaded into tips");
     page.browser().executeScript(DROP, "tips.csv", tips);

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The total that the proposal of a view shows is the total of the first chart. */
 @NullMarked
@@ -60,6 +61,50 @@ class PageProposalIT extends ApiTest {
       page.click(".sections a[href*='show=rejected']");
       page.see("the unlisted currency GBP");
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"orders-2.csv", "Sales December.csv"})
+  void aRestatedOrderCountsOnceWithEveryDefault(String secondFile) {
+    // A column of its own keeps the streams of other tests from fitting the second file as well.
+    String header =
+        "Order,Date,Customer,Email,Product,Quantity,Total,Cost,%s,Status\n".formatted(name);
+    String first =
+        """
+        1001,2026-10-01 09:46,Ann Lee,ann@example.org,Mug,1,8.00,3.00,,Paid
+        1002,2026-11-02 09:04,Bob Ray,bob@example.org,Teapot,1,35.00,20.00,slow payer,Paid
+        1003,2026-11-05 13:51,Ann Lee,ann@example.org,Grinder,4,516.00,300.00,,Paid
+        1004,2026-11-09 09:49,Ann Lee,ann@example.org,Mug,3,24.00,9.00,,Cancelled
+        1005,2026-11-12 16:20,Bob Ray,bob@example.org,Mug,2,16.00,6.00,,Paid
+        """;
+    String second =
+        first.substring(first.indexOf("1002")).replace("4,516.00,300.00", "6,774.00,450.00")
+            + "1006,2026-12-01 10:05,Bob Ray,bob@example.org,Teapot,2,70.00,40.00,,Paid\n";
+    page.emulateZone("UTC");
+    page.logIn(server);
+    page.browser().get(server.url() + "/parley/#streams?show=load&stream=" + name);
+    page.see("Drop a file");
+    page.browser().executeScript(PageCorrectionsIT.DROP, "orders-1.csv", header + first);
+    page.press("Load");
+    page.see("Loaded into " + name);
+
+    page.browser().get(server.url() + "/parley/#streams?stream=" + name);
+    page.press("Columns");
+    page.find("dialog [name=idField][value=Order]");
+    page.find("dialog [name=keyField][value=Customer]");
+    page.press("dialog", "Cancel");
+    page.press("Propose a view");
+    page.find(keyed("All rows") + " input").sendKeys(" ");
+    save();
+    page.seeMatch(keyed("/figures"), "Total\\s+599.00.*");
+
+    page.browser().executeScript(PageCorrectionsIT.DROP, secondFile, header + second);
+    page.click(".load-answers .primary");
+    page.see("Ready to load into " + name);
+    page.press("Load");
+    page.see(keyed("/loaded"), "927.00");
+    page.browser().get(server.url() + "/parley/#views?window=all&by=key&sort=key&view=" + name);
+    page.seeMatch(ANSWER, pattern("Total 927.00…Ann Lee 806.00…Bob Ray 121.00"));
   }
 
   @Test
@@ -133,8 +178,11 @@ class PageProposalIT extends ApiTest {
     }
     page.emulatePhone();
     for (String answer : answers.split(", ", -1)) {
-      assertFalse(page.find(".saving button").isEnabled(), answer);
       String[] parts = answer.split("[:=]", 2);
+      // The stream or a column's name may have answered these two already.
+      if (!List.of("Amount", "Customer").contains(parts[0])) {
+        assertFalse(page.find(".saving button").isEnabled(), answer);
+      }
       if (answer.contains("=")) {
         page.choose(parts[0], parts[1]);
       } else if (parts[0].equals("Unit")) {

@@ -10,11 +10,15 @@ import java.util.List;
 
 /** The options of a stream's latest upload, which are proposed for its next one. */
 final class Choices {
-  /**
-   * These options answer a question about one file, so they are not remembered for the next one.
-   */
-  private static final List<Option> FOR_ONE_FILE =
+  /** These answer a question about one file, or the stream remembers them with its columns. */
+  private static final List<Option> NOT_KEPT =
       List.of(
+          Option.ID_FIELD,
+          Option.ROW_IDS,
+          Option.KEY_FIELD,
+          Option.MISSING_KEY,
+          Option.PLAIN_KEYS,
+          Option.LEAVE_OUT,
           Option.REPLACE,
           Option.SUPERSEDE,
           Option.RELOAD,
@@ -42,7 +46,7 @@ final class Choices {
 
   void remember(LoadOptions options) {
     LoadOptions lasting = options;
-    for (Option option : FOR_ONE_FILE) {
+    for (Option option : NOT_KEPT) {
       lasting = lasting.with(option, null);
     }
     try {

@@ -1,7 +1,10 @@
 package io.parley.app.load.http;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.parley.access.Caller;
 import io.parley.access.ForbiddenException;
+import io.parley.access.Rights;
 import io.parley.access.Role;
 import io.parley.api.body.BatchBudget;
 import io.parley.api.http.JsonFields;
@@ -37,6 +40,7 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonReader;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.PATCH;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -57,6 +61,8 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 public class LoadResource {
   private static final int MAX_NAME_CHARS = 200;
+  private static final List<String> COLUMN_FIELDS =
+      List.of("idField", "rowIds", "keyField", "missingKey", "plainKeys", "leaveOut");
 
   /** Limits how many loads and undos run at once. */
   private final Bulkhead loadSlots = new Bulkhead("loads", 4);
@@ -69,18 +75,43 @@ public class LoadResource {
   @Inject private BatchBudget budget;
   @Inject private LongTransfers transfers;
 
-  /** The loads that can be undone, and the options of the latest upload. */
+  /** The loads that can be undone, the options of the latest upload, and the stream's columns. */
   @GET
   @Produces(MediaType.APPLICATION_JSON)
   public Response list(@PathParam("stream") String stream, @Context HttpServletRequest request) {
     RequestContext call = RequestContext.of(request);
     Target target = target(call, stream);
+    Loader loader = new Loader(target, stream);
     try {
       return Responses.json(
           Json.object()
-              .add("items", Json.PROVIDER.createArrayBuilder(new Loader(target, stream).loads()))
-              .add("options", new Choices(target, stream).read()));
+              .add("items", Json.PROVIDER.createArrayBuilder(loader.loads()))
+              .add("options", new Choices(target, stream).read())
+              .add("columns", loader.columns().read()));
     } catch (Target.Failure e) {
+      return LoadResponse.problemOf(e).response(call.path());
+    }
+  }
+
+  /** Sets the columns that identify a row, name its customer or are left out. */
+  @PATCH
+  @Path("columns")
+  @Produces(MediaType.APPLICATION_JSON)
+  public Response setColumns(
+      @PathParam("stream") String stream,
+      InputStream body,
+      @Context HttpHeaders headers,
+      @Context HttpServletRequest request) {
+    RequestContext call = RequestContext.of(request);
+    Target target = target(call, stream);
+    call.caller().rights().requireAppend(stream);
+    byte[] json = RequestBody.json(body, headers);
+    JsonFields.parse(json, COLUMN_FIELDS);
+    LoadOptions given = options(new String(json, UTF_8));
+    try {
+      JsonObject columns = new Loader(target, stream).columns().set(given);
+      return Responses.json(Json.PROVIDER.createObjectBuilder(columns));
+    } catch (Target.Failure | LoadException e) {
       return LoadResponse.problemOf(e).response(call.path());
     }
   }
@@ -93,6 +124,7 @@ public class LoadResource {
       @QueryParam("file") @Nullable String name,
       @QueryParam("options") @Nullable String given,
       @QueryParam("dryRun") @Nullable String dryRunFlag,
+      @QueryParam("alike") @Nullable String alikeFlag,
       @QueryParam("progress") @Nullable String progressFlag,
       @Context HttpHeaders headers,
       @Context HttpServletRequest current)
@@ -101,6 +133,7 @@ public class LoadResource {
     CallerTarget target = target(call, stream);
     call.caller().rights().requireAppend(stream);
     boolean dryRun = QueryFlag.of("dryRun", dryRunFlag);
+    boolean alike = QueryFlag.of("alike", alikeFlag);
     boolean progress = QueryFlag.of("progress", progressFlag);
     LoadOptions options = options(given);
     if (!dryRun && (options.has(Option.REPLACE) || options.supersedes())) {
@@ -124,10 +157,12 @@ public class LoadResource {
           JsonObject result;
           try {
             Loader loader = new Loader(target, stream);
+            LoadOptions completed = loader.columns().complete(options);
             if (dryRun) {
-              result = file.dryRun(loader, options, report);
+              result = file.dryRun(loader, completed, report);
+              result = alike ? withAlikeStreams(result, call, file, options) : result;
             } else {
-              file.load(loader, options, report);
+              file.load(loader, completed, report);
               new Choices(target, stream).remember(options);
               result = report.json();
             }
@@ -137,6 +172,21 @@ public class LoadResource {
           }
           out.succeed(result);
         });
+  }
+
+  private JsonObject withAlikeStreams(
+      JsonObject report, RequestContext call, UploadedFile file, LoadOptions options) {
+    Rights rights = call.caller().rights();
+    List<String> streams =
+        data.get().streams().names().stream()
+            .filter(name -> rights.mayReadStream(name) && rights.mayAppend(name))
+            .sorted()
+            .toList();
+    List<String> alike = new AlikeStreams(file, options).among(streams, name -> target(call, name));
+    return Json.PROVIDER
+        .createObjectBuilder(report)
+        .add("alike", Json.PROVIDER.createArrayBuilder(alike))
+        .build();
   }
 
   /** Voids the entries that a load has added. */

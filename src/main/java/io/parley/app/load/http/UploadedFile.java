@@ -16,6 +16,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
 
 /** A request's body in a temporary file, because the reader needs several passes. */
 final class UploadedFile {
@@ -65,6 +66,15 @@ final class UploadedFile {
           .add("compared", false)
           .add("problems", JsonText.array(e.problems().stream().map(Problem::json).toList()))
           .build();
+    }
+  }
+
+  /** The names of the columns, as far as these options can read the first rows. */
+  Set<String> columns(LoadOptions options, int rows) {
+    try (Input input = open(options)) {
+      return input.columns(rows);
+    } catch (LoadException | IOException e) {
+      return Set.of();
     }
   }
 
