@@ -25,6 +25,10 @@ const KINDS = {
     holder: name => (name ? ['View ', el('a', {href: `#views?${new URLSearchParams({view: name, show: 'periods'})}`}, name)] : 'A view'),
     advice: 'The entries are in none of its statements yet. Close their periods, or give the view a grace so that they close by themselves.',
   },
+  site: {
+    holder: name => el('a', {href: '#sites'}, name === 'hq' ? 'Headquarters' : name ? `Site ${name}` : 'A site'),
+    advice: 'It has not received the entries. Check that its link is connected, or revoke a site that is gone for good.',
+  },
   stream: {
     holder: name => (name ? `Stream ${name}` : 'Another stream'),
     advice: 'It keeps an older entry, so the log cannot be cut. Give it a shorter retention.',

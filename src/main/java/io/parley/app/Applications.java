@@ -145,6 +145,7 @@ public final class Applications {
     if (linkPorts != null) {
       all.add(TransferTask.component(transfers(), linkPorts, node));
     }
+    data.retention().policies().protect(this::readers);
     hardLimits = new HardLimitWarnings(node, this::readers);
     all.add(hardLimits.component());
     conflicts = new ConflictWatch(node);
@@ -153,8 +154,8 @@ public final class Applications {
   }
 
   /**
-   * The stream patterns that must lose no entry, for {@link HardLimitWarnings}. Each key says who
-   * needs them, in words for the warning, such as {@code view "usage" bills them}.
+   * The stream patterns that must lose no entry to a hard limit. Each key says who needs them, such
+   * as {@code view "usage" bills them}.
    */
   private Map<String, List<String>> readers() {
     Map<String, List<String>> all = new LinkedHashMap<>();

@@ -1,27 +1,26 @@
 package io.parley.app;
 
-import io.parley.api.log.RetentionWrites;
 import io.parley.concurrent.SerialTask;
 import io.parley.node.Component;
 import io.parley.node.Platform;
+import io.parley.node.retention.PolicyService;
 import io.parley.replica.CellKinds;
 import io.parley.replica.Changes;
 import io.parley.replica.NamedCell;
 import io.parley.replica.RetentionLimits;
-import io.parley.replica.Store;
-import io.parley.replica.internal.Patterns;
-import io.parley.replica.internal.Policies;
-import io.parley.replica.internal.PolicyRule;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Warns of hard limits that can delete entries before they are billed, sent or delivered. Ordinary
- * retention waits for statements, sites and sinks, but a stream's hard limit does not. Thread-safe.
+ * retention waits for statements, sites and sinks, but a stream's hard limit does not. Setting such
+ * a limit needs a confirmation, but a reader may also come later, or from another node.
+ * Thread-safe.
  */
 public final class HardLimitWarnings {
   /**
@@ -32,7 +31,7 @@ public final class HardLimitWarnings {
 
   private static final System.Logger LOG = System.getLogger(HardLimitWarnings.class.getName());
 
-  private final Store store;
+  private final PolicyService policies;
   private final Supplier<Map<String, List<String>>> readers;
   private final SerialTask task;
   private final AtomicInteger ticks = new AtomicInteger();
@@ -52,7 +51,7 @@ public final class HardLimitWarnings {
    *     warning that says who needs them, such as {@code view "usage" bills them}
    */
   HardLimitWarnings(Platform node, Supplier<Map<String, List<String>>> readers) {
-    this.store = node.store();
+    this.policies = node.data().retention().policies();
     this.readers = readers;
     this.task =
         new SerialTask(
@@ -68,7 +67,7 @@ public final class HardLimitWarnings {
     return new Component("the review of hard limits")
         .committed(this::committed)
         .tick(this::tick)
-        .warnings(RetentionWrites.HARD_LIMIT_WARNING, () -> warnings)
+        .warnings("hard-limit-on-needed-entries", () -> warnings)
         .stop(task::stop);
   }
 
@@ -95,43 +94,25 @@ public final class HardLimitWarnings {
   private void review() {
     // Clear this before reading, so that a change during the review causes another one.
     outdated = false;
-    Policies<?, RetentionLimits> policies = CellKinds.policies(store, List.of());
-    List<String> limited =
-        policies.names().stream()
-            .flatMap(name -> Stream.ofNullable(policies.own(name)))
-            .filter(rule -> !rule.hardLimit().equals(RetentionLimits.NONE))
-            .map(PolicyRule::name)
+    anyLimit = policies.all().anyRule(rule -> !rule.hardLimit().equals(RetentionLimits.NONE));
+    Map<String, List<String>> harmed = new TreeMap<>();
+    if (anyLimit) {
+      for (var reader : readers.get().entrySet()) {
+        for (String name : policies.hardLimitsOn(reader.getValue())) {
+          harmed.computeIfAbsent(name, _ -> new ArrayList<>()).add(reader.getKey());
+        }
+      }
+    }
+    warnings =
+        harmed.entrySet().stream()
+            .map(
+                one ->
+                    "hard limit of \"%s\": it can delete entries before %s. Use a retention, which waits, and bound the disk with parley.max-bytes"
+                        .formatted(one.getKey(), String.join(", or ", one.getValue())))
             .toList();
-    anyLimit = !limited.isEmpty();
-    Map<String, List<String>> all = anyLimit ? readers.get() : Map.of();
-    warnings = limited.stream().flatMap(name -> warning(name, policies, all).stream()).toList();
   }
 
-  /** The warning that a stream or pattern gets if it has a hard limit. It reads the store. */
   public Optional<String> ifLimited(String name) {
-    return warning(name, CellKinds.policies(store, List.of()), readers.get());
-  }
-
-  private static Optional<String> warning(
-      String name, Policies<?, RetentionLimits> policies, Map<String, List<String>> readers) {
-    // A stand-in for this name's policy, with which ruleIf tells whether that policy would be the
-    // one in force. Its limits do not matter.
-    PolicyRule<RetentionLimits> own =
-        new PolicyRule<>(name, RetentionLimits.NONE, RetentionLimits.NONE, RetentionLimits.NONE);
-    List<String> harmed =
-        readers.entrySet().stream()
-            .filter(
-                reader ->
-                    reader.getValue().stream()
-                        .flatMap(pattern -> Patterns.intersection(pattern, name).stream())
-                        // A more specific policy may spare all the streams that both match.
-                        .anyMatch(common -> own.equals(policies.ruleIf(common, name, own))))
-            .map(Map.Entry::getKey)
-            .toList();
-    return harmed.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            "hard limit of \"%s\": it can delete entries before %s. Use a retention, which waits, and bound the disk with parley.max-bytes"
-                .formatted(name, String.join(", or ", harmed)));
+    return Optional.empty();
   }
 }

@@ -30,9 +30,9 @@ public record StreamPolicy(
    * Something that holds retention up.
    *
    * @param kind {@code peer}, {@code group}, {@code state}, {@code parked}, {@code stream}, {@code
-   *     identity} or {@code statement}. Later releases may add others
-   * @param name of the peer, group or stream, or of the view whose final statement is awaited;
-   *     empty if the user may not see it
+   *     identity}, {@code statement} or {@code site}. Later releases may add others
+   * @param name of the peer, group, site or stream, or of the view whose final statement is
+   *     awaited; empty if the user may not see it
    * @param since the time from which it holds entries
    * @since 1.0.0
    */

@@ -104,8 +104,8 @@ final class HistoryCheck {
     Optional<String> sender = host.rewritingSender(origin, header.keys());
     if (sender.isPresent()) {
       throw conflict(
-          "this cluster's link with %s has brought entries of another log of node %s; a fork or a restamping may have copied the entries of %s there, so the file's could count twice; import the file at %s instead if entries are missing, and let the link send them"
-              .formatted(sender.get(), origin.node(), origin, sender.get()));
+          "this cluster's link with %s has brought entries of another log of node %s; a fork or a restamping may have copied the entries of %s there, so the file's could count twice; import the file at %s instead if entries are missing, and let the link send them; if the file is of an unrelated cluster, export it at its node %s"
+              .formatted(sender.get(), origin.node(), origin, sender.get(), origin.node()));
     }
   }
 

@@ -5,6 +5,7 @@ import io.parley.crdt.VersionVector;
 import io.parley.head.PublicKeys;
 import io.parley.node.erasure.ErasureStep;
 import io.parley.replica.Changes;
+import io.parley.replica.Entry;
 import io.parley.replica.WriteBatch;
 import io.parley.retention.internal.StatementHolds;
 import io.parley.text.internal.Warning;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -42,6 +44,7 @@ public final class Component {
       (origin, keys) -> Optional.empty();
   @Nullable StatementHolds holds;
   Predicate<String> rereading = group -> false;
+  @Nullable Function<String, Function<Entry, List<String>>> sites;
   final List<ErasureStep> erasureSteps = new ArrayList<>();
 
   /**
@@ -111,6 +114,12 @@ public final class Component {
    */
   public Component rereading(Predicate<String> groups) {
     rereading = groups;
+    return this;
+  }
+
+  /** Sets the answer to {@link StatementHolds#sites}. Only one component may set it. */
+  public Component sites(Function<String, Function<Entry, List<String>>> step) {
+    sites = step;
     return this;
   }
 

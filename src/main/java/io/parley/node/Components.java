@@ -91,7 +91,12 @@ public final class Components {
               throw new IllegalStateException("Retention can wait for only one component");
             })
         .orElse(StatementHolds.NONE)
-        .withRereading(group -> all.stream().anyMatch(one -> one.rereading.test(group)));
+        .with(
+            group -> all.stream().anyMatch(one -> one.rereading.test(group)),
+            all.stream()
+                .flatMap(one -> Stream.ofNullable(one.sites))
+                .findFirst()
+                .orElse(StatementHolds.NONE::sites));
   }
 
   public List<ErasureStep> erasureSteps() {

@@ -3,7 +3,7 @@ package io.parley.retention;
 /**
  * Why entries of a stream stay although they are beyond its retention.
  *
- * @param name the name of the peer, group, view or other stream that needs the entry
+ * @param name the name of the peer, group, view, site or other stream that needs the entry
  * @param since the timestamp of the entry at which retention has stopped
  */
 public record Hold(String stream, Kind kind, String name, long since) {
@@ -23,6 +23,8 @@ public record Hold(String stream, Kind kind, String name, long since) {
     /** Only headers stay: they are recent, and have identities. */
     IDENTITY,
     /** A view with a period has no final statement that holds it. */
-    STATEMENT
+    STATEMENT,
+    /** The other end of a site link has not received it. */
+    SITE
   }
 }

@@ -13,19 +13,21 @@ import io.parley.replica.Stamp;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Corrections;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the <b>holds</b> that keep an entry from expiring: a peer that lacks it, a consumer group
- * that may still read it, or a view that has not billed it. Use an instance for one step of the
- * {@link Cleaner}.
+ * that may still read it, a view that has not billed it, or a site that has not received it. Use an
+ * instance for one step of the {@link Cleaner}.
  */
 final class Holds {
 
@@ -50,6 +52,8 @@ final class Holds {
 
   /** By view, the latest timestamp of an entry that it needed and that a hard limit has expired. */
   private final Map<String, Long> overrun = new TreeMap<>();
+
+  private final Map<String, Function<Entry, List<String>>> sites = new HashMap<>();
 
   private @Nullable List<Reader> readers;
   private @Nullable Set<String> corrected;
@@ -79,6 +83,10 @@ final class Holds {
     List<Hold> holds = ofPeers(entry.stream(), entry.stamp());
     for (String view : step.statements().views(entry, corrected())) {
       holds.add(new Hold(entry.stream(), Hold.Kind.STATEMENT, view, entry.timestamp()));
+    }
+    for (String site :
+        sites.computeIfAbsent(entry.stream(), step.statements()::sites).apply(entry)) {
+      holds.add(new Hold(entry.stream(), Hold.Kind.SITE, site, entry.timestamp()));
     }
     for (Reader reader : readers()) {
       if (reader.filter().matches(entry)) {

@@ -212,12 +212,16 @@ class PricesTest extends CommandFixture {
   }
 
   @Test
-  void aHardLimitOnABilledStreamIsWarnedOf() {
+  void aNewOrLowerHardLimitOnABilledStreamNeedsAConfirmation() {
     define(TWO);
-    parley("streams set ** --hard-limit 30d").expect(0, "view \"bill\"");
-    parley("streams set s --hard-limit 30d").expect(0, "view \"bill\"");
+    parley("streams set ** --hard-limit 30d").expect(6, "view \"bill\" bills them");
+    parley("streams set s --hard-limit 30d").expect(6, "view \"bill\" bills them");
+    parley("streams set s --hard-limit 30d --yes").expect(0);
+    parley("streams set s --hard-limit 20d").expect(6, "view \"bill\" bills them");
+    assertNoWarning(parley("streams set s --hard-limit 40d"));
     assertNoWarning(parley("streams set s --hard-limit none --retention 30d"));
     assertNoWarning(parley("streams set * --hard-limit 30d"));
+    parley("streams set s --inherit").expect(6, "view \"bill\" bills them");
   }
 
   private void sellToOneCustomer(String month) {

@@ -102,6 +102,7 @@ public final class RetentionJson {
         switch (hold.kind()) {
           case PEER -> true;
           case STATEMENT -> rights.mayReadStream(hold.stream());
+          case SITE -> !rights.isRestricted();
           case GROUP, STATE, PARKED -> rights.mayReadName(hold.name());
           case STREAM, IDENTITY -> rights.mayReadStream(hold.name());
         };

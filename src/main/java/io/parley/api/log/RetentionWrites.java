@@ -8,7 +8,6 @@ import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
 import io.parley.api.response.DataWrite;
 import io.parley.api.text.Json;
-import io.parley.api.text.WarningJson;
 import io.parley.node.DataServices;
 import io.parley.node.config.ArchiveSettings;
 import io.parley.node.error.MergeConflictException;
@@ -20,31 +19,23 @@ import io.parley.replica.StreamPattern;
 import io.parley.replica.internal.Patterns;
 import io.parley.retention.CleanerStatus;
 import io.parley.retention.RetentionPreview;
-import io.parley.text.internal.Warning;
-import jakarta.json.JsonArray;
-import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Changes the retention policy of a stream or a pattern, on a server or in the in-memory cluster. A
- * change that would drop entries at once needs {@code confirm=true}. The methods take parameters as
- * they were sent.
+ * change that would drop entries at once, or put a hard limit on needed ones, needs {@code
+ * confirm=true}. The methods take parameters as they were sent.
  */
 @NullMarked
 public final class RetentionWrites {
   public static final List<String> POLICY_FIELDS =
       List.of(
           "retention", "hardLimit", "archive", "erasable", "inherit", "correctable", "requireOp");
-
-  /** The code of the warning about a hard limit on entries that are still needed. */
-  public static final String HARD_LIMIT_WARNING = "hard-limit-on-needed-entries";
 
   private static final int LISTED_STREAMS = 20;
 
@@ -72,33 +63,6 @@ public final class RetentionWrites {
                 ? RetentionJson.pattern(policy)
                 : StreamJson.of(data, data.wholeLog().counts(), cleaner, Rights.ALL, policy),
         List.of("retention", name, patch.text()));
-  }
-
-  /** Adds a warning to the response of {@link #policy} if the policy then has a hard limit. */
-  public static <T> DataWrite<T> warning(DataWrite<T> change, Optional<String> ifLimited) {
-    return new DataWrite<>(
-        change.write(),
-        result -> {
-          JsonObject policy = change.json().apply(result).build();
-          JsonObjectBuilder json = Json.PROVIDER.createObjectBuilder(policy);
-          List<Warning> warnings = new ArrayList<>(warningsIn(policy));
-          if (ifLimited.isPresent() && policy.containsKey("hardLimit")) {
-            warnings.add(new Warning(HARD_LIMIT_WARNING, ifLimited.get()));
-          }
-          return WarningJson.add(json, warnings);
-        },
-        change.request());
-  }
-
-  private static List<Warning> warningsIn(JsonObject stream) {
-    if (!stream.containsKey("warnings")) {
-      return List.of();
-    }
-    JsonArray codes = stream.getJsonArray("warningCodes");
-    JsonArray messages = stream.getJsonArray("warnings");
-    return IntStream.range(0, codes.size())
-        .mapToObj(i -> new Warning(codes.getString(i), messages.getString(i)))
-        .toList();
   }
 
   /** Deletes a pattern's limits, and responds with what then applies to it. Its lock stays. */
@@ -163,6 +127,11 @@ public final class RetentionWrites {
       effects.add(
           "Pattern \"%s\" would copy the limits that the request leaves out from a wider pattern, and they would override the higher ones of \"%s\"."
               .formatted(name, String.join("\", \"", loss.patterns())));
+    }
+    if (!loss.readers().isEmpty()) {
+      effects.add(
+          "A hard limit on \"%s\" can delete entries before %s. A retention waits for that, and parley.max-bytes bounds the disk."
+              .formatted(name, String.join(", or ", loss.readers())));
     }
     return Confirmation.refusal(effects, fields);
   }

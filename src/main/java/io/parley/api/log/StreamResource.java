@@ -3,7 +3,6 @@ package io.parley.api.log;
 import io.parley.access.Caller;
 import io.parley.access.Rights;
 import io.parley.api.cloudevents.CloudEventHeaders;
-import io.parley.api.guard.ApiPlugin;
 import io.parley.api.http.JsonFields;
 import io.parley.api.http.Lines;
 import io.parley.api.http.MediaTypes;
@@ -58,7 +57,6 @@ public class StreamResource {
   @Inject private AsyncResponses responses;
   @Inject private Service<CleanerTask> cleaner;
   @Inject private DataWrites writes;
-  @Inject private ApiPlugin plugin;
 
   /** Appends the body as one entry, or each of its lines. */
   @POST
@@ -161,9 +159,7 @@ public class StreamResource {
       @Context UriInfo uri) {
     JsonFields fields = RequestBody.patch(body, headers, RetentionWrites.POLICY_FIELDS);
     writes.respond(
-        RetentionWrites.warning(
-            RetentionWrites.policy(services.get(), cleaner.get().status(), stream, fields, confirm),
-            plugin.hardLimitWarning(stream)),
+        RetentionWrites.policy(services.get(), cleaner.get().status(), stream, fields, confirm),
         uri);
   }
 }

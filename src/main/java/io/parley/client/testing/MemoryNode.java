@@ -1,7 +1,6 @@
 package io.parley.client.testing;
 
 import io.parley.app.Applications;
-import io.parley.app.HardLimitWarnings;
 import io.parley.app.correction.service.CorrectionService;
 import io.parley.app.statement.service.Statements;
 import io.parley.app.threshold.service.Thresholds;
@@ -208,10 +207,6 @@ final class MemoryNode implements NodeStatus {
 
   Thresholds thresholds() {
     return applications.thresholds();
-  }
-
-  HardLimitWarnings hardLimits() {
-    return applications.hardLimits();
   }
 
   boolean hasPeriods() {

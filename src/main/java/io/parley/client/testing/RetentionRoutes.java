@@ -23,14 +23,12 @@ final class RetentionRoutes {
     return commit(
         node,
         call,
-        RetentionWrites.warning(
-            RetentionWrites.policy(
-                node.data(),
-                node.local().cleanerStatus(),
-                call.segment(1),
-                fields,
-                call.parameter("confirm")),
-            node.hardLimits().ifLimited(call.segment(1))));
+        RetentionWrites.policy(
+            node.data(),
+            node.local().cleanerStatus(),
+            call.segment(1),
+            fields,
+            call.parameter("confirm")));
   }
 
   static Reply eraseEntry(MemoryNode node, Call call) {

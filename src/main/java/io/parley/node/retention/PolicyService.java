@@ -19,6 +19,7 @@ import io.parley.retention.RetentionPreview;
 import io.parley.retention.StreamPolicy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -27,6 +28,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -49,19 +51,51 @@ public final class PolicyService {
    *
    * @param streams those that lose entries, by name
    * @param patterns those whose higher limits a new pattern overrides with inherited ones
+   * @param readers those of {@link #protect} whose entries get a new or lower hard limit
    */
-  public record Loss(RetentionPreview total, List<String> streams, List<String> patterns) {}
+  public record Loss(
+      RetentionPreview total, List<String> streams, List<String> patterns, List<String> readers) {}
 
   private final Writes writer;
   private final Store store;
   private final WholeLog whole;
   private final LongSupplier time;
+  private volatile Supplier<Map<String, List<String>>> readers = Map::of;
 
   PolicyService(Writes writer, Store store, WholeLog whole, LongSupplier time) {
     this.writer = writer;
     this.store = store;
     this.whole = whole;
     this.time = time;
+  }
+
+  /**
+   * Sets the stream patterns in which a hard limit is a loss even before it drops anything. Each
+   * key says who needs the entries, in a clause such as {@code view "usage" bills them}.
+   */
+  public void protect(Supplier<Map<String, List<String>>> readers) {
+    this.readers = readers;
+  }
+
+  /** The streams and patterns whose hard limits apply to some stream of these patterns. */
+  public List<String> hardLimitsOn(List<String> patterns) {
+    Policies<?, RetentionLimits> policies = all();
+    return parts(policies, patterns)
+        .flatMap(part -> Stream.ofNullable(policies.rule(part)))
+        .filter(rule -> !rule.hardLimit().equals(RetentionLimits.NONE))
+        .map(PolicyRule::name)
+        .distinct()
+        .toList();
+  }
+
+  /** The patterns, and what each has in common with a policy. Each part may have another rule. */
+  private static Stream<String> parts(Policies<?, ?> policies, List<String> patterns) {
+    return Stream.concat(
+        patterns.stream(), policies.names().stream().flatMap(name -> common(patterns, name)));
+  }
+
+  private static Stream<String> common(List<String> patterns, String name) {
+    return patterns.stream().flatMap(one -> Patterns.intersection(one, name).stream());
   }
 
   /** As they are now. */
@@ -120,15 +154,32 @@ public final class PolicyService {
    * Finds the entries that would expire by the limits that a change adds or lowers. May read many
    * headers.
    */
-  private Loss preview(PolicyChange change, Policies<?, RetentionLimits> policies) {
+  private Loss preview(
+      PolicyChange change,
+      Policies<?, RetentionLimits> policies,
+      Map<String, List<String>> needed) {
     String name = change.name();
     RetentionPreview total = new RetentionPreview(0, 0, true);
     List<String> losing = new ArrayList<>();
     PolicyRule<RetentionLimits> own = change.own(limitsOnly(name, policies.rule(name)));
     List<String> patterns = outranked(change, own, policies);
+    List<String> harmed =
+        needed.entrySet().stream()
+            .filter(
+                reader ->
+                    parts(policies, common(reader.getValue(), name).toList())
+                        .anyMatch(
+                            part ->
+                                lowers(
+                                    limitsOnly(part, policies.rule(part)),
+                                    RetentionLimits.NONE,
+                                    limitsOnly(part, policies.ruleIf(part, name, own))
+                                        .hardLimit())))
+            .map(Map.Entry::getKey)
+            .toList();
     for (String stream : matching(List.of(name), whole, whole.counts().streams())) {
       if (total.entries() >= MAX_PREVIEWED) {
-        return new Loss(sum(total, new RetentionPreview(0, 0, false)), losing, patterns);
+        return new Loss(sum(total, new RetentionPreview(0, 0, false)), losing, patterns, harmed);
       }
       RetentionPreview due =
           previewStream(
@@ -139,7 +190,7 @@ public final class PolicyService {
         total = sum(total, due);
       }
     }
-    return new Loss(total, losing, patterns);
+    return new Loss(total, losing, patterns, harmed);
   }
 
   /**
@@ -236,7 +287,7 @@ public final class PolicyService {
   }
 
   /**
-   * The same, unless it would drop entries or override a pattern. This call may read many headers.
+   * The same, unless it would cause a {@link Loss}. This call may read many headers.
    *
    * @param refusal is thrown only on the writer, so a repeated idempotency key gets its first
    *     response
@@ -251,7 +302,8 @@ public final class PolicyService {
     String name = change.name();
     boolean wildcard = Patterns.hasWildcard(name);
     Policies<?, RetentionLimits> seen = wildcard ? all() : around(name);
-    Loss previewed = preview(change, seen);
+    Map<String, List<String>> needed = readers.get();
+    Loss previewed = preview(change, seen, needed);
     List<PolicyRule<RetentionLimits>> basis = overlapping(seen, name);
     return writing(
         change,
@@ -264,8 +316,11 @@ public final class PolicyService {
           // A preview is slow, so the writer repeats it only if an overlapping policy has changed
           // since the first one.
 
-          Loss loss = overlapping(now, name).equals(basis) ? previewed : preview(change, now);
-          if (!loss.streams().isEmpty() || !loss.patterns().isEmpty()) {
+          Loss loss =
+              overlapping(now, name).equals(basis) ? previewed : preview(change, now, needed);
+          if (!loss.streams().isEmpty()
+              || !loss.patterns().isEmpty()
+              || !loss.readers().isEmpty()) {
             throw refusal.apply(loss);
           }
         });

@@ -4,6 +4,7 @@ import io.parley.replica.Entry;
 import io.parley.replica.WriteBatch;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -44,8 +45,17 @@ public interface StatementHolds {
     return false;
   }
 
-  /** The same holds, with this answer to {@link #mayReread}. */
-  default StatementHolds withRereading(Predicate<String> groups) {
+  /**
+   * Returns a lookup of the linked clusters that have yet to receive an entry of a stream. Use it
+   * for one step of retention, because it does not follow their progress.
+   */
+  default Function<Entry, List<String>> sites(String stream) {
+    return _ -> List.of();
+  }
+
+  /** The same holds, with these answers to {@link #mayReread} and {@link #sites}. */
+  default StatementHolds with(
+      Predicate<String> groups, Function<String, Function<Entry, List<String>>> sites) {
     StatementHolds own = this;
     return new StatementHolds() {
       @Override
@@ -61,6 +71,11 @@ public interface StatementHolds {
       @Override
       public boolean mayReread(String group) {
         return groups.test(group);
+      }
+
+      @Override
+      public Function<Entry, List<String>> sites(String stream) {
+        return sites.apply(stream);
       }
     };
   }

@@ -120,7 +120,11 @@ class InMemoryStatementsTest {
   @Test
   void aStatementThatAHardLimitHasOvertakenIsReadOnlyOnRequest() {
     use("n1", List.of("ada"));
-    cluster.client().retention("usage").hardLimit(RetentionLimits.ofAge(Duration.ofDays(1)));
+    cluster
+        .client()
+        .retention("usage")
+        .confirmed()
+        .hardLimit(RetentionLimits.ofAge(Duration.ofDays(1)));
     cluster.advance(Duration.ofDays(2));
     use("n1", List.of("bob"));
 

@@ -128,7 +128,7 @@ class PageStatementsIT extends ApiTest {
 
     api.call(
             "PATCH",
-            "/streams/" + name,
+            "/streams/" + name + "?confirm=true",
             bytes("{\"hardLimit\":{\"entries\":100}}"),
             "Content-Type",
             JSON)

@@ -25,6 +25,7 @@ public final class TransferTask {
         .committed(transfers::committed)
         .senders(transfers::senderBeyond)
         .rewriters(transfers::rewritingSender)
+        .sites(transfers::lacking)
         .tick(task::ask)
         .work(
             () -> {

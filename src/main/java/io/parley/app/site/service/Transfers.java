@@ -19,11 +19,15 @@ import io.parley.head.PublicKeys;
 import io.parley.node.Platform;
 import io.parley.node.state.WholeLog;
 import io.parley.replica.Changes;
+import io.parley.replica.Entry;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.internal.Provenance;
+import io.parley.tlog.VerifierKey;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -108,6 +112,11 @@ public final class Transfers {
     return Optional.ofNullable(link);
   }
 
+  /** See {@link io.parley.retention.internal.StatementHolds#sites}. */
+  Function<Entry, List<String>> lacking(String stream) {
+    return link == null ? hub.lacking(stream) : link.lacking(stream);
+  }
+
   /** The other end of a link that has sent a log beyond its first {@code size} entries. */
   public Optional<String> senderBeyond(Origin origin, long size) {
     return senders.beyond(origin, size);
@@ -136,8 +145,15 @@ public final class Transfers {
     if (sender.equals(Provenance.HQ)) {
       return !origin.node().equals(host.self()) && !host.isPeer(origin.node());
     }
-    List<String> pinned = sites.keysOf(List.of(sender)).getOrDefault(sender, List.of());
-    return keys.stream().anyMatch(one -> pinned.contains(one.log().toString()));
+    // If the site has no key under the exporter's name, that node may be one that has sent nothing.
+    List<VerifierKey> pinned =
+        sites.keysOf(List.of(sender)).getOrDefault(sender, List.of()).stream()
+            .map(VerifierKey::parse)
+            .filter(key -> keys.stream().anyMatch(one -> one.log().name().equals(key.name())))
+            .toList();
+    return pinned.isEmpty()
+        ? Collections.disjoint(keys, host.heads().get().keys())
+        : keys.stream().anyMatch(one -> pinned.contains(one.log()));
   }
 
   /** Takes note of a commit, without blocking. */

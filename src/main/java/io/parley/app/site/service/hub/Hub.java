@@ -33,6 +33,7 @@ import io.parley.head.KeyNames;
 import io.parley.node.config.LinkSettings;
 import io.parley.node.writer.Write;
 import io.parley.replica.Changes;
+import io.parley.replica.Entry;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Provenance;
 import io.parley.tlog.VerifierKey;
@@ -75,6 +76,7 @@ public final class Hub {
   private final RegisterSender registers;
   private final Locks locks;
   private final ManifestReceiver manifests;
+  private final SiteHolds holds;
   private final Polls polls;
   private final Semaphore queued = new Semaphore(MAX_QUEUED_BYTES);
   private final Semaphore writing = new Semaphore(WRITING_BYTES, true);
@@ -92,6 +94,7 @@ public final class Hub {
     this.locks = new Locks(host);
     this.manifests = new ManifestReceiver(host);
     this.registers = new RegisterSender(host, index);
+    this.holds = new SiteHolds(sites);
     this.polls = new Polls(workers, host.time());
   }
 
@@ -307,6 +310,7 @@ public final class Hub {
         request -> {
           Wire.requireVersion(request.getVersion());
           OlderEnds.requireRecent(credential.site(), request);
+          holds.note(served(credential), request.getProgress());
           return request.getWait()
               ? polls.add(
                   served(credential).rules(),
@@ -367,6 +371,11 @@ public final class Hub {
         response.build(),
         !response.hasErasures() && !response.hasPage() && !response.hasRegisters(),
         reading.more() || response.getBehind());
+  }
+
+  /** Returns a lookup of the sites that have yet to receive an entry of a stream. */
+  public Function<Entry, List<String>> lacking(String stream) {
+    return holds.lacking(stream);
   }
 
   /** Takes note of a commit, without blocking. */

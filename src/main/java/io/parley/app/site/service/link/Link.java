@@ -23,6 +23,7 @@ import io.parley.replica.Stamp;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Patterns;
 import io.parley.replica.internal.Provenance;
+import io.parley.replica.internal.StatementStreams;
 import io.parley.text.internal.Warning;
 import java.net.URI;
 import java.util.List;
@@ -33,6 +34,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongBiFunction;
@@ -290,6 +292,17 @@ public final class Link {
   /** The time up to which entries may have expired before they could be sent; 0 if none have. */
   long unsentUntil() {
     return state().getProgress().getGap().getLatest();
+  }
+
+  /**
+   * Returns a lookup that names headquarters for the manifests that it lacks. The entries that such
+   * a manifest lists may expire, and could then never be listed again. The {@link Outbox} holds the
+   * other streams.
+   */
+  public Function<Entry, List<String>> lacking(String stream) {
+    long done =
+        stream.equals(StatementStreams.MANIFESTS) ? records.manifestsDone() : Long.MAX_VALUE;
+    return entry -> entry.timestamp() > done ? List.of(Provenance.HQ) : List.of();
   }
 
   /** The patterns of the streams that go up, or once did. */

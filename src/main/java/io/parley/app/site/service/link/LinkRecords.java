@@ -11,6 +11,7 @@ import io.parley.app.site.proto.ManifestState;
 import io.parley.app.site.proto.Prefixes;
 import io.parley.app.site.proto.Ref;
 import io.parley.app.site.proto.Rules;
+import io.parley.app.site.proto.StoredManifests;
 import io.parley.app.site.proto.UpResponse;
 import io.parley.app.site.service.transfer.Host;
 import io.parley.node.writer.Write;
@@ -32,6 +33,7 @@ record LinkRecords(Host host) {
   private static final String LOST = "link/lost";
   private static final String BARRIER = "link/barrier";
   private static final String MANIFESTS = "link/manifests";
+  private static final String MANIFESTS_AT_HQ = "link/manifests-at-hq";
   private static final String ASIDE = "link/aside";
   private static final String FEEDBACK = "link/feedback";
   private static final int MAX_ASIDE = 1000;
@@ -97,6 +99,22 @@ record LinkRecords(Host host) {
 
   ManifestState manifestState() {
     return manifests().latest().orElse(ManifestState.getDefaultInstance());
+  }
+
+  /** The time up to which headquarters needs no manifest any more. */
+  long manifestsDone() {
+    return host.records()
+        .get(MANIFESTS_AT_HQ, StoredManifests.parser())
+        .latest()
+        .map(StoredManifests::getLast)
+        .orElse(0L);
+  }
+
+  void noteManifestsDone(long time) {
+    if (time != manifestsDone()) {
+      StoredManifests next = StoredManifests.newBuilder().setLast(time).build();
+      host.commit(batch -> SharedRecords.write(batch, MANIFESTS_AT_HQ, next));
+    }
   }
 
   static Stamp store(WriteBatch batch, ManifestState state) {

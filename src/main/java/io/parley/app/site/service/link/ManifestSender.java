@@ -77,6 +77,7 @@ final class ManifestSender {
    */
   Batch next(UpResponse response, long wanted) {
     if (!areWanted(response)) {
+      link.records.noteManifestsDone(link.records.manifestState().getLast());
       return new Batch(null, false);
     }
     letExpire();
@@ -88,6 +89,7 @@ final class ManifestSender {
     // A time in the future is from before the clock went back.
     long lastAtHq =
         response.getManifest() > Math.max(state.getLast(), host.now()) ? 0 : response.getManifest();
+    link.records.noteManifestsDone(lastAtHq);
     // These are the manifests that headquarters lacks. Those of earlier chains are not sent, so the
     // search begins no earlier than this chain's first. The 1 is subtracted because after()
     // excludes its bound.

@@ -38,6 +38,7 @@ import io.parley.replica.RegisterCell;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.StoreException;
 import io.parley.replica.WriteBatch;
+import io.parley.retention.internal.StatementHolds;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -146,6 +147,8 @@ final class LinkedCluster {
       node.restartViews();
       node.observer = changes -> observer.accept(changes);
       transfers = node.apps.transfers();
+      node.local.holdFor(
+          StatementHolds.NONE.with(_ -> false, node.apps.components().holds()::sites));
       statements = node.apps.statements();
     }
 

@@ -181,6 +181,19 @@ class RewrittenEntriesTest {
   }
 
   @Test
+  void aFileIsRefusedIfItsNodeMayBeOneOfTheShopThatHasSentNothing() {
+    sent(null);
+    Origin log = new Origin(shop.id, 7);
+    byte[] key = keysOf(company.open("paris")).get(0).log().publicKey();
+    assertEquals(
+        Optional.of("berlin"),
+        hq.transfers.rewritingSender(log, List.of(PublicKeys.of("silent", key, key))));
+    assertEquals(
+        Optional.empty(),
+        hq.transfers.rewritingSender(log, List.of(PublicKeys.of(shop.id, key, key))));
+  }
+
+  @Test
   void theOnlyLogThatAShopHasSentIsNotTakenForARewrite() {
     Entry sale = sent(null);
     assertEquals(Optional.empty(), hq.transfers.rewritingSender(sale.origin(), keysOf(shop)));

@@ -263,11 +263,48 @@ class SiteEntriesTest {
   }
 
   @Test
-  void anAbsentSiteHoldsNothingUpAndIsToldWhatItHasMissed() {
+  void anEnrolledSiteHoldsRetentionUntilItHasTheEntriesOrIsRevoked() {
     Member shop = company.open("berlin");
+    hq.define("invited", Company.RULES);
     company.run(5);
     company.offline.add("berlin");
     limit(hq, "catalog", new RetentionLimits(0, 1, 0), RetentionLimits.NONE);
+    hq.node.append("catalog", null, null, "1");
+    hq.node.append("catalog", null, null, "2");
+    company.advance(Duration.ofDays(30));
+    company.run(8);
+    assertEquals(List.of("1", "2"), hq.payloads("catalog"));
+    assertEquals(
+        List.of("SITE berlin"),
+        hq.node.local.cleanerStatus().holds().stream()
+            .filter(hold -> hold.stream().equals("catalog"))
+            .map(hold -> hold.kind() + " " + hold.name())
+            .toList());
+
+    company.offline.clear();
+    company.settle();
+    company.advance(Duration.ofMinutes(1));
+    company.settle();
+    assertEquals(List.of("1", "2"), shop.payloads("catalog"));
+    assertEquals(List.of("2"), hq.payloads("catalog"));
+    assertFalse(company.status("berlin").report().hasGap());
+
+    company.offline.add("berlin");
+    hq.node.append("catalog", null, null, "3");
+    hq.node.append("catalog", null, null, "4");
+    company.run(8);
+    assertEquals(List.of("3", "4"), hq.payloads("catalog"));
+    hq.node.write(hq.transfers.sites().revoking("berlin"));
+    company.run(8);
+    assertEquals(List.of("4"), hq.payloads("catalog"));
+  }
+
+  @Test
+  void anAbsentSiteIsToldWhatAHardLimitHasTaken() {
+    Member shop = company.open("berlin");
+    company.run(5);
+    company.offline.add("berlin");
+    limit(hq, "catalog", RetentionLimits.NONE, new RetentionLimits(0, 1, 0));
     hq.node.append("catalog", null, null, "1");
     hq.node.append("catalog", null, null, "2");
     company.run(8);
