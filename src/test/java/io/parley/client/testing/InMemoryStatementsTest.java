@@ -4,6 +4,7 @@ import static java.time.temporal.ChronoUnit.DAYS;
 import static java.time.temporal.ChronoUnit.MONTHS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.client.AppendOptions;
 import io.parley.client.AtomicBatch;
@@ -15,6 +16,7 @@ import io.parley.client.StatementLine;
 import io.parley.client.View;
 import io.parley.client.ViewStatement;
 import java.io.OutputStream;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -64,9 +66,16 @@ class InMemoryStatementsTest {
     assertEquals(0, view.omissions().rejected());
     cluster.client().stream("usage").append("{\"at\":\"soon\"}", Codec.json());
     assertEquals(1, view.omissions().rejected());
-    assertEquals(1, view.totals().findFirst().orElseThrow().omissions().rejected());
+    assertTrue(view.omissions().partial());
+    assertThrows(PartialResultException.class, view::totals);
+    assertThrows(PartialResultException.class, () -> view.closePeriod(MONTH));
+    assertThrows(PartialResultException.class, () -> view.forceClosePeriod(MONTH));
+    view.thresholds().set("many", "count", BigDecimal.TEN);
+    assertThrows(PartialResultException.class, () -> view.thresholds().usage("acme", MONTH));
+    assertTrue(view.allowPartial().thresholds().usage("acme", MONTH).get(0).partial());
+    assertEquals(1, view.allowPartial().totals().findFirst().orElseThrow().omissions().rejected());
     assertEquals(1, view.period(MONTH).account().unbilled().orElseThrow());
-    ViewStatement statement = view.closePeriod(MONTH);
+    ViewStatement statement = view.allowPartial().closePeriod(MONTH);
     assertEquals(1, statement.account().received().orElseThrow());
     assertEquals(1, statement.accountBySite().sites().get(0).billed().orElseThrow());
   }
@@ -128,7 +137,7 @@ class InMemoryStatementsTest {
     cluster.advance(Duration.ofDays(2));
     use("n1", List.of("bob"));
 
-    ViewStatement statement = view.closePeriod(MONTH);
+    ViewStatement statement = view.allowPartial().closePeriod(MONTH);
     assertThrows(PartialResultException.class, statement::values);
     assertThrows(PartialResultException.class, statement::lines);
     assertEquals(List.of("bob"), keys(statement.allowPartial().lines()));
