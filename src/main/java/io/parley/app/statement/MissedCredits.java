@@ -68,7 +68,7 @@ record MissedCredits(
    * as a conflict without listing it. A correction of B voids A too. If no row and no list has B
    * any more, nothing shows that B was A's rival. So A's period is taken to owe, provided that A is
    * not credited, and that a statement made after B's append may have had a conflict. Nothing is
-   * owed if B still has its body, because it then lacks a row only if the view has skipped it.
+   * owed if the view has skipped B.
    */
   private Optional<Period> owingRivalOfGoneConflict(ViewRow row) {
     Correction correction = correction(row);
@@ -88,9 +88,14 @@ record MissedCredits(
                         listed(Kind.REPLACEMENTS, row))
                     .flatMap(Function.identity())
                     .noneMatch(correction::covers))
-        .filter(
-            any ->
-                correction.original() == null || !history.source().hasBody(correction.original()));
+        .filter(any -> correction.original() == null || !isSkipped(correction.original()));
+  }
+
+  /** Whether an entry without a row was skipped: it still has its body, or a trace says so. */
+  private boolean isSkipped(EntryRef original) {
+    return history.source().hasBody(original)
+        || rows.traces().find(Trace.Kind.ORIGINAL, original).stream()
+            .anyMatch(trace -> trace.facts().period().isEmpty());
   }
 
   private boolean hasConflictSince(Period period, long time) {

@@ -1,12 +1,18 @@
 package io.parley.app.view.index;
 
+import io.parley.app.view.EntryReader;
+import io.parley.app.view.Fate;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.index.Indexer.Step;
 import io.parley.app.view.index.RemovalSet.Erasures;
+import io.parley.app.view.trace.Trace;
 import io.parley.app.view.trace.Traces;
+import io.parley.archive.ArchiveException;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.Deduplicator;
+import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
+import io.parley.replica.EntryRef;
 import io.parley.replica.ReplicaState;
 
 /**
@@ -194,6 +200,25 @@ final class BuildWriter {
     }
   }
 
+  /**
+   * Records that the view has skipped a corrected entry. Once its body is gone, the statements
+   * would otherwise presume that they had billed it, and report a lost credit.
+   */
+  private void traceIfSkipped(Build build, EntryRef ref) {
+    try {
+      for (Entry entry :
+          source.page(filter, ref.origin(), ref.version() - 1, ref.version(), 1, 1)) {
+        if (entry.hasBody() && new EntryReader(build.view).read(entry).isEmpty()) {
+          var neverBilled = new Trace.Facts(Fate.REJECTED, "", entry.stream(), null);
+          build.tracing.add(
+              new Trace(Trace.Kind.ORIGINAL, ref, neverBilled), PeriodWriter.HALF_OF_ROOM);
+        }
+      }
+    } catch (ArchiveException _) {
+      // The view must not wait for the archive only to rule out a presumption.
+    }
+  }
+
   /** Adds the rows of the next entries of the log, skipping the part that retention has cut. */
   private Step add(Build build, RemovalSet removals, VersionVector target) {
     ReplicaState state = source.state().get();
@@ -209,6 +234,9 @@ final class BuildWriter {
     needsReload = true;
     RowWriter writer = new RowWriter(build);
     intake.writeTo(writer);
+    if (view.period() != null) {
+      writer.absentOriginals().forEach(original -> traceIfSkipped(build, original));
+    }
     // This comes before finish(), which shares the coverage together with the new rows.
     reportCoverage(build, removals, cursor);
     writer.finish();

@@ -44,7 +44,7 @@ final class PeriodWriter {
   /** The share of their room up to which traces may be added; see {@link Tracing}. */
   private static final double ALL_ROOM = 1;
 
-  private static final double HALF_OF_ROOM = 0.5;
+  static final double HALF_OF_ROOM = 0.5;
 
   private final Build build;
   private final ViewDefinition view;

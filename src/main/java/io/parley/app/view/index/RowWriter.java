@@ -8,6 +8,7 @@ import io.parley.app.view.index.ViewRow.Status;
 import io.parley.app.view.rows.Key;
 import io.parley.app.view.rows.Part;
 import io.parley.app.view.words.Analysis;
+import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.Stamp;
 import java.util.ArrayList;
@@ -76,6 +77,21 @@ final class RowWriter {
     prepare(added);
     added.forEach(row -> take(Copy.added(row)));
     revise();
+  }
+
+  /** After {@link #add}, the entries that new corrections name, but that have no row. */
+  List<EntryRef> absentOriginals() {
+    return events.values().stream()
+        .flatMap(
+            rows -> {
+              List<ViewRow> all = rows.values().stream().map(copy -> copy.row).toList();
+              return all.stream()
+                  .flatMap(row -> Stream.ofNullable(row.correction()))
+                  .flatMap(correction -> Stream.ofNullable(correction.original()))
+                  .filter(ref -> all.stream().noneMatch(row -> row.ref().equals(ref)));
+            })
+        .distinct()
+        .toList();
   }
 
   /** Adds the rows of {@link KeptCorrections}, or completes those that the index has. */

@@ -32,7 +32,8 @@ public record Trace(Kind kind, EntryRef ref, Facts facts) {
      * A correction names this entry as its original, and the trace tells which period may owe its
      * credit. A statement cannot tell that for an entry without an identity, because it does not
      * list those. The fate is voided if such an entry was removed while it waited for its credit,
-     * and rejected if it was never billed for that reason. Accounts do not count these traces.
+     * and rejected if it was never billed because the view has rejected or skipped it. Accounts do
+     * not count these traces.
      */
     ORIGINAL,
     /**

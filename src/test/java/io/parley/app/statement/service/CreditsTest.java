@@ -104,12 +104,13 @@ class CreditsTest extends SalesFixture {
     assertTrue(totals(a, "values=top").getBoolean("partial"));
   }
 
-  @Test
-  void theVoidOfASkippedEntryLosesNoCreditWhileThatEntryIsThere() {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void theVoidOfASkippedEntryLosesNoCredit(boolean hasId) {
     a.node.write(a.node.views.deleting(VIEW));
     pass(Duration.ZERO);
     define(SUMS.replace("'period'", "'filter':'n > 0','period'"));
-    Entry skipped = sale("1", "2027-01-05", 0);
+    Entry skipped = sale(hasId ? "1" : null, "2027-01-05", 0);
     pass(Duration.ofMinutes(5));
     sale("1", "2027-01-20", 7);
     sale("1", "2027-01-20", 9);
@@ -125,8 +126,26 @@ class CreditsTest extends SalesFixture {
     erase(skipped);
     StatementNode c = join("c");
     pass(Duration.ZERO);
-    assertEquals(
-        conflictsAt(c), conflictsAt(a), "a new node agrees with one that has kept running");
+    assertEquals(List.of(1, 1, 1), List.of(conflictsAt(a), conflictsAt(b), conflictsAt(c)));
+  }
+
+  @Test
+  void theExpiryOfACorrectedSkippedEntryLosesNoCredit() {
+    a.node.write(a.node.views.deleting(VIEW));
+    pass(Duration.ZERO);
+    define(SUMS.replace("'period'", "'filter':'n > 0','period'"));
+    Entry skipped = sale(a, "use.b", "acme", null, "2027-01-05", 0);
+    sale("1", "2027-01-20", 7);
+    assertEquals("7", billed(JANUARY));
+    pass(Duration.ofMinutes(5));
+    replace(skipped, "2027-01-05", 2);
+    expire("use.b");
+    assertEquals(1, stored("use.b"));
+
+    StatementNode b = join("b");
+    pass(Duration.ZERO);
+    assertEquals(List.of("9", "9"), List.of(total(a), total(b)));
+    assertEquals("2", billed(JANUARY));
   }
 
   private static int conflictsAt(StatementNode node) {
