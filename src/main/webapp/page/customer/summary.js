@@ -16,7 +16,7 @@ import {Part} from './part.js';
 /** @import {Total} from '../views/views/query.js' */
 /** @import {Remarks} from '../views/views/requests.js' */
 /** @import {Shown} from './overview.js' */
-/** @typedef {{name: string, key: string, value: string, at: string, total: string | null, crossed: boolean}} Usage */
+/** @typedef {{name: string, key: string, value: string, at: string, total: string | null, crossed: boolean, partial?: boolean}} Usage */
 
 /**
  * @param {Shown} shown
@@ -50,7 +50,7 @@ export function summary({tab, view, definition, scope, period, isPresent, select
   }
 
   async function loadUsage() {
-    const query = changed(new URLSearchParams({period: period.name}), {key: selection.get('key') ?? undefined});
+    const query = changed(new URLSearchParams({period: period.name, partial: 'true'}), {key: selection.get('key') ?? undefined});
     usages = (await get(`${path('views', view, 'usage')}?${query}`, {signal: tab.signal})).items;
   }
 
@@ -65,7 +65,7 @@ export function summary({tab, view, definition, scope, period, isPresent, select
   }
 
   /** @param {Usage} usage */
-  function bar({name, key, value, at, total, crossed}) {
+  function bar({name, key, value, at, total, crossed, partial}) {
     const how = values[value] ?? {};
     const title = scope.keys.length > 1 ? `${wordsOf(name)} · ${key}` : wordsOf(name);
     // It is rounded down, so that 100% means that the threshold is reached.
@@ -75,7 +75,7 @@ export function summary({tab, view, definition, scope, period, isPresent, select
       {class: crossed && 'warning'},
       el('div', {}, el('strong', {}, title), crossed ? badge('warning', `Reached · ${percent}%`) : el('span', {class: 'muted'}, `${percent}% used`)),
       el('progress', {value: Math.min(100, percent), max: 100, 'aria-label': title}),
-      el('p', {class: 'hint'}, `${labelOf(value)}: `, figure(total ?? '0', how), ` of ${withUnit(rounded(at, how), how)}`),
+      el('p', {class: 'hint'}, `${labelOf(value)}: `, figure(total ?? '0', how), ` of ${withUnit(rounded(at, how), how)}`, partial && ' (partial)'),
     );
   }
 
@@ -112,6 +112,8 @@ function caveats({isEarly, isExpired, omitted, includesErased, warnings = []}) {
     isEarly && 'They are still being added up. This page updates by itself.',
     (isExpired || omitted?.expired) && 'Some older entries are no longer stored, and may be missing from them.',
     unread > 0 && `They leave out ${count(unread, 'entry', 'entries')} that could not be counted.`,
+    omitted?.deadLetters && 'Some entries may not have arrived yet.',
+    omitted?.mayCountVoided && 'They may count entries that were taken back.',
     includesErased && 'They include billed entries that have since been deleted.',
     ...warnings.map(text => `${reworded(text)}.`),
   ].filter(Boolean);

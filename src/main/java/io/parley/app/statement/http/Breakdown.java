@@ -65,10 +65,6 @@ record Breakdown(
   /** The items of so many lines. */
   record Part(List<Item> items, int lines) {}
 
-  static Breakdown of(ViewDefinition view, Map<String, List<String>> parameters) {
-    return of(view, Columns.ALL, parameters);
-  }
-
   /** Reads the parameters {@code by}, {@code site} and {@code missing}. */
   static Breakdown of(ViewDefinition view, Columns shown, Map<String, List<String>> parameters) {
     for (String name : parameters.getOrDefault("missing", List.of())) {

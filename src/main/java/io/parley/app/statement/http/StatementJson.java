@@ -31,9 +31,7 @@ import org.jspecify.annotations.Nullable;
  * cannot be divided by key.
  */
 record StatementJson(Slice slice) {
-  static final StatementJson WHOLE = new StatementJson(Slice.ALL);
-  static final StatementJson SLICED =
-      new StatementJson(new Slice(java.util.Set.of(""), java.util.Set.of()));
+  private static final StatementJson WHOLE = new StatementJson(Slice.ALL);
 
   private JsonObjectBuilder account(JsonObjectBuilder account) {
     return slice.isAll() ? Json.object().add("account", account) : Json.object();

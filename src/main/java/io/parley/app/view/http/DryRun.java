@@ -7,6 +7,7 @@ import io.parley.api.text.WarningJson;
 import io.parley.app.view.EntryReader;
 import io.parley.app.view.FormulaWarnings;
 import io.parley.app.view.Reading;
+import io.parley.app.view.Rejections;
 import io.parley.app.view.Texts;
 import io.parley.app.view.Trial;
 import io.parley.app.view.ViewDefinition;
@@ -91,7 +92,7 @@ public final class DryRun {
     if (reading == null) {
       json.add("outcome", "skipped");
     } else if (reading.rejection() != null) {
-      json.add("outcome", "rejected").add("reason", reading.rejection());
+      json.add("outcome", "rejected").add("reason", Rejections.plain(reading.rejection()));
     } else {
       json.add("outcome", "counted").addAll(ViewJson.reading(view, Columns.ALL, reading));
     }

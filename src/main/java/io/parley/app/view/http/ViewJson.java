@@ -7,6 +7,7 @@ import io.parley.app.view.EntryReader;
 import io.parley.app.view.EventTime;
 import io.parley.app.view.Measure;
 import io.parley.app.view.Reading;
+import io.parley.app.view.Rejections;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.index.Revision;
 import io.parley.app.view.index.ViewRow;
@@ -136,7 +137,9 @@ public final class ViewJson {
       return Revision.NO_CREDIT;
     }
     String rejection = row.reading().rejection();
-    return row.status() == ViewRow.Status.CONFLICT || rejection == null ? CONFLICT : rejection;
+    return row.status() == ViewRow.Status.CONFLICT || rejection == null
+        ? CONFLICT
+        : Rejections.plain(rejection);
   }
 
   public static JsonValue text(@Nullable String text) {
