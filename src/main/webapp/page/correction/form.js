@@ -10,7 +10,7 @@ import {jsonOf, membersOf, readContent, treeOf} from './content.js';
 /** @import {Row} from '../entry.js' */
 /** @import {View} from '../view.js' */
 /** @import {Member, Place} from './content.js' */
-/** @typedef {Place & {outcome: string, was?: string, reason?: string, detail?: string, rejections?: string[], warning?: string, corrects?: Place, replaces?: Place}} Outcome */
+/** @typedef {Place & {outcome: string, was?: string, reason?: string, detail?: string, warning?: string, corrects?: Place, replaces?: Place}} Outcome */
 
 /** A larger payload is easier to edit as text. */
 const MAX_MEMBERS = 100;
@@ -56,9 +56,13 @@ async function open(view, {stream, origin, sequence}) {
       throw new Error('Someone has voided this event since you began to edit. Cancel, and check why.');
     }
     const replacement = {op: 'replace', text: now.current.isVoid ? text : editor?.applied(now.current.text), ...(key !== current.key && {key: key || null})};
-    const {warning, rejections} = await correct(form, replacement, '?dryRun=true');
-    if (warning) {
-      await view.confirm('Replace anyway', [notice('warning', capitalised(warning)), hint(`${rejections ? 'A rejected entry is in none of the view’s totals. ' : ''}Press Cancel to change it.`)]);
+    const trial = await correct(form, replacement, '?dryRun=true');
+    if (trial.outcome === 'refused' && !('key' in replacement) && (await correct(form, {...replacement, key: key || null}, '?dryRun=true')).outcome !== 'refused') {
+      // The node only wants to know whether the customer is another one.
+      await view.confirm('Keep the customer', [notice('warning', `You have changed a value that names the customer, but the event would stay with “${key}”.`), hint('To move it to another customer, press Cancel and change Key too.')]);
+      Object.assign(replacement, {key: key || null});
+    } else if (trial.warning) {
+      await view.confirm('Replace anyway', [notice('warning', capitalised(trial.warning)), hint('Press Cancel to change it.')]);
     }
     await correct(form, replacement);
     return 'The event is replaced. Totals follow in a moment.';
@@ -77,7 +81,7 @@ async function open(view, {stream, origin, sequence}) {
   const parts = [
     hint('The original stays in the log. If a statement has billed it, the next supplement has the credit.'),
     state.was !== 'original' && notice('info', history, state.reason && ` The reason was “${state.reason}”.`),
-    editor ? [editor.element, field('Key', input('key', {value: current.key, required: false}), 'The entry’s own key. If it was taken from a value that you edit, change it too.')] : el('p', {}, 'The payload is binary, so the page can only void it.'),
+    editor ? [editor.element, field('Key', input('key', {value: current.key, required: false}), 'Whom the entry belongs to. It follows the stream’s customer column, if there is one.')] : el('p', {}, 'The payload is binary, so the page can only void it.'),
     field('Reason', input('reason', {maxlength: 512}), 'Readers see it with your name.'),
   ];
   const form = {title: 'Correct entry', verb: editor ? 'Replace' : 'Void', danger: !editor, content: parts};

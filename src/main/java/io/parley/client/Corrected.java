@@ -33,7 +33,7 @@ public final class Corrected {
   }
 
   /**
-   * What may not have been meant, such as a replacement that a view rejects.
+   * What may not have been meant, such as a replacement at a site that has lost entries.
    *
    * @since 1.2.0
    */
@@ -42,7 +42,7 @@ public final class Corrected {
   }
 
   /**
-   * The stable code of the {@link #warning}, such as {@code replacement-rejected}.
+   * The stable code of the {@link #warning}, such as {@code replacement-after-loss}.
    *
    * @since 1.2.0
    */

@@ -40,7 +40,10 @@ public final class LoggedEvent {
     this.key = key;
   }
 
-  /** The same event, whose replacement gets this key in place of the current one. */
+  /**
+   * The same event, whose replacement gets this key. Otherwise the key follows the stream's
+   * customer column, if it has one, or stays.
+   */
   public LoggedEvent withNewKey(String newKey) {
     return new LoggedEvent(nodes, stream, name, Json.quoted(Arguments.attribute("key", newKey)));
   }
@@ -55,7 +58,9 @@ public final class LoggedEvent {
    *
    * @param reason 1 to 512 characters, which the stream's readers see
    * @throws RefusedException with the status 404 if the node finds no such event, 409 if it finds
-   *     several or the event's values are gone, and 403 if correcting is not allowed
+   *     several or the event's values are gone, and 403 if correcting is not allowed. It is 400 if
+   *     the payload is empty or a view cannot read it, and 409 if a member that had the key changes
+   *     without {@link #withNewKey}
    */
   public <T> Corrected replace(T value, Codec<? super T> codec, String reason) {
     return Outcome.of(replaceAsync(value, codec, reason));
@@ -87,10 +92,6 @@ public final class LoggedEvent {
     return post(voiding(reason));
   }
 
-  /**
-   * Builds the request for a void. It names the {@code op}, or else the node would warn of the void
-   * or refuse it as a possible mistake.
-   */
   Map<String, String> voiding(String reason) {
     Map<String, String> request = request(reason);
     request.put("op", Json.quoted("void"));

@@ -87,10 +87,11 @@ class CorrectCommandTest extends CommandFixture {
   }
 
   @Test
-  void contentThatAViewWouldRejectGetsAWarning() {
+  void contentThatAViewCannotReadIsRefused() {
     String command = "correct s --id 100-02 --reason typo --set Date=";
-    parley(command + "3.3.2020 --dry-run").expect(0, "the view bill would reject", "year first");
-    parley(command + "3.3.2020").expect(0, "the view bill would reject", "Replaced");
+    parley(command + "3.3.2020 --dry-run").expect(6, "The view bill cannot read", "year first");
+    parley(command + "3.3.2020").expect(2, "The view bill cannot read", "Nothing was changed");
+    assertEquals(List.of("acme 101.00", "birch 5.00"), totals());
     assertEquals("", parley(command + "2020-03-05").expect(0).err());
   }
 
@@ -152,17 +153,17 @@ class CorrectCommandTest extends CommandFixture {
   }
 
   @Test
-  void theKeyChangesOnlyOnRequest() {
-    parley("correct s --id 100-02 --set Customer=birch --reason r").expect(2, "--key 'birch'");
-    parley("correct s --id 100-02 --set Customer=birch --key birch --reason r").expect(0);
+  void theBillMovesWithTheCustomerOrTheKey() {
+    parley("correct s --id 100-02 --set Customer=birch --reason r").expect(0);
     assertEquals(List.of("acme 10.00", "birch 96.00"), totals());
     parley("correct s --id 100-01 --keep-payload --key cedar --reason r").expect(0);
     assertEquals(List.of("birch 96.00", "cedar 10.00"), totals());
+    parley("correct s --id 100-01 --set Customer=dale --reason r").expect(6, "--key");
   }
 
   @Test
   void aRejectedEntryIsSettledFromAFile() throws IOException {
-    piped("{\"Date\":\"2020-03-09\",\"Total\":\"n/a\"}", "append s --key birch").expect(0);
+    load("100-09,birch,2020-03-09,n/a\n");
     String entry =
         EntryName.textOf(Fields.parse(parley("views rejected bill --json").out()).orElseThrow());
     parley(
@@ -217,11 +218,8 @@ class CorrectCommandTest extends CommandFixture {
 
   @Test
   void theCommandSaysThatItMeansAVoid() {
-    parley("streams set s --require-op").expect(0, "requires op");
     assertEquals("", parley("correct s --id 100-03 --void --reason r").expect(0).err());
     assertEquals("", parley("correct s --id 100-02 --set Total=1 --reason r").expect(0).err());
-    piped("null", "correct s --id 100-01 --reason r").expect(2, "requires op");
-    parley("streams set s --no-require-op").expect(0);
-    piped("null", "correct s --id 100-01 --reason r").expect(0, "warning: the new payload is null");
+    piped("null", "correct s --id 100-01 --reason r").expect(2, "null or empty");
   }
 }

@@ -37,8 +37,8 @@ record Assignment(String name, String value) {
         : List.of(name);
   }
 
-  /** Changes the payload in place, and returns the earlier value, if there was one. */
-  @Nullable JsonElement applyTo(JsonElement payload) {
+  /** Changes the payload in place. */
+  void applyTo(JsonElement payload) {
     List<String> steps = steps();
     String last = steps.get(steps.size() - 1);
     JsonElement parent = payload;
@@ -65,7 +65,6 @@ record Assignment(String name, String value) {
                   + name
                   + ", because an object or an array element on that path does not exist");
     }
-    return earlier;
   }
 
   private static @Nullable JsonElement child(@Nullable JsonElement parent, String step) {

@@ -78,7 +78,8 @@ public final class CorrectCommand extends NodeCommand {
   @Option(
       names = "--key",
       paramLabel = "KEY",
-      description = "The new key (default: it stays). With --list, only corrections of this key.")
+      description =
+          "The new key (default: it follows the stream's customer column, or stays). With --list, only corrections of this key.")
   @Nullable String key;
 
   @Option(names = "--keep-payload", description = "Change only the key.")
@@ -208,7 +209,7 @@ public final class CorrectCommand extends NodeCommand {
     List<Assignment> changes = assignments.stream().map(Assignment::parse).toList();
     // The dry run of a void finds the event's current entry.
     CurrentPayload current = CurrentPayload.read(api(), trial(request(true)));
-    byte[] payload = keepsPayload ? current.bytes() : current.changed(changes, key == null);
+    byte[] payload = keepsPayload ? current.bytes() : current.changed(changes);
     request.addProperty("mediaType", current.mediaType());
     request.addProperty("base64", Base64.getEncoder().encodeToString(payload));
   }

@@ -3,24 +3,18 @@ package io.parley.cli.correct;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.gson.JsonElement;
-import com.google.gson.JsonPrimitive;
 import io.parley.cli.remote.Api;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
 import java.io.ByteArrayOutputStream;
-import java.net.URLDecoder;
 import java.net.http.HttpHeaders;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 
-/**
- * What an event holds now: its own payload, or that of its last correction.
- *
- * @param key empty if it has none
- */
-record CurrentPayload(String mediaType, byte[] bytes, String key) {
+/** What an event holds now: its own payload, or that of its last correction. */
+record CurrentPayload(String mediaType, byte[] bytes) {
   /**
    * Fetches the payload of the entry that {@code trial}, the result of a dry run, names as current.
    */
@@ -41,11 +35,7 @@ record CurrentPayload(String mediaType, byte[] bytes, String key) {
         "/log/entries/%s/%s".formatted(Api.encode(place.text("origin")), place.text("sequence"));
     ByteArrayOutputStream body = new ByteArrayOutputStream();
     HttpHeaders headers = api.stream(api.request(path), body::writeBytes).headers();
-    return new CurrentPayload(
-        headers.firstValue("Content-Type").orElse(""),
-        body.toByteArray(),
-        // The decoder is for forms, in which a plus means a space.
-        URLDecoder.decode(headers.firstValue("Parley-Key").orElse("").replace("+", "%2B"), UTF_8));
+    return new CurrentPayload(headers.firstValue("Content-Type").orElse(""), body.toByteArray());
   }
 
   /** Unwraps the payload of a correction. */
@@ -55,14 +45,10 @@ record CurrentPayload(String mediaType, byte[] bytes, String key) {
         correction.text("mediaType"),
         correction.has("text")
             ? correction.text("text").getBytes(UTF_8)
-            : Base64.getDecoder().decode(correction.text("base64")),
-        key);
+            : Base64.getDecoder().decode(correction.text("base64")));
   }
 
-  /**
-   * Returns the payload with the changes. {@code keepsKey} says that the user has given no new key.
-   */
-  byte[] changed(List<Assignment> changes, boolean keepsKey) {
+  byte[] changed(List<Assignment> changes) {
     String text = new String(bytes, UTF_8);
     JsonElement payload =
         Fields.value(text)
@@ -72,19 +58,7 @@ record CurrentPayload(String mediaType, byte[] bytes, String key) {
                     CommandException.usage(
                         "--set needs a payload in JSON, and this one is not; give a whole new payload"));
     String before = payload.toString();
-    for (Assignment change : changes) {
-      JsonElement earlier = change.applyTo(payload);
-      // The key may have come from this member, and the event would stay with the wrong customer.
-      if (keepsKey
-          && !key.isEmpty()
-          && earlier instanceof JsonPrimitive value
-          && value.getAsString().equals(key)
-          && !change.value().equals(key)) {
-        throw CommandException.usage(
-            "%s holds the event's key. Add --key '%s' to change the key too, or --key '%s' to keep it"
-                .formatted(change.name(), change.value(), key));
-      }
-    }
+    changes.forEach(change -> change.applyTo(payload));
     // The node recognises an unchanged payload by its bytes.
     return payload.toString().equals(before) ? bytes : payload.toString().getBytes(UTF_8);
   }

@@ -51,7 +51,8 @@ class ArchivedCorrectionsTest {
   }
 
   private JsonObject send(boolean dryRun, String fields) {
-    byte[] body = "{'reason':'typo',%s}".formatted(fields).replace('\'', '"').getBytes(UTF_8);
+    String op = fields.contains("'json'") || fields.contains("'op'") ? "" : "'op':'void',";
+    byte[] body = "{'reason':'typo',%s%s}".formatted(op, fields).replace('\'', '"').getBytes(UTF_8);
     return new CorrectionWrites(
             node.data, node.apps.corrections(), ANN, "s", "application/json", dryRun)
         .write(body, null)

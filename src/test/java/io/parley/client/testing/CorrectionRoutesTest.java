@@ -103,7 +103,8 @@ class CorrectionRoutesTest {
     for (String op : List.of("'replace'", "'void','json':null", "'void','text':''", "'erase'")) {
       correct(400, "'id':'1','op':" + op);
     }
-    assertEquals("replaced original", outcome(correct(201, "'id':'1','op':'replace','json':{}")));
+    assertEquals(
+        "replaced original", outcome(correct(201, "'id':'1','op':'replace','json':{'n':0}")));
     assertEquals("voided replaced", outcome(correct(201, "'id':'1','op':'void'")));
   }
 
@@ -120,12 +121,12 @@ class CorrectionRoutesTest {
     assertEquals("typo", again.getString("reason"));
     assertEquals(place(replaced), place(again.getJsonObject("replaces")));
 
-    assertEquals("voided replaced", outcome(correct(201, place(replaced))));
+    assertEquals("voided replaced", outcome(correct(201, place(replaced) + ",'op':'void'")));
     assertEquals("10.00", total());
-    assertEquals("unchanged voided", outcome(correct(200, "'id':'1'")));
+    assertEquals("unchanged voided", outcome(correct(200, "'id':'1','op':'void'")));
     assertEquals("replaced voided", outcome(correct(201, "'id':'1','json':{'n':91.00}")));
     assertEquals("101.00", total());
-    correct(201, "'source':'till','sourceSequence':1");
+    correct(201, "'source':'till','sourceSequence':1,'op':'void'");
     assertEquals("91.00", total());
   }
 
@@ -134,8 +135,8 @@ class CorrectionRoutesTest {
     JsonObject plain = append("'json':{'n':5}");
     JsonObject replaced = correct(201, place(plain) + ",'text':'{\\'n\\':6}'");
     assertEquals("107.00", total(), "the text has the event's media type");
-    assertEquals("voided replaced", outcome(correct(201, place(replaced))));
-    correct(200, place(plain));
+    assertEquals("voided replaced", outcome(correct(201, place(replaced) + ",'op':'void'")));
+    correct(200, place(plain) + ",'op':'void'");
     assertEquals("101.00", total());
   }
 
@@ -155,7 +156,7 @@ class CorrectionRoutesTest {
       "{'id':'1','reason':'a','json':{'n':1}}",
       "{%s,'reason':'b','json':{'n':1}}".formatted(place(first)),
       "{'id':'1','reason':'c','json':{'n':91.00}}",
-      "{'id':'1','reason':'d'}"
+      "{'id':'1','reason':'d','op':'void'}"
     };
     List<String> expected =
         List.of("replaced original", "unchanged replaced", "replaced replaced", "voided replaced");
@@ -167,17 +168,22 @@ class CorrectionRoutesTest {
 
   @Test
   void anUnknownEventFailsAllLinesButNoDryRun() {
-    String[] all = {"{'id':'1','reason':'a'}", "{'id':'9','reason':'a'}"};
+    String[] all = {"{'id':'1','reason':'a','op':'void'}", "{'id':'9','reason':'a','op':'void'}"};
     assertEquals(List.of("voided original", "unknown"), outcomes(lines("?dryRun=true", all)));
     String detail = is(404, lines("", all)).getString("detail");
     assertTrue(detail.startsWith("line 2: ") && detail.contains("origin and sequence"), detail);
     assertEquals("101.00", total());
-    is(404, call("POST", "streams/other/corrections", "{'reason':'a',%s}".formatted(place(first))));
+    is(
+        404,
+        call(
+            "POST",
+            "streams/other/corrections",
+            "{'reason':'a','op':'void',%s}".formatted(place(first))));
   }
 
   @Test
   void aRepeatWithAnIdempotencyKeyDoesNotUndoALaterCorrection() {
-    String body = "{'id':'1','reason':'a'}";
+    String body = "{'id':'1','reason':'a','op':'void'}";
     JsonObject voided = is(201, call("POST", PATH, body, "Idempotency-Key", "k"));
     correct(201, "'id':'1','json':{'n':1}");
     assertEquals(voided, is(201, call("POST", PATH, body, "Idempotency-Key", "k")));
@@ -193,7 +199,8 @@ class CorrectionRoutesTest {
           {'id':'1'}                                       | needs a reason
           {'reason':'a'}                                   | exactly one way
           {'reason':'a','id':'1','sequence':0}             | exactly one way
-          {'reason':'a','id':'1','key':'k'}                | need a payload
+          {'reason':'a','id':'1','key':'k'}                | no payload
+          {'reason':'a','id':'1','key':'k','op':'void'}    | need a payload
           {'reason':'a','id':'1','jsno':1}                 | unknown
           {'reason':'a','id':'1','json':1,'text':'a'}      | want one of
           {'reason':'a','id':'1','text':'no JSON'}         | JSON
@@ -214,7 +221,7 @@ class CorrectionRoutesTest {
   @Test
   void aFeedStopsAtACorrectionAndItsLagLeavesItOut() {
     String cursor = get("log/feed").getString("next");
-    correct(201, "'id':'1'");
+    correct(201, "'id':'1','op':'void'");
     assertEquals(0, get("log/lag?after=" + cursor).getInt("entries"));
     assertEquals(2, items(get("log/feed")).size());
     is(409, call("GET", "log/feed?after=" + cursor, ""));
@@ -225,7 +232,7 @@ class CorrectionRoutesTest {
   @ValueSource(strings = {"log/feed", "log/entries", "log/latest"})
   void aReaderGetsCorrectionsOnlyOnRequest(String path) {
     correct(201, "'id':'1','json':{'n':1}");
-    correct(201, "'id':'1'");
+    correct(201, "'id':'1','op':'void'");
     assertEquals(
         2,
         items(get(path + "?limit=2")).stream()
@@ -241,7 +248,7 @@ class CorrectionRoutesTest {
   void aGroupGetsCorrectionsOnlyOnRequest() {
     is(201, call("PUT", "groups/g", "{'streams':['sales'],'partitions':1}"));
     assertTrue(call("PUT", "groups/g/members/m", "{}").statusCode() < 300);
-    correct(201, "'id':'1'");
+    correct(201, "'id':'1','op':'void'");
     String poll = "groups/g/members/m/poll";
     assertEquals(2, items(is(200, call("POST", poll, ""))).size());
     assertEquals(3, items(is(200, call("POST", poll + "?corrections=true", ""))).size());
@@ -257,7 +264,7 @@ class CorrectionRoutesTest {
   void theListShowsWhoChangedWhatNewestFirst() {
     JsonObject replaced = correct(201, "'id':'1','json':{'n':19.00}");
     append("'json':{'n':5}");
-    JsonObject voided = correct(201, "'source':'till','sourceSequence':1");
+    JsonObject voided = correct(201, "'source':'till','sourceSequence':1,'op':'void'");
     JsonObject page = get("streams/*/corrections?limit=1");
     assertEquals(place(voided), place(items(page).get(0)));
     JsonObject item = items(get(PATH + "?limit=1&after=" + page.getString("next"))).get(0);
@@ -274,18 +281,18 @@ class CorrectionRoutesTest {
         is(200, call("PATCH", "streams/*", "{'correctable':false}")).getBoolean("correctable"));
     assertFalse(get("streams/sales").getBoolean("correctable"));
     assertEquals(1, get("streams").getJsonArray("policies").size());
-    correct(403, "'id':'1'");
+    correct(403, "'id':'1','op':'void'");
     assertEquals(
         List.of("unchanged original", "refused original"),
         outcomes(
             lines(
                 "?dryRun=true",
                 "{'id':'1','reason':'a','json':{'n':91.00}}",
-                "{'id':'1','reason':'a'}")));
+                "{'id':'1','reason':'a','op':'void'}")));
     is(409, call("PATCH", "streams/sales", "{'correctable':true}"));
     is(200, call("PATCH", "streams/*", "{'correctable':true}"));
     assertFalse(get("streams/sales").containsKey("correctable"));
-    correct(201, "'id':'1'");
+    correct(201, "'id':'1','op':'void'");
   }
 
   @Test
@@ -306,10 +313,8 @@ class CorrectionRoutesTest {
   }
 
   @Test
-  void aCorrectionThatTakesAnEventOutOfTheTotalsWarnsUnlessItSaysVoid() {
-    assertEquals("void-without-op", correct(201, "'id':'1'").getString("warningCode"));
-    assertEquals("void-without-op", correct(200, "'id':'1'").getString("warningCode"));
-    assertEquals("10.00", total());
+  void aCorrectionWithoutContentMustSayVoid() {
+    assertTrue(correct(400, "'id':'1'").getString("detail").contains("\"op\": \"void\""));
     for (String empty :
         List.of(
             "'json':null",
@@ -317,44 +322,90 @@ class CorrectionRoutesTest {
             "'json':[]",
             "'text':'','mediaType':'text/plain'",
             "'base64':'bnVsbAo='")) {
-      assertEquals(
-          "replacement-empty", correct(201, "'id':'1'," + empty).getString("warningCode"), empty);
+      assertTrue(correct(400, "'id':'1'," + empty).getString("detail").contains("empty"), empty);
     }
-    JsonObject rejected = correct(201, "'id':'1','json':{'n':'many'}");
-    assertEquals("replacement-rejected", rejected.getString("warningCode"));
-    assertTrue(rejected.getString("warning").contains("the view sales"));
-    assertFalse(correct(201, "'id':'1','json':{'n':0}").containsKey("warning"));
-    assertFalse(correct(201, "'id':'1','op':'void'").containsKey("warning"));
-  }
-
-  @Test
-  void linesDryRunsAndRepeatsHaveTheSameWarnings() {
-    String body = "{'id':'1','reason':'a','json':{'n':1}}\n{'id':'1','reason':'a'}";
-    for (String query : List.of("?dryRun=true", "", "")) {
-      Reply reply = call("POST", PATH + query, body, "Content-Type", LINES, "Idempotency-Key", "k");
-      assertEquals(
-          List.of("", "void-without-op"),
-          items(is(200, reply)).stream().map(one -> one.getString("warningCode", "")).toList());
-    }
-  }
-
-  @Test
-  void aStreamCanDemandTheOpOfACorrectionWithoutContent() {
-    assertTrue(is(200, call("PATCH", "streams/*", "{'requireOp':true}")).getBoolean("requireOp"));
-    assertTrue(get("streams/sales").getBoolean("requireOp"));
-    assertFalse(get("streams/sales").containsKey("correctable"));
-    assertEquals(1, get("streams").getJsonArray("policies").size());
-    correct(400, "'id':'1'");
-    correct(400, "'id':'1','json':null");
     Reply some = lines("", "{'id':'1','reason':'a','json':{'n':1}}", "{'id':'1','reason':'a'}");
     assertTrue(is(400, some).getString("detail").startsWith("line 2: op:"));
     assertEquals("101.00", total());
 
-    correct(201, "'id':'1','json':{'n':1}");
+    append("'id':'call','entryKey':'acme','json':{}");
+    correct(201, "'id':'call','op':'void'");
+    correct(201, "'id':'call','key':'zeta','json':{}");
+  }
+
+  @Test
+  void anUnreadableReplacementIsRefused() {
+    for (String payload :
+        List.of(
+            "'json':{'n':'19,00'}", "'json':{'m':1}", "'text':'n=19','mediaType':'text/plain'")) {
+      assertTrue(correct(400, "'id':'1'," + payload).getString("detail").contains("view sales"));
+    }
+    String[] both = {
+      "{'id':'1','reason':'a','json':{'n':1}}", "{'id':'1','reason':'a','json':{'n':'x'}}"
+    };
+    assertEquals(
+        List.of("replaced original", "refused replaced"), outcomes(lines("?dryRun=true", both)));
+    assertTrue(is(400, lines("", both)).getString("detail").startsWith("line 2: The view"));
+    assertEquals("101.00", total());
     correct(201, "'id':'1','op':'void'");
-    is(409, call("PATCH", "streams/sales", "{'requireOp':false}"));
-    is(200, call("PATCH", "streams/*", "{'requireOp':null}"));
-    assertFalse(get("streams/sales").containsKey("requireOp"));
-    correct(200, "'id':'1'");
+    correct(400, "'id':'1','json':{'n':'x'}");
+  }
+
+  @Test
+  void aViewThatRejectsTheEventAnywayPreventsNoCorrection() {
+    is(201, call("PUT", "views/other", "{'streams':'sales','values':{'m':{'sum':'/m'}}}"));
+    correct(201, "'id':'1','json':{'n':19}");
+    correct(400, "'id':'1','json':{'n':19,'m':'x'}");
+    assertEquals("29.00", total());
+  }
+
+  private String totalOf(String key) {
+    return items(get("views/sales/totals?key=" + key)).stream()
+        .map(one -> one.getJsonObject("values").getString("n"))
+        .findFirst()
+        .orElse("none");
+  }
+
+  private static String sale(String customer, int amount) {
+    return "'id':'2','json':{'Customer':'%s','n':%d}".formatted(customer, amount);
+  }
+
+  @Test
+  void theKeyFollowsTheStreamsCustomerColumn() {
+    String put = "{'op':'put','name':'append/sales/columns','json':{'keyField':'customer'}}";
+    is(200, call("POST", "batch", put));
+    append("'entryKey':'Ann'," + sale("Ann", 5));
+    correct(201, sale("Bob", 5));
+    assertEquals(List.of("none", "5"), List.of(totalOf("Ann"), totalOf("Bob")));
+    correct(200, sale("Bob", 5));
+
+    String line = "{'reason':'a',%s}";
+    is(200, lines("", line.formatted(sale("Cy", 6)), line.formatted(sale("Bob", 7))));
+    assertEquals(List.of("none", "7"), List.of(totalOf("Cy"), totalOf("Bob")));
+
+    correct(201, "'id':'2','op':'void'");
+    correct(201, sale("Cy", 8));
+    assertEquals("8", totalOf("Cy"));
+    correct(409, sale(" ", 8));
+
+    // A key that somebody has set apart from the column stays, until the column changes too.
+    correct(201, "'key':'Dee'," + sale("Cy", 8));
+    correct(201, sale("Cy", 9));
+    assertEquals("9", totalOf("Dee"));
+    correct(409, sale("Ann", 9));
+  }
+
+  @Test
+  void aChangeOfAMemberThatHadTheKeyNeedsAKey() {
+    append("'entryKey':'Ann'," + sale("Ann", 5));
+    assertTrue(correct(409, sale("Bob", 5)).getString("detail").contains("/Customer"));
+    correct(201, sale("Ann", 6));
+    correct(201, "'key':'Bob'," + sale("Bob", 6));
+    assertEquals(List.of("none", "6"), List.of(totalOf("Ann"), totalOf("Bob")));
+    correct(201, "'key':'Bob'," + sale("Robert", 7));
+    assertEquals("7", totalOf("Bob"));
+
+    append("'id':'3','entryKey':'42','json':{'to':[{'id':42.0}],'n':1}");
+    correct(409, "'id':'3','json':{'to':[{'id':43}],'n':1}");
   }
 }

@@ -144,12 +144,12 @@ class LinkScopeIT extends ApiTest {
         .json();
   }
 
-  private void move(JsonObject entry, String key) {
+  private void move(JsonObject entry, String entryKey, String key) {
     send(
             "POST",
             "/streams/" + id + "/corrections",
-            "{'origin':%s,'sequence':%s,'reason':'mixed up with @ at #','json':%s}"
-                .formatted(entry.get("origin"), entry.get("sequence"), sale(key, "2")))
+            "{'origin':%s,'sequence':%s,'reason':'mixed up with @ at #','key':'%s','json':%s}"
+                .formatted(entry.get("origin"), entry.get("sequence"), entryKey, sale(key, "2")))
         .is(201);
   }
 
@@ -165,11 +165,11 @@ class LinkScopeIT extends ApiTest {
     append("acme", "'" + PRIVATE + "'");
     // With a key after the other customer's, a cursor holds that customer.
     append("zulu", "1");
-    move(append(OTHER, "2"), "acme");
+    move(append(OTHER, "2"), OTHER, "acme");
     eventually("the view is filled", () -> api.get(view + "/periods").is(200));
     removeAbsentMembers();
-    api.call("POST", view + "/periods/2020-01/statements?force=true", null).is(201);
-    move(billed, OTHER);
+    api.call("POST", view + "/periods/2020-01/statements?force=true&partial=true", null).is(201);
+    move(billed, "acme", OTHER);
     append("zulu", "1");
     send("PUT", view + "?from=2020-02", definition.formatted(id, "'where':{'/k':['acme','@']},"))
         .is(200);
@@ -268,7 +268,10 @@ class LinkScopeIT extends ApiTest {
   }
 
   private String withQuery(String route, String query) {
-    return path(route) + (query.isEmpty() ? "" : "?" + query.replace("@", OTHER));
+    String path = path(route);
+    return query.isEmpty()
+        ? path
+        : path + (path.contains("?") ? "&" : "?") + query.replace("@", OTHER);
   }
 
   private JsonObject own(String route) {
@@ -285,8 +288,11 @@ class LinkScopeIT extends ApiTest {
     return routes;
   }
 
+  /** Both customers have rejected entries, so their figures are partial. */
   private String path(String route) {
     return route
+        .replaceFirst("/(totals|usage)$", "$0?partial=true")
+        .replaceFirst("/totals\\?(?!partial)", "$0partial=true&")
         .replace("{period}", "2020-01")
         .replace("{origin}", othersEntry.getString("origin"))
         .replace("{sequence}", othersEntry.get("sequence").toString())
@@ -296,15 +302,16 @@ class LinkScopeIT extends ApiTest {
 
   /** An append without a query bypasses JAX-RS, so each route is called with one and without. */
   private void expectRefusal(String method, String route) {
-    for (String query : List.of("", "?key=" + OTHER)) {
-      Answer response = api.call(method, path(route) + query, null, Admin.HEADER, link);
+    for (String query : List.of("", "key=@")) {
+      Answer response = api.call(method, withQuery(route, query), null, Admin.HEADER, link);
       // The routes of sites take no bearer token, and those of the sign-on ignore it.
       boolean refused =
           response.status() == 403
               || (response.status() == 401 && route.startsWith("/link/"))
               || route.startsWith("/sign-on");
       if (!refused || reveals(response)) {
-        wrong.add(method + " " + route + query + ": " + response.status() + " " + response.text());
+        wrong.add(
+            method + " " + route + "?" + query + ": " + response.status() + " " + response.text());
       }
     }
   }

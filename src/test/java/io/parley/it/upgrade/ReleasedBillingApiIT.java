@@ -108,8 +108,14 @@ class ReleasedBillingApiIT extends ApiTest {
     shapes.json("POST", path + "?dryRun=true", replacement).is(200);
     shapes.json("POST", path, replacement).is(201);
     shapes.json("POST", path, replacement).is(200);
-    shapes.call("POST", path + "#lines", LINES, "{\"id\":\"2\",\"reason\":\"returned\"}\n").is(200);
-    shapes.json("POST", path + "#unknown", "{'id':'9','reason':'typo'}");
+    shapes
+        .call(
+            "POST",
+            path + "#lines",
+            LINES,
+            "{\"op\":\"void\",\"id\":\"2\",\"reason\":\"returned\"}\n")
+        .is(200);
+    shapes.json("POST", path + "#unknown", "{'op':'void','id':'9','reason':'typo'}");
     shapes.get(path).is(200);
     shapes.get("/log/feed?stream=@&changes=true").is(200);
     eventually("the view is filled", () -> shapes.peek(PERIOD + "/unbilled").is(200));

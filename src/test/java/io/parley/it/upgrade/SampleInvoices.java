@@ -52,7 +52,7 @@ record SampleInvoices(NodeClient node) {
     load("first.csv", BY_COLUMN, ROWS);
     assertBills(JANUARY, 1, "108.00");
     correct("'id':'2','json':{'day':'2020-01-06','item':'cake','qty':1,'price':'19.00'}");
-    correct("'id':'3'");
+    correct("'op':'void','id':'3'");
     assertBills(JANUARY, 2, "-84.00");
     send(node, "PUT", "/views/bill?from=2020-02", definition("qty * price * 2")).expect(200);
     load("extra.csv", BY_HASH, EXTRA);
@@ -69,7 +69,7 @@ record SampleInvoices(NodeClient node) {
     undo("extra.csv");
     load("late.csv", BY_COLUMN, "8,acme,2020-01-20,pot,1,100.00\n9,acme,2020-02-20,pot,1,100.00\n");
     // This takes back the 19.00 of the released replacement. The released correction adds 2.50.
-    correct("'id':'2'");
+    correct("'op':'void','id':'2'");
     assertBills(JANUARY, 3, "83.50");
     assertBills(FEBRUARY, 1, "220.00");
   }

@@ -52,10 +52,12 @@ record SampleLosses(NodeClient node) {
     Periods.close(node, JANUARY, 1);
     correct("'id':'1','key':'heir','json':{'day':'2020-01-05','n':'unreadable'}");
     erase(1);
-    correct("'id':'2'");
+    correct("'op':'void','id':'2'");
     erase(2);
     JsonObject entry = fare(TAXI, "2020-02-05", 8);
-    correct("'origin':%s,'sequence':%s".formatted(entry.get("origin"), entry.get("sequence")));
+    correct(
+        "'op':'void','origin':%s,'sequence':%s"
+            .formatted(entry.get("origin"), entry.get("sequence")));
     erase(8);
     fare(TAXI, "2020-02-05", 16);
     fare(LIMITED, "2020-02-05", 32);

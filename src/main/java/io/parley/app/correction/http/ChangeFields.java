@@ -9,14 +9,10 @@ import io.parley.app.correction.service.EventName;
 import io.parley.crdt.Origin;
 import io.parley.node.config.Settings;
 import io.parley.node.state.EventLog;
-import io.parley.node.state.Value;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.Identity;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,42 +26,11 @@ final class ChangeFields {
           .flatMap(List::stream)
           .toList();
 
-  private static final Pattern EMPTY =
-      Pattern.compile("\\s*+(null|\"\"|\\{\\s*+}|\\[\\s*+])?\\s*+");
-
   private ChangeFields() {}
 
-  /**
-   * A change, with what is needed to tell whether it may be a mistake.
-   *
-   * @param hasOp whether the request has the member {@code op}, which says to void or to replace
-   * @param isEmpty whether it has a payload, but one with nothing in it
-   */
-  record Request(Change change, boolean hasOp, boolean isEmpty) {
-    /** Whether a serializer that has lost the payload could have sent it. */
-    boolean isAmbiguous() {
-      return !hasOp && (isEmpty || change.replacement() == null);
-    }
-  }
-
-  static Request read(byte[] json, Settings settings) {
+  static Change read(byte[] json, Settings settings) {
     JsonFields fields = JsonFields.ofLine(json, "json");
     fields.requireOnly(ALL);
-    Change change = change(fields, settings);
-    Function<String, Value> replacement = change.replacement();
-    // The event's media type is not known yet, and the bytes are all that matters here.
-    boolean isEmpty = replacement != null && isEmpty(replacement.apply("").bytes());
-    return new Request(change, fields.has("op"), isEmpty);
-  }
-
-  /**
-   * Whether a payload is blank or empty JSON. It tests bytes, as JSON may come as text or base64.
-   */
-  private static boolean isEmpty(byte[] payload) {
-    return EMPTY.matcher(new String(payload, StandardCharsets.ISO_8859_1)).matches();
-  }
-
-  private static Change change(JsonFields fields, Settings settings) {
     EventName event = event(fields);
     String reason = text(fields, "reason");
     if (reason == null || reason.isBlank()) {
@@ -90,11 +55,15 @@ final class ChangeFields {
   }
 
   /**
-   * Whether the correction is a void, which is one without a payload. If {@code op} is given, it
-   * must agree, so that a payload which a serializer has left out cannot void the event.
+   * Whether the correction is a void. That needs {@code op}, so that a payload which a serializer
+   * has left out cannot void the event.
    */
   private static boolean voids(JsonFields fields) {
     boolean voids = PAYLOADS.stream().noneMatch(fields::has);
+    if (voids && !fields.has("op")) {
+      throw RequestException.invalid(
+          "op: got none, and no payload. Add the whole payload in json, text or base64. Since 2.0.0, a void needs \"op\": \"void\"");
+    }
     String implied = voids ? "void" : "replace";
     String op = fields.text("op", "void or replace").orElse(implied);
     if (!op.equals(implied)) {

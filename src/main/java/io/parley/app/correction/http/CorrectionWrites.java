@@ -16,9 +16,11 @@ import io.parley.api.text.Json;
 import io.parley.api.text.JsonText;
 import io.parley.api.text.Quoted;
 import io.parley.api.text.Times;
+import io.parley.api.text.WarningJson;
 import io.parley.app.correction.service.Change;
 import io.parley.app.correction.service.CorrectionService;
 import io.parley.app.correction.service.Outcome;
+import io.parley.app.correction.service.UnreadableReplacementException;
 import io.parley.crdt.InvalidInputException;
 import io.parley.node.DataServices;
 import io.parley.node.config.LimitSettings;
@@ -28,11 +30,14 @@ import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.StreamPattern;
 import io.parley.replica.internal.Corrections;
+import io.parley.text.internal.Warning;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -49,6 +54,7 @@ public final class CorrectionWrites {
   private final String stream;
   private final boolean many;
   private final boolean dryRun;
+  private final Optional<Instant> loss;
 
   /** Checks the rights and the media type, so that no body is read in vain. */
   public CorrectionWrites(
@@ -71,6 +77,7 @@ public final class CorrectionWrites {
     this.stream = stream;
     this.many = MediaTypes.isLines(mediaType);
     this.dryRun = dryRun;
+    this.loss = corrections.lossAtSite(stream);
     if (!many && !MediaTypes.essence(mediaType).equals(MediaTypes.JSON)) {
       throw new RequestException(
           ProblemKind.UNSUPPORTED_MEDIA_TYPE,
@@ -87,39 +94,27 @@ public final class CorrectionWrites {
    */
   public CompletionStage<Supplier<JsonObjectBuilder>> write(byte[] body, @Nullable String key) {
     List<Lines.Line> lines = split(body);
-    List<ChangeFields.Request> requests = lines.stream().map(this::read).toList();
-    requireOps(lines, requests);
-    List<Change> changes = requests.stream().map(ChangeFields.Request::change).toList();
+    List<Change> changes = lines.stream().map(this::read).toList();
     if (dryRun) {
       List<Outcome> outcomes = corrections.dryRun(stream, changes, by());
-      JsonObjectBuilder json =
-          warnings(requests, corrections.warnings(stream, changes, outcomes))
-              .addTo(json(outcomes).build());
-      // Views are hidden from those who may not read their streams.
-      if (!many && caller.rights().mayReadStream(stream)) {
-        List<String> rejections = corrections.rejections(stream, changes.get(0));
-        if (!rejections.isEmpty()) {
-          json.add("rejections", Json.strings(rejections));
-        }
-      }
+      JsonObjectBuilder json = json(outcomes, corrections.warnings(stream, changes, outcomes));
       return CompletableFuture.completedFuture(() -> json);
     }
     List<String> places = lines.stream().map(Lines.Line::place).toList();
     return new DataWrite<>(
             corrections.correcting(stream, changes, by(), body.length),
-            outcomes -> json(outcomes),
+            outcomes -> json(outcomes, Map.of()),
             List.of("correct", stream, many, body))
         .commit(key, data)
-        .<Supplier<JsonObjectBuilder>>thenApply(
-            done -> () -> warnings(requests, Map.of()).addTo(done.get().build()))
+        .<Supplier<JsonObjectBuilder>>thenApply(done -> done::get)
         .exceptionally(
             failure -> {
               Throwable cause =
                   failure instanceof CompletionException ? failure.getCause() : failure;
               if (cause instanceof PartRefusedException part && part.getCause() != null) {
                 throw many
-                    ? new LocatedException(places.get(part.index()), part.getCause())
-                    : new CompletionException(part.getCause());
+                    ? new LocatedException(places.get(part.index()), shown(part.getCause()))
+                    : new CompletionException(shown(part.getCause()));
               }
               throw new CompletionException(cause);
             });
@@ -157,7 +152,7 @@ public final class CorrectionWrites {
     return lines;
   }
 
-  private ChangeFields.Request read(Lines.Line line) {
+  private Change read(Lines.Line line) {
     try {
       return ChangeFields.read(line.json(), data.settings());
     } catch (RequestException | InvalidInputException | ParleyException e) {
@@ -165,27 +160,23 @@ public final class CorrectionWrites {
     }
   }
 
-  /** Refuses a correction without content or {@code op}, if the stream's policy requires that. */
-  private void requireOps(List<Lines.Line> lines, List<ChangeFields.Request> requests) {
-    int first = requests.stream().map(ChangeFields.Request::isAmbiguous).toList().indexOf(true);
-    if (first >= 0 && data.retention().policies().correctionLocks().opRequiredBy(stream) != null) {
-      RequestException refusal =
-          RequestException.invalid(
-              "op: got none, want one, because this correction has no content and the stream requires op. Add the whole payload, or \"op\": \"void\" to take the event back");
-      throw many ? new LocatedException(lines.get(first).place(), refusal) : refusal;
-    }
+  private Throwable shown(Throwable refusal) {
+    return refusal instanceof UnreadableReplacementException unreadable
+        ? unreadable.shown(caller.rights().mayReadStream(stream))
+        : refusal;
   }
 
-  private CorrectionWarnings warnings(
-      List<ChangeFields.Request> requests, Map<Long, String> ofGoneEvents) {
-    return new CorrectionWarnings(
-        corrections, stream, caller.rights().mayReadStream(stream), requests, ofGoneEvents);
-  }
-
-  private JsonObjectBuilder json(List<Outcome> outcomes) {
+  /**
+   * @param ofGoneEvents see {@link CorrectionService#warnings}
+   */
+  private JsonObjectBuilder json(List<Outcome> outcomes, Map<Long, String> ofGoneEvents) {
     // The right to append does not include reading what others have written.
     boolean reads = caller.rights().mayReadStream(stream);
     List<JsonObjectBuilder> items = outcomes.stream().map(one -> json(one, reads)).toList();
+    ofGoneEvents.forEach(
+        (position, text) ->
+            WarningJson.add(
+                items.get(position.intValue()), new Warning("append-would-not-count", text)));
     return many ? Json.object().add("items", Json.array(items, item -> item)) : items.get(0);
   }
 
@@ -218,9 +209,19 @@ public final class CorrectionWrites {
     if (outcome.replaces() != null) {
       json.add("replaces", outcome.replaces().json());
     }
+    if (outcome.kind() == Outcome.Kind.REPLACED) {
+      loss.ifPresent(until -> WarningJson.add(json, afterLoss(until)));
+    }
     if (outcome.kind() == Outcome.Kind.REFUSED && outcome.refusal() != null) {
-      json.add("detail", Problems.of(outcome.refusal()).detail());
+      json.add("detail", Problems.of(shown(outcome.refusal())).detail());
     }
     return json;
+  }
+
+  private static Warning afterLoss(Instant until) {
+    return new Warning(
+        "replacement-after-loss",
+        "headquarters has entries or corrections until %s that this site has lost, and this replaces the whole event there. Compare the event with its version at headquarters"
+            .formatted(until));
   }
 }

@@ -1,9 +1,8 @@
 package io.parley.app.correction.service;
 
 import io.parley.access.ForbiddenException;
+import io.parley.app.columns.StreamColumns;
 import io.parley.app.view.Correction;
-import io.parley.app.view.EntryReader;
-import io.parley.app.view.Reading;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.service.View;
 import io.parley.app.view.service.Views;
@@ -20,11 +19,11 @@ import io.parley.node.writer.Write;
 import io.parley.node.writer.Writes;
 import io.parley.replica.CellKinds;
 import io.parley.replica.Entry;
-import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;
 import io.parley.replica.NamedCell;
 import io.parley.replica.Page;
+import io.parley.replica.RegisterCell;
 import io.parley.replica.Store;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Definition;
@@ -43,6 +42,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -148,7 +148,7 @@ public final class CorrectionService implements EventVersions.Finder, EventChang
     return goneEvents.warnings(stream, now -> GoneEvents.entries(stream, changes, outcomes, now));
   }
 
-  /** Sets the views and the clock, in microseconds, that {@link #rejections} uses. */
+  /** Sets the views and the clock, in microseconds, that a {@link Review} uses. */
   public void checkReplacementsWith(Supplier<List<View>> all, LongSupplier clock) {
     time = clock;
     views = all;
@@ -163,30 +163,6 @@ public final class CorrectionService implements EventVersions.Finder, EventChang
   public Optional<Instant> lossAtSite(String stream) {
     long until = lost.applyAsLong(stream);
     return until == 0 ? Optional.empty() : Optional.of(Instant.ofEpochSecond(until / 1_000_000));
-  }
-
-  /** Which views reject a replacement, and why. */
-  public List<String> rejections(String stream, Change change) {
-    if (change.replacement() == null) {
-      return List.of();
-    }
-    EntryAttributes attributes = new EntryAttributes(change.key(), null, null);
-    Entry entry =
-        GoneEvents.unwritten(
-            stream, change.replacement().apply(""), attributes, 0, time.getAsLong());
-    return views.get().stream()
-        .filter(view -> view.isServed() && view.definition().reads(stream))
-        .flatMap(
-            view ->
-                new EntryReader(view.definition())
-                        .read(entry)
-                        .map(Reading::rejection)
-                        .map(
-                            why ->
-                                "the view %s would reject the new content: %s"
-                                    .formatted(view.name(), why))
-                        .stream())
-        .toList();
   }
 
   /** A check that throws if the stream's policy forbids corrections. */
@@ -272,10 +248,18 @@ public final class CorrectionService implements EventVersions.Finder, EventChang
     // may have a correction that the site has lost. A dry run must not do that: a load of a file
     // uses it to find changed rows, and would take every known row for a changed one.
     long forgottenUntil = thorough ? forgotten.applyAsLong(stream) : 0;
+    byte[] columns =
+        store
+            .only(RegisterCell.KIND, StreamColumns.register(stream))
+            .map(RegisterCell::value)
+            .orElse(new byte[0]);
+    Review review = new Review(stream, whole, views.get(), columns, time.getAsLong());
     return new Plan(
         stream,
         by,
-        changes,
+        IntStream.range(0, changes.size())
+            .mapToObj(i -> review.of(changes.get(i), events.get(i)))
+            .toList(),
         events,
         known,
         finder.isComplete(),

@@ -49,7 +49,7 @@ import org.jspecify.annotations.Nullable;
 record Plan(
     String stream,
     String by,
-    List<Change> changes,
+    List<Review.Reviewed> changes,
     List<List<Event>> events,
     KnownEntries known,
     boolean complete,
@@ -152,18 +152,13 @@ record Plan(
       Expiry expiry,
       Function<NewEntry, Entry> append,
       Consumer<Entry> onMove) {
+    Change change = changes.get(index).change();
+    RuntimeException objection = changes.get(index).objection();
     List<Event> found = events.get(index);
     if (found.size() != 1) {
       return found.isEmpty()
           ? new Outcome(
-              Kind.UNKNOWN,
-              null,
-              null,
-              null,
-              null,
-              null,
-              List.of(),
-              unknown(changes.get(index).event()))
+              Kind.UNKNOWN, null, null, null, null, null, List.of(), unknown(change.event()))
           : new Outcome(Kind.REFUSED, null, null, null, null, null, List.of(), several(found));
     }
     // Add the corrections that were committed since the event was found, and the uncommitted ones.
@@ -179,13 +174,16 @@ record Plan(
     List<Outcome.Compared> versions = List.of();
     NewEntry entry;
     try {
-      versions = compare(changes.get(index), event);
-      entry = correction(changes.get(index), event);
+      versions = compare(change, event);
+      entry = correction(change, event);
       if (entry != null) {
         permission.run();
         requireCorrectable(event, entry);
         requireCreditable(current, expiry);
-        requireKnownKey(changes.get(index), current);
+        requireKnownKey(change, current);
+        if (objection != null) {
+          throw objection;
+        }
       }
     } catch (RuntimeException e) {
       return new Outcome(
