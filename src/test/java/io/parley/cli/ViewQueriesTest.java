@@ -172,7 +172,6 @@ class ViewQueriesTest extends ViewFixture {
             Map.entry("--to 6M", "mo for months"),
             Map.entry("-n 0", "1 or more"),
             Map.entry("--csv --json", "takes no"),
-            Map.entry("--csv --partial", "takes no"),
             Map.entry("--filter=", "--filter: got an empty value"),
             Map.entry("--text=", "--text: got an empty value"),
             Map.entry("--sort=", "--sort: got an empty value"),
@@ -182,6 +181,7 @@ class ViewQueriesTest extends ViewFixture {
             Map.entry("--separator tab", "need --csv"),
             Map.entry("-o out.csv", "need --csv"))
         .forEach((options, message) -> parley("totals usage " + options).expect(2, message));
+    parley("search usage --csv --partial").expect(2, "only for totals");
     assertEquals(List.of(), queries);
   }
 

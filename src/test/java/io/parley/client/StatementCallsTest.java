@@ -125,7 +125,7 @@ class StatementCallsTest {
     cluster.next(
         "/views/v/totals",
         json(200, "{'items':[{'values':{'count':'3'}}],'next':'a','more':true}"),
-        json(200, "{'items':[],'partial':true,'more':false}"));
+        problem(409, "incomplete", ""));
     Stream<ViewTotal> totals = view.totals();
     assertThrows(PartialResultException.class, totals::toList);
   }

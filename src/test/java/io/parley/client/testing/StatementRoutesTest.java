@@ -309,7 +309,9 @@ class StatementRoutesTest {
     JsonObject totals = get("views/usage/totals?window=month&values=tokens");
     assertEquals(List.of("7.25"), column(totals, "/values/tokens"));
     assertFalse(totals.containsKey("partial"));
-    assertTrue(get("views/usage/totals?window=day&values=tokens").getBoolean("partial"));
+    assertRefused(409, "expired", "views/usage/totals?window=day&values=tokens");
+    assertTrue(
+        get("views/usage/totals?window=day&values=tokens&partial=true").getBoolean("partial"));
   }
 
   @Test

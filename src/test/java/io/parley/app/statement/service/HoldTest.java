@@ -43,13 +43,17 @@ class HoldTest extends SalesFixture {
   }
 
   @Test
-  void aGraceReleasesALateRejectedEntryByItself() {
+  void aLateRejectedEntryIsKeptUntilASupplementAcceptsIt() {
     define(DATED.replace("'period'", "'grace':'1h','period'"));
     sale("1", "2027-01-05", 10);
     close(JANUARY);
     sale("2", "2027-01-06", "'1,5'");
     expire("use.a");
     pass(Duration.ofDays(32));
+    assertEquals(1, a.status(JANUARY).statements().size());
+    assertEquals(1, stored("use.a"));
+    close(JANUARY);
+    pass(Duration.ofMinutes(2));
     assertEquals(2, a.status(JANUARY).statements().size());
     assertEquals(0, stored("use.a"));
   }

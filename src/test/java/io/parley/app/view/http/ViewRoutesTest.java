@@ -184,7 +184,7 @@ class ViewRoutesTest {
             .toList(),
         csv(ViewCsv::totals, "by=key,model", "limit=1").lines().sorted().toList());
     assertProblem(400, "limit", () -> query("limit=10001").totals());
-    assertProblem(400, "partial", () -> csv(ViewCsv::totals, "partial=true"));
+    assertProblem(400, "partial", () -> csv(ViewCsv::entries, "partial=true"));
   }
 
   @Test
@@ -256,9 +256,11 @@ class ViewRoutesTest {
     }
     byte[] page = query().rejected();
     assertEquals(List.of("rejected", "conflict"), column(page, "outcome"));
-    assertTrue(column(page, "reason").get(0).contains("/tokens"));
+    assertTrue(column(page, "reason").get(0).contains("tokens"));
     assertTrue(csv(ViewCsv::rejected).contains(";;usage.a;;conflict;\"An earlier entry"));
-    assertEquals(Map.of("Parley-Omitted", "rejected=1, conflicts=1"), headersOfTotals());
+    assertProblem(409, "?partial=true", () -> csv(ViewCsv::totals));
+    assertEquals(
+        Map.of("Parley-Omitted", "rejected=1, conflicts=1"), headersOfTotals("partial=true"));
     assertEquals(Map.of(), headersOfTotals("stream=usage.b"));
   }
 
@@ -405,7 +407,7 @@ class ViewRoutesTest {
   }
 
   @Test
-  void aNodeThatIsFarBehindRefusesWhileItStartsAndWarnsLater() {
+  void aNodeThatIsFarBehindRefusesTotalsUnlessTheyMayBePartial() {
     call("usage.a", "acme", "'model':'m','tokens':1");
     views.reportLagOf(() -> Optional.of(new ReplicaLag(95_000, 5, true)));
     ViewType type = new ViewType(views, statements, rights);
@@ -416,8 +418,9 @@ class ViewRoutesTest {
     assertTrue(parse(query("partial=true").entries()).getBoolean("partial"));
 
     views.reportLagOf(() -> Optional.of(new ReplicaLag(95_000, 5, false)));
-    JsonObject totals = parse(query().totals());
-    assertFalse(totals.containsKey("partial"));
+    assertProblem(503, "far behind", () -> query().totals());
+    JsonObject totals = parse(query("partial=true").totals());
+    assertTrue(totals.getJsonObject("omitted").getBoolean("behind"));
     assertTrue(totals.getJsonArray("warnings").getString(0).contains("far behind"));
   }
 
