@@ -17,10 +17,18 @@ public final class Rejections {
 
   private static final Pattern ABSENT = Pattern.compile("a value(?: in (.*))?, or \"optional\".*");
 
+  /** A view that the page has proposed rejects a new status or currency with such a text. */
+  private static final Pattern UNLISTED = Pattern.compile("got \"(the unlisted .*)\", want ");
+
   private Rejections() {}
 
   /** A text of another form stays as it is. */
   public static String plain(String stored) {
+    Matcher unlisted = UNLISTED.matcher(stored);
+    if (unlisted.find()) {
+      return "the entry has %s. Change the view to count it or to skip it"
+          .formatted(unlisted.group(1));
+    }
     Matcher parts = STORED.matcher(stored);
     if (!parts.matches() || (parts.group("input") == null && parts.group("path") == null)) {
       return stored;

@@ -20,6 +20,7 @@ class RejectionsTest {
           time at /Date~1Time: got nothing, want a time | Date/Time is empty, but needs a time
           values.n at /Total: got "", want a value, or "optional":true in the definition | Total is empty. Fill it in, or make the value optional in the view
           values.n at n: got nothing, want a value in /Price, or "optional":true in the definition | Price is empty. Fill it in, or make the value optional in the view
+          filter: got "the unlisted value VOID", want a number | the entry has the unlisted value VOID. Change the view to count it or to skip it
           payload: got bytes that are not UTF-8, want JSON | payload: got bytes that are not UTF-8, want JSON
           """)
   void aRejectionNamesTheColumnAndWhatItNeeds(String stored, String plain) {

@@ -60,7 +60,7 @@ class InMemoryRetentionTest {
     assertEquals(1, elsewhere.status().orElseThrow().entries());
     cluster.advance(TWO_DAYS);
     assertEquals(0, elsewhere.status().orElseThrow().entries());
-    assertEquals(List.of(), elsewhere.totals().toList());
+    assertEquals(List.of(), elsewhere.allowPartial().totals().toList());
   }
 
   private List<Appended> append(String node, int count) {

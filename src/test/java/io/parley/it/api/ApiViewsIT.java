@@ -63,7 +63,7 @@ class ApiViewsIT extends ApiTest {
 
   private void define() {
     put(view, definition).is(201);
-    eventually("the view is filled", () -> api.get(view + "/totals").is(200));
+    eventually("the view is filled", () -> api.get(view + "/entries").is(200));
   }
 
   private static List<String> column(Answer page, String pointer) {
@@ -108,7 +108,10 @@ class ApiViewsIT extends ApiTest {
   void aTotalLeadsToItsEntriesAndShowsTheLatestWrite() {
     define();
     appendCalls();
-    Answer totals = api.get(view + "/totals?window=month&by=key,model");
+    assertNull(fault(api.get(view + "/totals"), 409, "incomplete"));
+    assertNull(fault(api.get(view + "/totals", CSV), 409, "incomplete"));
+    Answer totals = api.get(view + "/totals?window=month&by=key,model&partial=true");
+    assertTrue(totals.json().getBoolean("partial"));
     assertEquals(List.of("1.25", "5.50"), column(totals, "/values/tokens"));
     assertEquals("no-store", totals.header("Cache-Control"));
     String start = column(totals, "/start").get(1).replace("+", "%2B");
@@ -137,7 +140,8 @@ class ApiViewsIT extends ApiTest {
       assertNull(fault(refused, 400, "invalid-request"), path);
       assertTrue(refused.json().getString("detail").contains(path.split("[?=]", -1)[1]), path);
     }
-    for (String path : List.of("/totals?partial=true", "/entries?after=x", "/totals?separator=x")) {
+    for (String path :
+        List.of("/entries?partial=true", "/entries?after=x", "/totals?separator=x")) {
       assertNull(fault(api.get(view + path, CSV), 400, "invalid-request"), path);
     }
     assertNull(fault(api.get(view + "/totals", "Accept", "text/html"), 406, "not-acceptable"));
@@ -149,7 +153,8 @@ class ApiViewsIT extends ApiTest {
   void csvHasAllPages() {
     appendCalls();
     define();
-    Answer totals = api.get(view + "/totals?window=month&by=key&limit=1&separator=semicolon", CSV);
+    Answer totals =
+        api.get(view + "/totals?window=month&by=key&limit=1&separator=semicolon&partial=true", CSV);
     assertEquals(
         """
         \uFEFFstart;end;key;calls;tokens\r
@@ -164,7 +169,9 @@ class ApiViewsIT extends ApiTest {
     assertEquals(4, api.get(view + "/entries?limit=1", CSV).is(200).text().lines().count());
     assertEquals(2, api.get(view + "/rejected", CSV).is(200).text().lines().count());
     assertEquals("", api.call("HEAD", view + "/entries", null, CSV).is(200).text());
-    assertEquals(List.of("3"), column(api.get(view + "/totals", "Accept", "*/*"), "/values/calls"));
+    assertEquals(
+        List.of("3"),
+        column(api.get(view + "/totals?partial=true", "Accept", "*/*"), "/values/calls"));
   }
 
   @Test

@@ -79,7 +79,7 @@ class ViewCommandsIT extends ApiTest {
       totalsAndTheirCsv();
       formulasOverTotals();
       searchAndReceipt();
-      parley("views", "rejected", name).expect(0, "rejected", "values.total", "many");
+      parley("views", "rejected", name).expect(0, "rejected", "amount", "many");
       parley("views").expect(0, name);
       String shown = parley("views", "show", name, "--definition").expect(0).out();
       piped(shown, "views", "define", name).expect(0, "unchanged");
@@ -94,7 +94,15 @@ class ViewCommandsIT extends ApiTest {
     parley("views", "formula", name, "each=round(total / sales, 2)", "--label", "Per sale")
         .expect(0, "Stored");
     Object[] totals = {
-      "totals", name, "--by", "shop", "--derive", "twice=2 * each", "--derive", "all=total(sales)"
+      "totals",
+      name,
+      "--partial",
+      "--by",
+      "shop",
+      "--derive",
+      "twice=2 * each",
+      "--derive",
+      "all=total(sales)"
     };
     assertEquals(
         List.of(List.of("a & b", "2", "0.3", "0.15", "0.30", "3")),
@@ -105,18 +113,21 @@ class ViewCommandsIT extends ApiTest {
   }
 
   private void totalsAndTheirCsv() throws IOException {
-    Object[] totals = {"totals", name, "--window", "month", "--by", "key,shop"};
+    parley("totals", name).expect(6, "1 entry that the view cannot read", "--partial");
+    Object[] totals = {"totals", name, "--partial", "--window", "month", "--by", "key,shop"};
     assertEquals(
         List.of(
             List.of("2020-01", "ann", "a & b", "2", "0.3"),
             List.of("2020-02", "ann", "c", "1", "12.25")),
         rows(parley(totals).expect(0, "1 rejected entry")));
-    parley("totals", name, "--by", "site", "--missing", "site").expect(0, "SITE");
+    parley("totals", name, "--by", "site", "--missing", "site", "--partial").expect(0, "SITE");
     parley("totals", name, "--site", "berlin").expect(0);
     parley("search", name, "--site", "berlin").expect(0);
     parley("totals", name, "--by", "colour").expect(2, "colour", "shop");
 
-    Object[] top = {"totals", name, "--by", "shop", "--sort", "-total", "--csv", "--raw"};
+    Object[] top = {
+      "totals", name, "--partial", "--by", "shop", "--sort", "-total", "--csv", "--raw"
+    };
     assertEquals("shop,sales,total\r\nc,1,12.25\r\n", parley(top, "-n", 1).expect(0).out());
     assertEquals(
         "shop,sales,total\r\na & b,1,0.2\r\n",
@@ -129,7 +140,8 @@ class ViewCommandsIT extends ApiTest {
     String printed = parley(csv).expect(0, "12,25").out();
     parley(csv, "-o", saved).expect(0);
     assertEquals(printed, Files.readString(saved));
-    String path = "/views/" + name + "/totals?window=month&by=key,shop&separator=semicolon";
+    String path =
+        "/views/" + name + "/totals?window=month&by=key,shop&separator=semicolon&partial=true";
     assertEquals(api.call("GET", path, null, "Accept", "text/csv").is(200).text(), printed);
   }
 
@@ -188,7 +200,9 @@ class ViewCommandsIT extends ApiTest {
     piped(SALES, "append", name).expect(0);
     piped(definition, "views", "define", name).expect(0);
     try {
-      parley("close", name, "2020-01").expect(0, "statement 1 of 2020-01", "2 entries, 1 key");
+      parley("close", name, "2020-01").expect(6, "cannot read", "--partial");
+      parley("close", name, "2020-01", "--partial")
+          .expect(0, "statement 1 of 2020-01", "2 entries, 1 key");
       parley("periods", name).expect(0, "2020-01", "2020-02", "closed");
       parley("statement", name, "2020-01", "--csv", "--by", "shop").expect(0, "ann,a & b,0.3");
 

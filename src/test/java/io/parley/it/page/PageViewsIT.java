@@ -86,7 +86,7 @@ class PageViewsIT extends ApiTest {
     page.press("Older");
     page.press(keyed("/model"), "Field");
     page.see(VERDICT, "4 counted, 1 rejected");
-    page.see(DRY_RUN, "values.tokens at /tokens: got \"many\"");
+    page.see(DRY_RUN, "tokens is \"many\"");
     api.get("/views/" + name).is(404);
     page.press("Save view");
 
@@ -115,7 +115,7 @@ class PageViewsIT extends ApiTest {
 
     page.see(keyed("/rejected"), "leave out 1 rejected entry");
     page.click(keyed("/rejected") + " a");
-    page.see("values.tokens at /tokens: got \"many\", want a number");
+    page.see("tokens is \"many\", but needs a number");
     assertFalse(page.find(".banner").isDisplayed());
   }
 
@@ -188,11 +188,12 @@ class PageViewsIT extends ApiTest {
     show("&by=key&sort=-tokens&filter=tokens>0.2&filter=tokens<9");
     page.click("option[value=semicolon]");
     page.press("Download CSV");
-    Path file = folder.resolve(name + "-totals.csv");
+    page.press("dialog", "Download partial totals");
+    Path file = folder.resolve(name + "-totals-partial.csv");
     String path =
         "/views/"
             + name
-            + "/totals?window=month&by=key&separator=semicolon&sort=-tokens&filter=tokens+between+0.25+and+7";
+            + "/totals?window=month&by=key&separator=semicolon&sort=-tokens&filter=tokens+between+0.25+and+7&partial=true";
     byte[] wanted = api.get(path, "Accept", "text/csv").is(200).body();
     eventually("the file", () -> file.toFile().length(), length -> length == wanted.length);
     assertArrayEquals(wanted, Files.readAllBytes(file));

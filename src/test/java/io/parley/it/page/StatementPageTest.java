@@ -71,20 +71,27 @@ class StatementPageTest {
         "POST " + STATEMENTS,
         409,
         "{'type':'urn:parley:problem:period-waiting','detail':'n3 has not reported','missing':['n3']}");
-    reply("POST " + STATEMENTS + "?force=true", 202, "{}");
-    reply("POST " + STATEMENTS + "?force=true", 201, "{" + STATEMENT + "}");
+    reply(
+        "POST " + STATEMENTS + "?force=true",
+        409,
+        "{'type':'urn:parley:problem:incomplete','omission':'It would leave out 1 entry.'}");
+    reply("POST " + STATEMENTS + "?force=true&partial=true", 202, "{}");
+    reply("POST " + STATEMENTS + "?force=true&partial=true", 201, "{" + STATEMENT + "}");
     logIn("&show=periods");
     page.seeMatch(
         keyed("2027-01"),
-        ".*Closed\\s+Overdue\\s+Waits for n3\\s+Supplement 2\\s+Provisional\\s+Forced\\s+Partial.*2027-02-04 00:00.*");
+        ".*Closed\\s+Overdue\\s+Waits for n3\\s+Statement 2\\s+Provisional\\s+Forced\\s+Partial.*2027-02-04 00:00.*");
     assertEquals(List.of(), page.accessibilityViolations());
     page.press("Add supplement");
     page.press("Close period");
     page.see("[aria-label='Force closing?']", "not received from n3 go into a supplement");
     assertEquals(1, posts());
     page.press("Force closing");
-    page.see(".toasts", "Supplement 2 of 2027-01 is provisional.");
-    assertEquals(3, posts());
+    page.see("[aria-label='Close without them?']", "It would leave out 1 entry.");
+    assertEquals(2, posts());
+    page.press("Close without them");
+    page.see(".toasts", "Statement 2 of 2027-01 is provisional.");
+    assertEquals(4, posts());
 
     respond("unbilled", "{'items':[" + lines(0, 1) + "]}");
     page.click("a[href*=unbilled]");
@@ -136,7 +143,7 @@ class StatementPageTest {
     assertTrue(page.fitsPhone());
 
     page.browser().executeCdpCommand("Emulation.setEmulatedMedia", Map.of("media", "print"));
-    page.see(keyed("Lines") + " thead", "supplement 2 · Provisional · Forced · Partial");
+    page.see(keyed("Lines") + " thead", "statement 2 · Provisional · Forced · Partial");
     assertFalse(page.find("nav").isDisplayed());
     assertFalse(page.find(keyed("/csv")).isDisplayed());
 
@@ -168,10 +175,13 @@ class StatementPageTest {
 
   @Test
   void totalsSayThatExpiredEntriesAreMissing() {
-    respond("totals", "{'items':[],'more':false,'partial':true,'omitted':{'rejected':3}}");
+    respond(
+        "totals",
+        "{'items':[],'more':false,'partial':true,'omitted':{'rejected':3,'expired':true}}");
     logIn("");
     page.see(keyed("Totals"), "leave out 3 entries that the view cannot read");
-    page.see(keyed("Totals"), "Expired entries are missing");
+    page.see(keyed("Totals"), "may lack entries that have expired");
+    page.see(keyed("Totals"), "Partial");
   }
 
   @Test

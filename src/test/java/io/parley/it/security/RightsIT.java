@@ -303,8 +303,8 @@ class RightsIT extends ApiTest {
         call(null, "POST", "/streams/" + stream + "/entries", "{'n':2}").is(201);
         call(null, "POST", "/streams/" + stream + "/entries", "{'n':'two'}").is(201);
       }
-      eventually("the view is filled", () -> api.get(view + "/totals").is(200));
-      for (String result : List.of("/totals?by=stream", "/entries", "/rejected")) {
+      eventually("the view is filled", () -> api.get(view + "/entries").is(200));
+      for (String result : List.of("/totals?by=stream&partial=true", "/entries", "/rejected")) {
         assertEquals(List.of(own), column(read(caller, view + result), "stream"), result);
         String csv = call(caller, "GET", view + result, null, "Accept", "text/csv").is(200).text();
         assertTrue(csv.contains(own) && !csv.contains(hidden), csv);

@@ -25,6 +25,22 @@ final class Calls {
     return node.call("GET", path, null, null).expect(200).json();
   }
 
+  /** Totals that may leave entries out, once the view has read the log. */
+  static JsonObject totals(NodeClient node, String path) {
+    return accepting(node, "GET", path).expect(200).json();
+  }
+
+  /**
+   * Accepts a partial result after a refusal. A release neither refuses one, nor knows the
+   * parameter for a closing, and with it no node waits for a view that is filling.
+   */
+  static Answer accepting(NodeClient node, String method, String path) {
+    Answer answer = node.call(method, path, null, null);
+    return answer.status() == 409 && answer.body().contains("urn:parley:problem:incomplete")
+        ? node.call(method, path + (path.contains("?") ? "&" : "?") + "partial=true", null, null)
+        : answer;
+  }
+
   static void post(NodeClient node, String path) {
     node.call("POST", path, null, null).expect(200);
   }

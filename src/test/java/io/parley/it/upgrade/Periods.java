@@ -14,12 +14,15 @@ import org.jspecify.annotations.NullMarked;
 final class Periods {
   private Periods() {}
 
-  /** Returns the new statement with its lines, once it is final. It must have this number. */
+  /**
+   * Returns the new statement with its lines, once it is final. It must have this number, and may
+   * be partial.
+   */
   static JsonObject close(NodeClient node, String period, int number) {
     Answer closed =
         eventually(
             "the closing of " + period,
-            () -> node.call("POST", period + "/statements", null, null),
+            () -> Calls.accepting(node, "POST", period + "/statements"),
             response -> response.status() < 300);
     assertEquals(number, closed.json().getInt("number"), closed.body());
     return awaitFinal(node, period, number);

@@ -1,5 +1,6 @@
 package io.parley.it.upgrade;
 
+import io.parley.app.view.Rejections;
 import io.parley.it.server.Server;
 import io.parley.it.support.NodeClient;
 import io.parley.it.support.NodeClient.Answer;
@@ -8,6 +9,7 @@ import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonReader;
+import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -101,11 +103,14 @@ public record Recording(Instant time, JsonObject responses, JsonObject keyed) {
         : summary.add("type", type).add("text", response.body()).build();
   }
 
-  /** The recorded feeds have left corrections out, and have the headers of expired entries. */
+  /**
+   * The recorded feeds have left corrections out, and have the headers of expired entries. Recorded
+   * totals may be partial.
+   */
   private static Answer repeat(NodeClient node, String path) {
     String choices = path.contains("corrections=") ? "" : "&corrections=false";
-    return node.call(
-        "GET", path.startsWith("/log/feed?") ? path + choices + "&partial=true" : path, null, null);
+    return Calls.accepting(
+        node, "GET", path.startsWith("/log/feed?") ? path + choices + "&partial=true" : path);
   }
 
   /** Repeats each GET, and lists what is missing or different. New fields do not count. */
@@ -142,14 +147,19 @@ public record Recording(Instant time, JsonObject responses, JsonObject keyed) {
   /**
    * The releases counted an erased entry of 14 bytes in the totals of the archived stream {@code
    * history}. Today's node subtracts it once its archiver has run. And the totals of the view
-   * {@code fares} left out one of the two conflicts that its account had.
+   * {@code fares} left out one of the two conflicts that its account had. Rejections have plainer
+   * words.
    */
   private static boolean isCorrected(String at, JsonValue want, JsonValue got) {
     String change = want + " " + got;
     return (at.matches("/streams\\S* \\S+\\.(entries|bytes)")
             && List.of("822 821", "11226 11212").contains(change))
         || (at.matches("/views/fares/totals\\S* \\S+\\.omitted\\.conflicts")
-            && change.equals("1 2"));
+            && change.equals("1 2"))
+        || (at.matches("/views/\\w+/rejected \\S+\\.reason")
+            && want instanceof JsonString stored
+            && got instanceof JsonString shown
+            && shown.getString().equals(Rejections.plain(stored.getString())));
   }
 
   private static void compare(String at, JsonValue want, JsonValue got, List<String> differences) {

@@ -295,7 +295,7 @@ class ReleasedCommandsIT extends ApiTest {
     json("views define @ ./view --dry-run");
     try {
       json("views define @ ./view");
-      json("totals @ --window month --by key,who");
+      partialJson("totals @ --window month --by key,who");
       json("search @ --key c");
       json("views rejected @");
       json("views show @");
@@ -312,7 +312,7 @@ class ReleasedCommandsIT extends ApiTest {
     removeAbsentMembers();
     json("statement @ 2020-01 --unbilled");
     run("close @ 2200-01");
-    json("close @ 2020-01");
+    partialJson("close @ 2020-01");
     json("periods @");
     json("statement @ 2020-01");
     run("statement @ 2020-01 --csv -o ./statement.csv");
@@ -426,6 +426,14 @@ class ReleasedCommandsIT extends ApiTest {
     Run run = Run.in(environment, false, words, unrecorded);
     seen.add(command + ": exits with " + run.code());
     return run;
+  }
+
+  /** For a command that leaves out a rejected entry, and is refused without the option. */
+  private void partialJson(String command) {
+    Run.in(admin(), false, (Object[]) command.replace("@", NAME).split(" ", -1))
+        .expect(6, "--partial");
+    String recorded = command + " --json";
+    fields(recorded, run(recorded, admin(), "--partial"), UnaryOperator.identity());
   }
 
   private JsonObject json(String command) {

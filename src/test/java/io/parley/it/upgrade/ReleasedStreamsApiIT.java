@@ -140,11 +140,11 @@ class ReleasedStreamsApiIT extends ApiTest {
     shapes.json("PUT", "/views/@?dryRun=true", definition);
     try {
       shapes.json("PUT", "/views/@", definition);
-      eventually("the view is filled", () -> shapes.peek("/views/@/totals").is(200));
+      eventually("the view is filled", () -> shapes.peek("/views/@/entries").is(200));
       shapes.json("PUT", "/views/@", definition);
       shapes.get("/views/@");
       shapes.getOwn("/views");
-      shapes.get("/views/@/totals?window=year&by=key,stream,model");
+      shapes.getPartial("/views/@/totals?window=year&by=key,stream,model");
       shapes.get("/views/@/entries?field.model=x&limit=1");
       shapes.get("/views/@/rejected");
       for (String path :
@@ -153,7 +153,13 @@ class ReleasedStreamsApiIT extends ApiTest {
               "/views/@/entries",
               "/views/@/rejected",
               "/log/feed?stream=@.v&after={cursor}")) {
-        String csv = shapes.get(path + "#csv", "Accept", "text/csv").is(200).text();
+        String[] accept = {"Accept", "text/csv"};
+        String csv =
+            (path.contains("/totals")
+                    ? shapes.getPartial(path + "#csv", accept)
+                    : shapes.get(path + "#csv", accept))
+                .is(200)
+                .text();
         shapes.value("the columns of " + path, csv.substring(1, csv.indexOf('\r')));
       }
     } finally {

@@ -81,6 +81,14 @@ final class ResponseShapes {
     return call("GET", path, null, null, headers);
   }
 
+  /** Records totals that the node gives only with {@code partial=true}, under the path without. */
+  Answer getPartial(String path, String... headers) {
+    node.get(target(path), headers).is(409);
+    Answer response = node.get(target(path) + "&partial=true", headers);
+    add("GET", path, response, UnaryOperator.identity());
+    return response;
+  }
+
   /** Reads without recording, for a response whose shape is not settled yet. */
   Answer peek(String path) {
     return node.get(target(path));

@@ -94,7 +94,9 @@ public record SampleTraces(NodeClient node) {
   private void assertJanuary(String key, String km, boolean includesErased) {
     JsonObject totals =
         eventually(
-            "the totals", () -> get(node, VIEW + "/totals?to=2020-02-01&key=" + key), any -> true);
+            "the totals",
+            () -> Calls.totals(node, VIEW + "/totals?to=2020-02-01&key=" + key),
+            any -> true);
     assertEquals(
         km, items(totals).get(0).getJsonObject("values").getString("km"), totals::toString);
     assertEquals(includesErased, totals.getBoolean("includesErased", false), totals::toString);
@@ -105,12 +107,12 @@ public record SampleTraces(NodeClient node) {
     String json = "{'day':'%s','car':'%s','km':%d}".formatted(day, car, km);
     JsonObject entry =
         send(node, "POST", "/streams/trips/entries", json, "Parley-Key", key).expect(201).json();
-    eventually("the view has the trip", () -> get(node, VIEW + "/totals"));
+    eventually("the view has the trip", () -> Calls.totals(node, VIEW + "/totals"));
     return SampleSales.path(entry);
   }
 
   private void erase(String entry) {
     node.call("DELETE", entry + "/payload?reason=asked", null, null).expect(200);
-    eventually("the view has the erasure", () -> get(node, VIEW + "/totals"));
+    eventually("the view has the erasure", () -> Calls.totals(node, VIEW + "/totals"));
   }
 }

@@ -103,7 +103,7 @@ record SampleViews(NodeClient n1, NodeClient n2) {
   static void awaitFilled(NodeClient node) {
     for (JsonObject item : items(get(node, "/views"))) {
       String view = item.getString("name");
-      eventually(view + " is filled", () -> get(node, "/views/" + view + "/totals"));
+      eventually(view + " is filled", () -> Calls.totals(node, "/views/" + view + "/totals"));
     }
   }
 
@@ -121,7 +121,8 @@ record SampleViews(NodeClient n1, NodeClient n2) {
     List<JsonObject> lines = items(Periods.close(node, PERIOD, 3));
     assertEquals(1, lines.size(), lines::toString);
     assertEquals(List.of("2", "5400", "1"), callsTokensAndUsers(lines.get(0)));
-    JsonObject january = items(get(node, "/views/usage/totals?key=acme&to=2020-02-01")).get(0);
+    JsonObject january =
+        items(Calls.totals(node, "/views/usage/totals?key=acme&to=2020-02-01")).get(0);
     assertEquals(List.of("7", "5456.5", "4"), callsTokensAndUsers(january));
   }
 

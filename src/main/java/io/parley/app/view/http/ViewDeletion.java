@@ -39,8 +39,24 @@ public record ViewDeletion(Views views, BilledPeriods statements, String name) {
   /** What the deletion loses, in sentences. */
   List<String> losses() {
     List<String> losses = new ArrayList<>(unbilledLosses());
+    if (hasUnusedVersion()) {
+      losses.add(
+          "The view has a definition for some periods, such as a price, that no statement has used. Defining the view again would not bring it back.");
+    }
     views.deletedWith(name).forEach(one -> losses.add(one.message()));
     return losses;
+  }
+
+  private boolean hasUnusedVersion() {
+    int versions =
+        views.all().stream()
+            .filter(view -> view.name().equals(name) && view.hasPeriods())
+            .mapToInt(view -> view.definition().earlier().size())
+            .sum();
+    // If the periods cannot be read, the deletion needs a confirmation anyway.
+    return versions > 0
+        && periods().isPresent()
+        && versions > statements.billedDefinition(name).map(one -> one.earlier().size()).orElse(0);
   }
 
   /** What is lost if no statement follows. */

@@ -8,8 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
+import io.parley.app.view.Correction;
 import io.parley.replica.Entry;
 import io.parley.replica.RetentionLimits;
+import io.parley.replica.internal.IdWindow;
 import jakarta.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
@@ -95,6 +97,31 @@ class IncompleteTest extends SalesFixture {
     assertEquals(0, stored("use.a"));
     assertEquals("5", whole("values=n"));
     assertRefused("values=n&window=day", "expired");
+  }
+
+  @Test
+  void anErasedEntryThatAStatementStillIncludesRefusesTheTotals() {
+    define(DATED);
+    sale("1", "2027-01-05", 5);
+    Entry erased = sale("2", "2027-01-06", 7);
+    a.closeWhole(JANUARY, false);
+    erase(erased);
+    assertEquals("5", whole("values=n"));
+    expire("use.a");
+    assertRefused("values=n", "erased since");
+  }
+
+  @Test
+  void anUnreadErasureRefusesTheTotalsOnlyIfARivalOfACorrectedEntryCounts() {
+    Entry original = sale("1", "2027-01-05", 5);
+    sale(a, "use.a", "globex", "2", "2027-01-05", 7);
+    a.node.correct(Correction.of(original, IdWindow.EMPTY), original, "acme", null);
+    a.node.write(a.node.data.retention().erasingKey("acme", null, "asked", null));
+    pass(Duration.ofMinutes(5));
+    define(WITHOUT_PERIODS);
+    assertEquals("7", whole("values=n"));
+    sale(a, "use.a", "globex", "1", "2027-01-05", 6);
+    assertRefused("values=n", "voided");
   }
 
   @Test

@@ -278,7 +278,8 @@ class LinkScopeTest extends SalesFixture {
     sell("acme", "york", JANUARY, "'x'");
     sell("bolt", "york", JANUARY, "'x'");
     sell("bolt", "hull", JANUARY, "'x'");
-    assertEquals(1, acme.json("totals").getJsonObject("omitted").getInt("rejected"));
+    assertTrue(acme.text("totals").startsWith("409 These totals would leave out 1 entry"));
+    assertEquals(1, acme.json("totals?partial=true").getJsonObject("omitted").getInt("rejected"));
     assertEquals("2", york.items("periods", "rejected"));
   }
 

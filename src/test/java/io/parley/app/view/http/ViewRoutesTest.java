@@ -63,6 +63,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** JSON in arguments has single quotes. */
 class ViewRoutesTest {
+  private static final String PARTIAL = "partial=true";
   private static final String DEFINITION =
       """
       {'streams':['usage.a','usage.b'],'where':{'/type':['call']},'time':'/at','zone':'Europe/Berlin',
@@ -256,7 +257,7 @@ class ViewRoutesTest {
     }
     byte[] page = query().rejected();
     assertEquals(List.of("rejected", "conflict"), column(page, "outcome"));
-    assertTrue(column(page, "reason").get(0).contains("tokens"));
+    assertTrue(column(page, "reason").get(0).contains("tokens is"));
     assertTrue(csv(ViewCsv::rejected).contains(";;usage.a;;conflict;\"An earlier entry"));
     assertProblem(409, "?partial=true", () -> csv(ViewCsv::totals));
     assertEquals(
@@ -377,14 +378,15 @@ class ViewRoutesTest {
     sell();
     assertEquals(
         "site;calls;tokens\n;1;1\nberlin;2;30\nparis;1;100\n",
-        csv(ViewCsv::totals, filter, "by=site"));
+        csv(ViewCsv::totals, PARTIAL, filter, "by=site"));
     assertEquals(
         "key;calls;tokens\nacme;1;10\nzeta;1;20\n",
-        csv(ViewCsv::totals, filter, "site=berlin", "by=key"));
-    assertEquals("calls;tokens\n1;1\n", csv(ViewCsv::totals, filter, "missing=site"));
-    assertEquals("calls;tokens\n4;131\n", csv(ViewCsv::totals, filter));
-    assertEquals("calls;tokens\n", csv(ViewCsv::totals, filter, "site=berlin", "missing=site"));
-    List<JsonObject> totals = items(parse(query(filter, "by=site").totals()));
+        csv(ViewCsv::totals, PARTIAL, filter, "site=berlin", "by=key"));
+    assertEquals("calls;tokens\n1;1\n", csv(ViewCsv::totals, PARTIAL, filter, "missing=site"));
+    assertEquals("calls;tokens\n4;131\n", csv(ViewCsv::totals, PARTIAL, filter));
+    assertEquals(
+        "calls;tokens\n", csv(ViewCsv::totals, PARTIAL, filter, "site=berlin", "missing=site"));
+    List<JsonObject> totals = items(parse(query(PARTIAL, filter, "by=site").totals()));
     assertTrue(totals.get(0).isNull("site"));
     assertEquals("berlin", totals.get(1).getString("site"));
   }

@@ -155,6 +155,8 @@ class ReleasedViewsTest {
           ? periods.unbilled(path[1]).get()
           : periods.statement(path[1], path[3]).get();
     }
+    // The releases gave totals that leave entries out without being asked.
+    parameters.put("partial", List.of("true"));
     var rows =
         new ViewQuery(
             node.views, statements, node.data.wholeLog(), EntryFilter.ALL, view, parameters);
