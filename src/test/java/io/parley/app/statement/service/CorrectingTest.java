@@ -50,8 +50,8 @@ class CorrectingTest extends SalesFixture {
 
   private static JsonObject send(StatementNode at, Caller caller, boolean dryRun, String fields) {
     byte[] body =
-        "{'reason':'typo',%s}"
-            .formatted(fields)
+        "{'reason':'typo','op':'%s',%s}"
+            .formatted(fields.contains("'json'") ? "replace" : "void", fields)
             .replace('\'', '"')
             .getBytes(StandardCharsets.UTF_8);
     return new CorrectionWrites(
