@@ -7076,7 +7076,7 @@ paths:
             text/csv: {schema: {$ref: '#/components/schemas/Csv'}}
           headers:
             Parley-Omitted:
-              description: 'With CSV, what `omitted` and `includesErased` say in JSON. The words `expired` and `includes-erased` follow the counts if they apply, and so does `warnings` if the JSON has any. Absent if there is nothing to say'
+              description: 'With CSV, what `omitted` and `includesErased` say in JSON. The words `behind`, `expired`, `dead-letters`, `may-count-voided` and `includes-erased` follow the counts if they apply, and so does `warnings` if the JSON has any. Absent if there is nothing to say'
               schema: {type: string, example: 'rejected=1, conflicts=0, expired'}
             Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
             Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
@@ -7085,6 +7085,7 @@ paths:
         '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/Incomplete'}
         '415': {$ref: '#/components/responses/UnsupportedMediaType'}
         '421': {$ref: '#/components/responses/Misdirected'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
@@ -7354,6 +7355,7 @@ paths:
       - $ref: '#/components/parameters/view'
       - {name: key, in: query, description: 'Required, except with a link', schema: {type: string}}
       - {name: period, in: query, description: The present one by default, schema: {type: string, example: 2027-04}}
+      - $ref: '#/components/parameters/acceptsOmissions'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
       responses:
@@ -7369,6 +7371,7 @@ paths:
         '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/Incomplete'}
         '415': {$ref: '#/components/responses/UnsupportedMediaType'}
         '421': {$ref: '#/components/responses/Misdirected'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
@@ -7509,6 +7512,7 @@ paths:
       - $ref: '#/components/parameters/view'
       - $ref: '#/components/parameters/period'
       - {name: force, in: query, description: Closes although the period has not ended or nodes are missing, schema: {type: boolean}}
+      - $ref: '#/components/parameters/acceptsOmissions'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
       responses:
@@ -9568,6 +9572,7 @@ components:
         instance:
           type: string
           description: The path of the request
+        omission: {type: string, description: 'With `incomplete`: what the result would leave out, in sentences for people'}
         loss: {type: string, description: 'With `confirmation-required`: what would be lost, in sentences for people'}
         entries: {type: integer, format: int64, description: 'With `confirmation-required`: the entries that would be dropped'}
         bytes: {type: integer, format: int64, description: 'With `confirmation-required`: the size of their payloads'}
@@ -11555,15 +11560,18 @@ components:
         items: {type: array, items: {$ref: '#/components/schemas/Total'}}
         next: {$ref: '#/components/schemas/Next'}
         more: {type: boolean}
-        partial: {type: boolean, description: 'True if the view has not reached the end of the log, or if entries have expired and no statement has what was asked'}
+        partial: {type: boolean, description: 'True if the totals may be wrong, as `omitted` and `includesErased` say. Only with `partial=true`'}
         omitted:
           type: object
-          description: What the totals of all pages lack. Absent if they lack nothing
+          description: What the totals of all pages lack. Absent unless they are partial
           required: [rejected, conflicts, expired]
           properties:
             rejected: {type: integer, format: int64, description: The entries that the view cannot read and that may belong to the selection}
             conflicts: {type: integer, format: int64, description: 'The entries that have the identity of a counted entry and other content, and the corrections that have lost their credit'}
             expired: {type: boolean, description: True if entries of the selection may have expired or been lost}
+            behind: {type: boolean, description: 'Present if the view has not read the whole log, or the node is far behind its peers'}
+            deadLetters: {type: boolean, description: Present if a producer could not deliver records that may belong to the selection}
+            mayCountVoided: {type: boolean, description: 'Present if a voided event may count, because entries were gone before the view read them'}
         includesErased: {type: boolean, description: 'True if figures from a statement may include entries that were erased. Otherwise absent'}
         warnings: {type: array, items: {type: string}, description: Why the result may not be what was meant}
         warningCodes: {type: array, items: {type: string}, description: 'The stable code of each warning, in the same order'}
@@ -11695,7 +11703,7 @@ components:
         at: {type: string}
         total: {type: string}
         crossed: {type: boolean, description: Whether the total is now at the threshold or above it}
-        partial: {type: boolean, description: Present if the total lacks expired entries}
+        partial: {type: boolean, description: Present if the total may lack entries}
     ThresholdUsageList:
       type: object
       required: [items]
@@ -12776,8 +12784,11 @@ components:
       description: '`merge-conflict`: this node is part of a site and cannot have sites, the site is not forked or cannot be served, the entry is not the one that is refused, the template is in use,
         or the Idempotency-Key was used for another request.'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
+    Incomplete:
+      description: '`incomplete`: the result would leave something out, as `omission` says. To accept that, repeat the request with `partial=true`.'
+      content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     ClosingConflict:
-      description: '`period-open`: the period has not ended. `period-waiting`: the nodes and sites in `missing` have not reported. `merge-conflict`: no statement can follow the view''s others.'
+      description: '`incomplete`: the statement would leave out what `omission` says. `period-open`: the period has not ended. `period-waiting`: the nodes and sites in `missing` have not reported. `merge-conflict`: no statement can follow the view''s others.'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     BackupConflict:
       description: '`backup-running`: wait for the backup `name`. `backup-unavailable`: the folder is not set, missing or read-only, or the database is not H2.'
@@ -13150,7 +13161,8 @@ components:
     words: {name: q, in: query, description: 'Only entries whose texts have all these words, "phrases" and prefixes*, and none that has a minus sign in front', schema: {type: string, maxLength: 512}}
     viewKey: {name: key, in: query, description: Only entries with this key in the view, schema: {type: string}}
     missing: {name: missing, in: query, description: 'Only entries without these: `key`, `site` and names of fields, separated by commas', schema: {type: string}}
-    partial: {name: partial, in: query, description: Answers from what the view has read so far. Not with CSV, schema: {type: boolean}}
+    partial: {name: partial, in: query, description: 'Answers from what the view has read so far, and accepts totals that leave something out. With CSV only for totals', schema: {type: boolean}}
+    acceptsOmissions: {name: partial, in: query, description: 'Accepts a result that leaves out rejected, conflicting or lost entries, or dead letters', schema: {type: boolean}}
     raw: {name: raw, in: query, description: 'Only with CSV. For programs: no apostrophe before or within a text, and no byte order mark', schema: {type: boolean}}
     separator: {name: separator, in: query, description: 'Only with CSV; a comma by default. With semicolons, numbers have a decimal comma', schema: {type: string, enum: [comma, semicolon, tab]}}
     streamOrPattern: {name: stream, in: path, required: true, schema: {$ref: '#/components/schemas/StreamOrPattern'}}
