@@ -21,6 +21,7 @@ import io.parley.client.Erasure;
 import io.parley.client.EventLog;
 import io.parley.client.LinkOptions;
 import io.parley.client.OutgoingEvent;
+import io.parley.client.PartialResultException;
 import io.parley.client.RefusedException;
 import io.parley.client.ReplicationLevel;
 import io.parley.client.View;
@@ -418,7 +419,11 @@ public interface ViewsContract extends ClientContract {
   }
 
   private List<String> tokens(String node) {
-    return view(node).totals(MONTHS, "key").map(total -> total.values().get("tokens")).toList();
+    return view(node)
+        .allowPartial()
+        .totals(MONTHS, "key")
+        .map(total -> total.values().get("tokens"))
+        .toList();
   }
 
   @Test
@@ -439,10 +444,11 @@ public interface ViewsContract extends ClientContract {
       heal();
     }
 
-    List<ViewTotal> totals = view("n1").totals(MONTHS, "key").toList();
+    assertThrows(PartialResultException.class, () -> view("n1").totals(MONTHS, "key"));
+    List<ViewTotal> totals = view("n1").allowPartial().totals(MONTHS, "key").toList();
     for (String node : NODES) {
       assertEquals(List.of("301.5", "20", "4"), tokens(node));
-      assertEquals(totals, view(node).totals(MONTHS, "key").toList());
+      assertEquals(totals, view(node).allowPartial().totals(MONTHS, "key").toList());
       assertEquals(ids(view("n1").entries()), ids(view(node).entries()));
       assertEquals(List.of("conflict"), view(node).rejected().map(ViewEntry::outcome).toList());
       ViewStatus status = view(node).status().orElseThrow();
@@ -452,7 +458,7 @@ public interface ViewsContract extends ClientContract {
 
     client("n2").erasures().withLevel(ReplicationLevel.ALL).eraseKey(name("ada"), "request 1");
     for (String node : NODES) {
-      assertEquals(totals.subList(1, 3), view(node).totals(MONTHS, "key").toList());
+      assertEquals(totals.subList(1, 3), view(node).allowPartial().totals(MONTHS, "key").toList());
       assertEquals(List.of(), ids(view(node).ofKey(name("ada")).entries()));
     }
   }

@@ -108,7 +108,7 @@ class NoticesTest extends ThresholdFixture {
   void aLateEntryIsAddedToWhatHasExpired() {
     use("acme", 6);
     pass(Duration.ofDays(20));
-    var closed = a.statements.close(a.node.views.get(VIEW), "2027-03", false, "ann");
+    var closed = a.statements.close(a.node.views.get(VIEW), "2027-03", false, false, "ann");
     a.expire("use.a");
     pass(Duration.ZERO);
     pass(Duration.ofHours(1));
