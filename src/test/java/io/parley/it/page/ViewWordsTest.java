@@ -173,13 +173,7 @@ class ViewWordsTest {
     logIn("&window=all");
     page.seeMatch(FIGURES, ".*33.60 USD\\s+Partial.*6:30 h\\s+Partial.*");
 
-    // The node calls the view ready, but refuses whole totals because it is behind.
-    for (String request : node.requests) {
-      for (int i = 0; request.endsWith("&partial=true") && i < 1000; i++) {
-        node.replyOnce(
-            request.replace("&partial=true", ""), 503, "{\"type\":\"urn:parley:problem:behind\"}");
-      }
-    }
+    // The node calls the view ready, but its totals are still behind.
     view("ready");
     page.see(STATE, "Updating");
     page.see(FIGURES, "Partial");

@@ -110,6 +110,6 @@ record SampleLosses(NodeClient node) {
 
   /** Only an entry that the view has read leaves a trace. */
   private void awaitView() {
-    eventually("the view has caught up", () -> get(node, VIEW + "/totals"));
+    eventually("the view has caught up", () -> Calls.totals(node, VIEW + "/totals"));
   }
 }
