@@ -2,11 +2,11 @@ package io.parley.app;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.parley.access.Caller;
+import io.parley.access.LinkColumns;
 import io.parley.access.Rights;
 import io.parley.access.Scope;
 import io.parley.api.guard.ApiPlugin;
 import io.parley.api.tlog.PolicyText;
-import io.parley.api.token.LinkColumns;
 import io.parley.app.sink.http.SinkMetrics;
 import io.parley.app.sink.service.RestoreWatch;
 import io.parley.app.sink.service.Sinks;

@@ -2,9 +2,9 @@ package io.parley.api.guard;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.parley.access.Caller;
+import io.parley.access.LinkColumns;
 import io.parley.access.Rights;
 import io.parley.access.Scope;
-import io.parley.api.token.LinkColumns;
 import io.parley.text.internal.Warning;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObjectBuilder;

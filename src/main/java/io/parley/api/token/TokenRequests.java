@@ -2,6 +2,7 @@ package io.parley.api.token;
 
 import io.parley.access.Caller;
 import io.parley.access.Disclosure;
+import io.parley.access.LinkColumns;
 import io.parley.access.Role;
 import io.parley.access.Scope;
 import io.parley.api.admin.RightsJson;
@@ -99,7 +100,7 @@ public final class TokenRequests {
         new Scope.Display(shows, chosen, name(fields, "sellerName"), name(fields, "customerName"));
     Issued link =
         tokens.link(caller, views, keys, sites, display, lifetime.orElse(Duration.ofHours(1)));
-    return WarningJson.add(
+    return WarningJson.addAlways(
             json(link).add("url", application + "page/customer.html#token=" + link.token()),
             warnings.apply(new Scope(views, keys, sites, link.expires(), display)))
         .build();

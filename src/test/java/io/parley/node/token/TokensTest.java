@@ -17,6 +17,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.parley.access.Caller;
 import io.parley.access.Disclosure;
 import io.parley.access.ForbiddenException;
+import io.parley.access.LinkColumns;
 import io.parley.access.Login;
 import io.parley.access.Rights;
 import io.parley.access.RightsFormat;
@@ -24,7 +25,6 @@ import io.parley.access.Role;
 import io.parley.access.Scope;
 import io.parley.api.http.JsonFields;
 import io.parley.api.problem.RequestException;
-import io.parley.api.token.LinkColumns;
 import io.parley.api.token.TokenRequests;
 import io.parley.crdt.InvalidInputException;
 import io.parley.head.NodeKeys;
@@ -114,12 +114,16 @@ class TokensTest {
             "'shows':''",
             "'shows':'Totals'",
             "'shows':['totals']",
-            "'values':[]",
+            "'values':[]")) {
+      assertThrows(RequestException.class, () -> linkWith("," + wrong), wrong);
+    }
+    for (String wrong :
+        List.of(
             "'values':['total']",
             "'values':['total','left','item']",
             "'fields':['cost']",
             "'shows':'everything','fields':['item']")) {
-      assertThrows(RequestException.class, () -> linkWith("," + wrong), wrong);
+      assertThrows(InvalidInputException.class, () -> linkWith("," + wrong), wrong);
     }
   }
 

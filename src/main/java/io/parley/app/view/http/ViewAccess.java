@@ -1,10 +1,10 @@
 package io.parley.app.view.http;
 
 import io.parley.access.Disclosure;
+import io.parley.access.LinkColumns;
 import io.parley.access.Scope;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
-import io.parley.api.token.LinkColumns;
 import io.parley.app.view.Measure;
 import io.parley.app.view.Texts;
 import io.parley.app.view.ViewDefinition;

@@ -1,5 +1,6 @@
 package io.parley.app.view.http;
 
+import io.parley.access.LinkColumns;
 import io.parley.access.Scope;
 import io.parley.api.definition.DefinitionType;
 import io.parley.api.definition.Definitions;
@@ -9,7 +10,6 @@ import io.parley.api.problem.Confirmation;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
 import io.parley.api.text.Quoted;
-import io.parley.api.token.LinkColumns;
 import io.parley.app.view.query.Slice;
 import io.parley.app.view.service.BilledPeriods;
 import io.parley.app.view.service.View;

@@ -1,8 +1,6 @@
-package io.parley.api.token;
+package io.parley.access;
 
-import io.parley.access.Disclosure;
-import io.parley.api.problem.RequestException;
-import io.parley.api.text.Quoted;
+import io.parley.crdt.InvalidInputException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,10 +17,10 @@ public record LinkColumns(List<String> values, List<String> fields) {
    * The names that a link with this request shows of each view. The link keeps them, so that what a
    * view gains later stays hidden.
    */
-  Map<String, Set<String>> choose(Disclosure shows, Map<String, LinkColumns> views) {
+  public Map<String, Set<String>> choose(Disclosure shows, Map<String, LinkColumns> views) {
     boolean all = shows == Disclosure.EVERYTHING;
     if (all && !(values.isEmpty() && fields.isEmpty())) {
-      throw RequestException.invalid(
+      throw new InvalidInputException(
           "shows: got everything, whose payloads and formulas would reveal the other values and fields. Want totals or fields, or no list of values and fields");
     }
     requireKnown("values", LinkColumns::values, views);
@@ -37,8 +35,8 @@ public record LinkColumns(List<String> values, List<String> fields) {
     List<String> known = views.values().stream().map(names).flatMap(List::stream).toList();
     for (String name : names.apply(this)) {
       if (!known.contains(name)) {
-        throw RequestException.invalid(
-            "%s: got %s, want one of %s".formatted(member, Quoted.of(name), known));
+        throw new InvalidInputException(
+            "%s: got \"%.100s\", want one of %s".formatted(member, name, known));
       }
     }
   }
@@ -49,8 +47,8 @@ public record LinkColumns(List<String> values, List<String> fields) {
             ? List.of(view.values.getFirst())
             : values.stream().filter(view.values::contains).toList();
     if (shown.isEmpty()) {
-      throw RequestException.invalid(
-          "values: got none of view %s, want one of %s".formatted(Quoted.of(name), view.values));
+      throw new InvalidInputException(
+          "values: got none of view %s, want one of %s".formatted(name, view.values));
     }
     return new LinkColumns(shown, fields.stream().filter(view.fields::contains).toList());
   }
