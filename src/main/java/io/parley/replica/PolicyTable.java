@@ -312,6 +312,15 @@ final class PolicyTable implements Policies<RetentionCell, RetentionLimits> {
   }
 
   @Override
+  public long lastChange() {
+    return Stream.of(streams, patterns, deletions)
+        .flatMap(cells -> cells.values().stream())
+        .mapToLong(NamedCell::timestamp)
+        .max()
+        .orElse(0);
+  }
+
+  @Override
   public boolean concerns(String name) {
     return Stream.of(streams.keySet(), exempt, patterns.keySet(), deletions.keySet())
         .flatMap(Set::stream)

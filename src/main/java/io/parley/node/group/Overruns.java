@@ -103,15 +103,16 @@ public final class Overruns {
   }
 
   /**
-   * The expiries of streams with a hard limit. No other expiry takes an entry that a group needs.
+   * The expiries that a hard limit may have forced. No other expiry takes an entry that a group
+   * needs. They include those before the last change of a policy, which may have lifted the limit.
    */
   private List<ExpiryCell> forced() {
     Policies<RetentionCell, RetentionLimits> policies = CellKinds.policies(store, List.of());
-    return policies.anyRule(Overruns::hasHardLimit)
-        ? store.all(ExpiryCell.KIND).stream()
-            .filter(expiry -> hasHardLimit(policies.rule(expiry.name())))
-            .toList()
-        : List.of();
+    long changed = policies.lastChange();
+    return store.all(ExpiryCell.KIND).stream()
+        .filter(
+            expiry -> expiry.timestamp() < changed || hasHardLimit(policies.rule(expiry.name())))
+        .toList();
   }
 
   private static boolean hasHardLimit(@Nullable PolicyRule<RetentionLimits> rule) {

@@ -42,6 +42,9 @@ public interface Policies<C, L> {
   /** Whether the limits of any stream or pattern pass a test. */
   boolean anyRule(Predicate<PolicyRule<L>> test);
 
+  /** When limits were last set or deleted for any stream or pattern; 0 if never. */
+  long lastChange();
+
   /** Whether limits were set or deleted for any stream that a name matches. */
   boolean concerns(String name);
 

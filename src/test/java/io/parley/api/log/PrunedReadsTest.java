@@ -266,6 +266,18 @@ class PrunedReadsTest {
   }
 
   @Test
+  void liftingTheHardLimitDoesNotHideAnOverrun() {
+    join("g", 0);
+    node.append("s", 2100);
+    node.keepOnly("s", 800);
+    node.patch("s", "{'hardLimit':null}", "true");
+    assertTrue(isOverrun("g"));
+    problem("cursor-expired", () -> poll(""));
+    passAll();
+    assertFalse(isOverrun("g"));
+  }
+
+  @Test
   void aCursorThatPassesOnlyCutEntriesIsStored() {
     join("g", 0);
     node.append("s", 256);
