@@ -1625,7 +1625,7 @@ paths:
       tags:
       - streams
       summary: Void or replace events
-      description: Needs `parley-corrector` and the right to append to the stream. Up to 1,000 lines are applied in turn, all or none. 409 means that several events have the id, or that the event's values are gone.
+      description: Needs `parley-corrector` and the right to append to the stream. Up to 1,000 lines are applied in turn, all or none. A replacement gets 400 if it is empty, or if a view rejects it for a new reason. 409 means that several events have the id, that the event's values are gone, or that the request must give `key`.
       parameters:
       - $ref: '#/components/parameters/streamName'
       - $ref: '#/components/parameters/idempotencyKey'
@@ -7595,7 +7595,7 @@ paths:
       operationId: getStatementFile
       tags: [views]
       summary: One key's line with its receipts, which can be verified offline
-      description: Needs the right to read every stream that the view can match. It waits for signatures as an entry's receipt does. A key without a line gives 404.
+      description: Needs the right to read every stream that the view can match. It waits for signatures as an entry's receipt does. A key without a line gives 404. A link gets 403 unless it shows all values and fields of the statement.
       parameters:
       - $ref: '#/components/parameters/view'
       - $ref: '#/components/parameters/period'
@@ -9264,12 +9264,14 @@ components:
         keys: {type: array, minItems: 1, items: {type: string}, description: The customers' keys in those views}
         sites: {type: array, minItems: 1, items: {type: string}, description: 'With `keys`, an entry must match both'}
         shows: {$ref: '#/components/schemas/Disclosure'}
+        values: {type: array, minItems: 1, items: {type: string}, description: 'The values that a link shows, with at least one of each view. By default, the first of each view'}
+        fields: {type: array, items: {type: string}, description: 'The fields that a link shows. By default, none'}
         sellerName: {type: string, description: 'Your name on the link''s page, in place of `parley.issuer-name`'}
         customerName: {type: string, description: The customer's name on the link's page. No node stores it}
         expiresIn: {type: string, example: 1h, description: 'By default 90d for an API token and 1h for a link, and at most 3650d and 90d'}
     Disclosure:
       type: string
-      description: What a link shows, by default `everything`, which includes payloads, and formulas with any prices of other customers. Every link shows all values of its views. With `fields`, entries have an empty payload and no identity, `q` gives 403, and a statement's file is a totals file. With `totals`, entries and filters by a value give 403 too
+      description: What a link shows, by default `totals`. `everything` takes no `values` or `fields`, and shows all that the views have now, payloads, and formulas with any prices of other customers. With `fields`, entries have an empty payload and no identity, `q` gives 403, and a statement's file is a totals file. With `totals`, entries and filters by a value give 403 too
       enum: [totals, fields, everything]
 
     IssuedToken:
@@ -9279,7 +9281,7 @@ components:
         id: {type: string, description: Names the token in a revocation. It is no secret}
         token: {type: string, description: The bearer token}
         url: {type: string, description: The customer's page. It is under `parley.http.public-url` if that is set. Only a link has it}
-        warnings: {type: array, items: {type: string}, description: 'What a link reveals, and which of its keys and sites match no entry'}
+        warnings: {type: array, items: {type: string}, description: Which of a link's keys and sites match no entry}
         warningCodes: {type: array, items: {type: string}, description: 'The stable code of each warning, in the same order'}
         expires: {$ref: '#/components/schemas/Time'}
     RevokedTokens: {type: object, required: [revoked], properties: {revoked: {type: integer, description: How many items have left the list}}}
@@ -9654,14 +9656,14 @@ components:
       - openapi
     CorrectionRequest:
       type: object
-      description: Names an event by `id` (and `source`), by `source` and `sourceSequence`, or by `origin` and `sequence`. With `json`, `text` or `base64` it replaces the event, and otherwise it voids it
+      description: Names an event by `id` (and `source`), by `source` and `sourceSequence`, or by `origin` and `sequence`. With `json`, `text` or `base64` it replaces the event, and with the `op` void it voids it
       additionalProperties: false
       required: [reason]
       properties:
         op:
           type: string
           enum: [replace, void]
-          description: What the request means. It gets 400 if `replace` has no payload, or `void` has one. A stream with `requireOp` needs it if the payload is absent or empty
+          description: What the request means. It gets 400 if `replace` has no payload, or `void` has one. A void needs it
         id: {$ref: '#/components/schemas/EntryText'}
         source: {$ref: '#/components/schemas/EntryText'}
         sourceSequence: {type: integer, format: int64, minimum: 1}
@@ -9675,7 +9677,7 @@ components:
         key:
           type: string
           nullable: true
-          description: The replacement's key, or null for none. By default, the event's current key
+          description: The replacement's key, or null for none. By default, it follows the customer column that the stream remembers, or else stays. It is required if another member that had the key changes
         json: {description: Is stored with the bytes that the request has}
         text: {type: string}
         base64: {type: string, format: byte}
@@ -9728,8 +9730,7 @@ components:
             origin: {type: string}
             sequence: {type: integer, format: int64}
         detail: {type: string, description: Why it is refused}
-        rejections: {type: array, items: {type: string}, description: 'In a dry run of a single correction, which views would reject the new content, and why. It needs the right to read the stream'}
-        warning: {type: string, description: 'What may not have been meant, such as a void without `op`, an empty payload, or one that a view rejects. In a dry run for an event that is gone, why a view would not count the payload if it were appended again'}
+        warning: {type: string, description: 'At a site, that headquarters may have a later version. In a dry run for an event that is gone, why a view would not count the payload if it were appended again'}
         warningCode: {type: string, description: The stable code of the warning}
     AppendResult:
       oneOf:
@@ -9914,7 +9915,6 @@ components:
         archived: {$ref: '#/components/schemas/ArchivedTotals'}
         erasable: {type: boolean}
         correctable: {type: boolean, description: False if it or a pattern forbids corrections; otherwise absent}
-        requireOp: {type: boolean, description: True if it or a pattern demands `op` of a correction without content; otherwise absent}
         heldBy: {type: array, items: {$ref: '#/components/schemas/RetentionHold'}}
         policyFrom: {type: string, description: The pattern whose policy applies; absent if the stream has its own, example: audit.*}
         policyConflict: {type: boolean, description: True if no limits apply because a policy was deleted while another node changed a wider one; otherwise absent}
@@ -9954,7 +9954,7 @@ components:
         archive: {$ref: '#/components/schemas/RetentionLimitsChange'}
         erasable: {type: boolean, description: False is permanent}
         correctable: {type: boolean, description: False forbids corrections. True is refused while a wider pattern forbids them}
-        requireOp: {type: boolean, description: 'True refuses a correction without `op` whose payload is absent or empty. False is refused while a wider pattern demands it'}
+        requireOp: {type: boolean, nullable: true, deprecated: true, description: 'Has no effect, because every void needs `op`'}
         inherit: {type: boolean, description: 'True drops the own limits, so that a pattern applies. False keeps the present limits, whatever the patterns say'}
     RetentionHold:
       type: object
@@ -11733,6 +11733,7 @@ components:
         closed: {$ref: '#/components/schemas/Time'}
         node: {type: string}
         by: {type: string, description: Who asked for it. Absent if it was due}
+        narrowed: {type: boolean, description: 'True if the caller''s link hides some of its values or fields, and so cannot get its signed file. Otherwise absent'}
         forced: {type: boolean}
         missing: {type: array, items: {type: string}, description: The nodes and sites that had not reported when it was forced}
         partial: {type: boolean, description: 'True if entries may have expired, been lost or been set aside before it was made'}
@@ -11861,7 +11862,6 @@ components:
         archive: {$ref: '#/components/schemas/RetentionLimits'}
         erasable: {type: boolean}
         correctable: {type: boolean, description: False if it or a pattern forbids corrections; otherwise absent}
-        requireOp: {type: boolean, description: True if it or a pattern demands `op` of a correction without content; otherwise absent}
         policyFrom: {type: string, description: The wider pattern whose limits apply}
         policyConflict: {type: boolean, description: True if no limits apply because a policy was deleted while another node changed a wider one; otherwise absent}
         lockedBy: {type: string, description: The wider pattern that forbids erasure}
