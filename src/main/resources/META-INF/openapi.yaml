@@ -9920,7 +9920,7 @@ components:
         policyConflict: {type: boolean, description: True if no limits apply because a policy was deleted while another node changed a wider one; otherwise absent}
         lockedBy: {type: string, description: The pattern that forbids erasure}
         inherit: {type: boolean, description: False if the stream is exempt from the limits of all patterns; otherwise absent}
-        warnings: {type: array, items: {type: string}, description: 'Says that the totals may count archived entries twice (`stream-totals-too-high`) or, after a change, that the hard limit covers a billed, linked or delivered stream'}
+        warnings: {type: array, items: {type: string}, description: 'Says that the totals may count archived entries twice (`stream-totals-too-high`)'}
         warningCodes: {type: array, items: {type: string}, description: 'The stable code of each warning, in the same order'}
     ArchivedTotals:
       type: object
@@ -9946,7 +9946,7 @@ components:
         bytes: {type: integer, format: int64, minimum: 1, nullable: true}
     StreamChange:
       type: object
-      description: A merge patch, in which null removes a limit. `retention` keeps what a peer, a group or a kept state still needs; `hardLimit` does not. `archive` is how much stays local
+      description: A merge patch, in which null removes a limit. `retention` keeps what a peer, a group, a kept state, a statement or a site still needs; `hardLimit` does not, and needs a confirmation if the stream is billed, delivered or linked. `archive` is how much stays local
       additionalProperties: false
       properties:
         retention: {$ref: '#/components/schemas/RetentionLimitsChange'}
@@ -9962,8 +9962,8 @@ components:
       required: [kind, since]
       properties:
         stream: {$ref: '#/components/schemas/StreamName'}
-        kind: {type: string, enum: [peer, group, state, parked, stream, identity, statement], description: With `stream` and `identity` only headers stay}
-        name: {type: string, description: 'The peer, group, view or other stream; `*` for nodes that this one has never met. Absent if the caller may not read it'}
+        kind: {type: string, enum: [peer, group, state, parked, stream, identity, statement, site], description: With `stream` and `identity` only headers stay}
+        name: {type: string, description: 'The peer, group, view, site or other stream; `*` for nodes that this one has never met. Absent if the caller may not read it'}
         since: {$ref: '#/components/schemas/Time'}
     RetentionStatus:
       type: object
@@ -11866,7 +11866,7 @@ components:
         policyConflict: {type: boolean, description: True if no limits apply because a policy was deleted while another node changed a wider one; otherwise absent}
         lockedBy: {type: string, description: The wider pattern that forbids erasure}
         inherit: {type: boolean, description: False if the pattern exempts its streams from all limits; otherwise absent}
-        warnings: {type: array, items: {type: string}, description: 'After a change, says that the hard limit covers a billed, linked or delivered stream'}
+        warnings: {type: array, items: {type: string}, description: 'After a change, names the peers that may not know of it'}
         warningCodes: {type: array, items: {type: string}, description: 'The stable code of each warning, in the same order'}
     SinkDefinition:
       type: object
