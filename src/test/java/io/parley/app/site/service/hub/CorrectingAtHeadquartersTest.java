@@ -28,7 +28,8 @@ class CorrectingAtHeadquartersTest {
   private final Member berlin = company.open("berlin", hq.define("berlin", RULES), Duration.ZERO);
 
   private static JsonObject send(Member at, boolean dryRun, String fields) {
-    byte[] body = "{'reason':'typo',%s}".formatted(fields).replace('\'', '"').getBytes(UTF_8);
+    String op = fields.contains("'json'") || fields.contains("'op'") ? "" : "'op':'void',";
+    byte[] body = "{'reason':'typo',%s%s}".formatted(op, fields).replace('\'', '"').getBytes(UTF_8);
     return new CorrectionWrites(
             at.node.data, at.node.apps.corrections(), ANN, STREAM, "application/json", dryRun)
         .write(body, null)
