@@ -103,13 +103,23 @@ class PricesTest extends CommandFixture {
     define(TWO.replace('2', '4'), "--from", "2020-04");
     piped(view(THREE), "views define bill --from 2020-02").expect(6, "from 2020-04 on", "n * 4");
     define(THREE, "--from", "2020-02", "--yes").expect(0, "from 2020-04 on", "n * 4");
-    parley("views delete bill --dry-run --json").expect(0, "[\"confirmation-required\"]");
+    parley("views delete bill --dry-run --json").expect(0, "[\"confirmation-required\",");
     parley("views delete bill").expect(6, "2 entries", "2020-01", "add --yes");
     parley("views delete bill --yes").expect(0, "Deleted");
     define(TWO).expect(0, "from 2020-02 on", "n * 3");
     parley("close bill 2020-02").expect(0, "n * 3", "n * 4");
     parley("close bill 2020-01").expect(0);
     assertNoWarning(parley("views delete bill"));
+  }
+
+  @Test
+  void aDeletionAsksBeforeItDropsAPriceThatNoStatementHasUsed() {
+    raiseThePrice();
+    parley("correct s --id b --void --reason returned").expect(0);
+    parley("close bill 2020-01").expect(0, "due 2 EUR");
+    parley("views delete bill").expect(6, "no statement has used", "add --yes");
+    parley("close bill 2020-02").expect(0);
+    parley("views delete bill").expect(0, "Deleted");
   }
 
   @Test
@@ -158,7 +168,7 @@ class PricesTest extends CommandFixture {
     parley("correct s --id f --void --reason renamed").expect(0);
     Run supplement = parley("close bill 2020-01").expect(0, "1 entry without n,", "due 4 EUR");
     assertFalse(supplement.err().contains("/type"));
-    piped("{\"type\":\"call\"}\n", "append s").expect(0);
+    piped("{\"id\":\"g\",\"type\":\"call\"}\n", "append s").expect(0);
     parley("close bill 2020-03").expect(0, "without n or a readable time");
   }
 

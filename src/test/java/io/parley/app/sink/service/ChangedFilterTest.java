@@ -262,7 +262,7 @@ class ChangedFilterTest {
   }
 
   private void closePeriod(String month) {
-    var closing = a.node.apps.statements().close(a.node.views.get("v"), month, true, "ann");
+    var closing = a.node.apps.statements().close(a.node.views.get("v"), month, true, true, "ann");
     for (int i = 0; i < 20 && !closing.isDone(); i++) {
       a.node.apps.statements().advance();
       run(4);

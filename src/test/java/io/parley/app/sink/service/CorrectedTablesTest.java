@@ -275,7 +275,8 @@ class CorrectedTablesTest {
     }
 
     private void closeJanuary() {
-      var closing = a.node.apps.statements().close(a.node.views.get("v"), "2027-01", true, "ann");
+      var closing =
+          a.node.apps.statements().close(a.node.views.get("v"), "2027-01", true, true, "ann");
       for (int i = 0; i < 20 && !closing.isDone(); i++) {
         a.node.apps.statements().advance();
         run();

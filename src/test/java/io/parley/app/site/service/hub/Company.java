@@ -100,7 +100,7 @@ final class Company {
 
   Statements.Closed close(String view, String period, boolean force) {
     CompletableFuture<Statements.Closed> result =
-        entrance.statements.close(entrance.node.views.get(view), period, force, "ann");
+        entrance.statements.close(entrance.node.views.get(view), period, force, true, "ann");
     while (!result.isDone()) {
       run(1);
       do {
