@@ -8,6 +8,7 @@ import io.parley.replica.CellKinds;
 import io.parley.replica.Changes;
 import io.parley.replica.NamedCell;
 import io.parley.replica.RetentionLimits;
+import io.parley.replica.Store;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +32,7 @@ public final class HardLimitWarnings {
 
   private static final System.Logger LOG = System.getLogger(HardLimitWarnings.class.getName());
 
-  private final PolicyService policies;
+  private final Store store;
   private final Supplier<Map<String, List<String>>> readers;
   private final SerialTask task;
   private final AtomicInteger ticks = new AtomicInteger();
@@ -51,7 +52,7 @@ public final class HardLimitWarnings {
    *     warning that says who needs them, such as {@code view "usage" bills them}
    */
   HardLimitWarnings(Platform node, Supplier<Map<String, List<String>>> readers) {
-    this.policies = node.data().retention().policies();
+    this.store = node.store();
     this.readers = readers;
     this.task =
         new SerialTask(
@@ -94,11 +95,13 @@ public final class HardLimitWarnings {
   private void review() {
     // Clear this before reading, so that a change during the review causes another one.
     outdated = false;
-    anyLimit = policies.all().anyRule(rule -> !rule.hardLimit().equals(RetentionLimits.NONE));
+    anyLimit =
+        CellKinds.policies(store, List.of())
+            .anyRule(rule -> !rule.hardLimit().equals(RetentionLimits.NONE));
     Map<String, List<String>> harmed = new TreeMap<>();
     if (anyLimit) {
       for (var reader : readers.get().entrySet()) {
-        for (String name : policies.hardLimitsOn(reader.getValue())) {
+        for (String name : PolicyService.hardLimitsOn(store, reader.getValue())) {
           harmed.computeIfAbsent(name, _ -> new ArrayList<>()).add(reader.getKey());
         }
       }

@@ -78,8 +78,8 @@ public final class PolicyService {
   }
 
   /** The streams and patterns whose hard limits apply to some stream of these patterns. */
-  public List<String> hardLimitsOn(List<String> patterns) {
-    Policies<?, RetentionLimits> policies = all();
+  public static List<String> hardLimitsOn(Store store, List<String> patterns) {
+    Policies<?, RetentionLimits> policies = CellKinds.policies(store, List.of());
     return parts(policies, patterns)
         .flatMap(part -> Stream.ofNullable(policies.rule(part)))
         .filter(rule -> !rule.hardLimit().equals(RetentionLimits.NONE))

@@ -7,6 +7,7 @@ import io.parley.app.view.index.RemovalSet;
 import io.parley.concurrent.CachedCells;
 import io.parley.crdt.VersionVector;
 import io.parley.node.monitor.ReplicaLag;
+import io.parley.node.retention.PolicyService;
 import io.parley.node.state.DefinitionService;
 import io.parley.node.state.WholeLog;
 import io.parley.node.writer.Operation;
@@ -16,6 +17,7 @@ import io.parley.replica.Changes;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.ExpiryCell;
 import io.parley.replica.Store;
+import io.parley.replica.StreamPattern;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Definition;
 import io.parley.replica.internal.StatementStreams;
@@ -73,6 +75,7 @@ public final class Views {
   private final CachedCells<ExpiryCell, RemovalSet.Expiries> expiries;
   private final IndexSource source;
   private final FreshEntries fresh;
+  private final Store store;
   private final TraceRecords traces;
   private final ViewWrites writes;
   private volatile Supplier<Optional<ReplicaLag>> nodeLag = Optional::empty;
@@ -103,6 +106,7 @@ public final class Views {
       LongSupplier rewrites) {
     this.definitions = definitions;
     this.writer = writer;
+    this.store = store;
     this.generation = log.local()::generation;
     this.erasures =
         new CachedCells<>(store, generation, ErasureCell.KIND, RemovalSet.Erasures::new);
@@ -227,6 +231,14 @@ public final class Views {
 
   public DefinitionService definitions() {
     return definitions;
+  }
+
+  /** The policies whose hard limits can delete entries that a view bills. It reads the store. */
+  public List<String> hardLimitsOn(ViewDefinition view) {
+    return view.period() == null
+        ? List.of()
+        : PolicyService.hardLimitsOn(
+            store, view.streams().stream().map(StreamPattern::text).toList());
   }
 
   /** All erasures and expiries that the node knows. It may read the store. */
