@@ -46,7 +46,6 @@ public class ApplicationsApi implements ApiPlugin {
   @Inject private Service<Views> views;
   @Inject private Service<Statements> statements;
   @Inject private Service<RestoreWatch> restores;
-  @Inject private Service<HardLimitWarnings> hardLimits;
   @Inject private Service<ConflictWatch> conflicts;
   @Inject private Service<Sinks> sinks;
   @Inject private Service<Sites> sites;
@@ -108,10 +107,5 @@ public class ApplicationsApi implements ApiPlugin {
   public String policyOfSenders() {
     List<String> names = sites.get().sendingTo(List.of(new StreamPattern("**")));
     return PolicyText.ofSites(sites.get().keysOf(names));
-  }
-
-  @Override
-  public Optional<String> hardLimitWarning(String name) {
-    return hardLimits.get().ifLimited(name);
   }
 }

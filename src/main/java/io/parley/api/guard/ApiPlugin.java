@@ -10,7 +10,6 @@ import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The hooks through which the features in {@code io.parley.app}, such as views, sinks and sites,
@@ -44,7 +43,4 @@ public interface ApiPlugin {
 
   /** The lines of a trust policy for the other clusters that send entries to this one. */
   String policyOfSenders();
-
-  /** What an administrator must know if this stream or pattern has a hard limit. */
-  Optional<String> hardLimitWarning(String name);
 }

@@ -36,6 +36,11 @@ record ViewLosses(Views views, BilledPeriods statements, String name) {
   List<String> besidesDropped(Redefinition change, ViewDefinition next) {
     List<String> losses = new ArrayList<>();
     ViewDefinition before = change.present().orElse(null);
+    List<String> known = before == null ? List.of() : views.hardLimitsOn(before);
+    views.hardLimitsOn(next).stream()
+        .filter(policy -> !known.contains(policy))
+        .map("The hard limit of \"%s\" can delete entries before this view bills them."::formatted)
+        .forEach(losses::add);
     if (before == null) {
       return losses;
     }
