@@ -1748,6 +1748,10 @@ paths:
         in: query
         description: Stores nothing, and lists the file's faults in the report
         schema: {type: boolean, default: false}
+      - name: alike
+        in: query
+        description: With `dryRun`, adds `alike` to the report
+        schema: {type: boolean, default: false}
       - name: progress
         in: query
         description: Responds with lines. Each but the last is `{"progress":ROWS}`, with the rows read so far. The last is the report, or a problem if the load failed after the first line
@@ -1809,6 +1813,45 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/UndoneLoad'}
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
+  /api/v1/streams/{stream}/loads/columns:
+    patch:
+      operationId: setStreamColumns
+      tags:
+      - streams
+      summary: Set the columns that identify a row, name its customer or are left out
+      description: Later loads use them, and `idField` and `keyField` also hold for the stored rows. It changes only what the body names. Needs the rights of a load.
+      parameters:
+      - $ref: '#/components/parameters/streamName'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/StreamColumns'}
+      responses:
+        '200':
+          description: All that the stream now remembers
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/StreamColumns'}
           headers:
             Parley-Cursor:
               $ref: '#/components/headers/Parley-Cursor'
@@ -9459,6 +9502,17 @@ components:
               state: {type: string, enum: [finished, interrupted, undone]}
               supersededBy: {type: string, description: The source of the file that has taken its place}
         options: {type: object, additionalProperties: true, description: 'The options of the latest upload, without those that concern only one file, such as `replace`'}
+        columns: {$ref: '#/components/schemas/StreamColumns'}
+    StreamColumns:
+      type: object
+      description: Options of a load that a stream remembers. An empty name says that there is no such column, and an absent one that nobody has said
+      properties:
+        idField: {type: string, description: 'The columns that identify a row, joined by commas'}
+        rowIds: {type: boolean}
+        keyField: {type: string, description: The column that names the customer}
+        missingKey: {type: string}
+        plainKeys: {type: boolean}
+        leaveOut: {type: array, items: {type: string}, description: 'A request adds to these, or replaces them if one of its names is empty'}
     LoadReport:
       type: object
       required: [format, rows, problems, warnings]
@@ -9482,7 +9536,8 @@ components:
               file: {type: string}
               json: {type: string, description: The payload}
         totals: {$ref: '#/components/schemas/LoadTotals'}
-        proposedIds: {type: object, additionalProperties: true, description: The options `idField` and `rowIds` and perhaps `replace` that a dry run proposes for exports that overlap}
+        alike: {type: array, items: {type: string}, description: 'The streams whose files have most nearly the columns of this one, among those that the caller may read and load into'}
+        proposedIds: {type: object, additionalProperties: true, description: The options `idField` and `rowIds` and `replace` that a dry run proposes for exports that overlap}
         compared: {type: boolean, description: False if the rows could not be compared with all of the stream}
         source: {type: string}
         load: {type: string, description: The name by which it can be undone}

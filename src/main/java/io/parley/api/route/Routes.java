@@ -60,6 +60,7 @@ public final class Routes {
               .uncached()
               .with(Trait.STREAMED_BODY, "v1/streams/*/loads")
               .with(Trait.UNLIMITED_BODY, "v1/streams/*/loads"),
+          path("streams/*/loads/columns", READER).allow(WRITER, "PATCH"),
           path("streams/*/loads/undo", READER).allow(WRITER, "POST"),
           // An invalid name may hold slashes. A writer gets the resource's 400 for it, not a 403.
           appends("streams/**").indexed(),

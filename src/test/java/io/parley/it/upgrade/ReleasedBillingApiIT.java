@@ -57,6 +57,7 @@ class ReleasedBillingApiIT extends ApiTest {
     shapes.call("POST", load + "&dryRun=true", BYTES, rows).is(200);
     shapes.call("POST", load + "#faulty", BYTES, rows + "4,k,2020-01-08,too,many,cells\n");
     shapes.let("load", shapes.call("POST", load, BYTES, rows).is(200).json().getString("load"));
+    shapes.json("PATCH", "/streams/@/loads/columns", "{'keyField':'who'}").is(200);
     shapes.get("/streams/@/loads").is(200);
   }
 
