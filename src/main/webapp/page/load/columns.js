@@ -37,7 +37,7 @@ export const replacing = answers => ({...Object.fromEntries(Object.keys(answers)
 const unanswered = ({idField, rowIds, keyField, key}) => [...(idField || rowIds ? [] : ['idField']), ...(keyField || key ? [] : ['keyField'])];
 
 /** @type {(options: Options, remembered: Options) => Options} The node would fill in what the user has cleared, unless it gets an empty name. */
-export const withNone = (options, remembered) => ({...Object.fromEntries(unanswered(options).flatMap(name => (remembered[name] ? [[name, '']] : []))), ...options});
+export const withNone = (options, remembered) => ({...Object.fromEntries(unanswered(options).flatMap(name => (unanswered(remembered).includes(name) ? [] : [[name, '']]))), ...options});
 
 /** @type {(report: Report, options: Options, remembered: Options) => Options} Answers to the questions that are still open. */
 export function proposedColumns({columns, proposedIds}, options, remembered) {

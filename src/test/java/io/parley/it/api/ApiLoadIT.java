@@ -51,7 +51,7 @@ class ApiLoadIT extends ApiTest {
     assertEquals("replace", asked.getJsonArray("problems").getJsonObject(0).getString("option"));
     String replacing = "{\"idField\":\"id\",\"replace\":true}";
     assertEquals(List.of(0, 1, 1), counts(upload(corrected, replacing, "").is(200).json()));
-    assertEquals(IDS, api.get(loads).is(200).json().get("columns").toString());
+    assertEquals(IDS, api.get(loads).is(200).json().get("options").toString());
 
     Answer undone = api.post(loads + "/undo", JSON, "{\"load\":\"" + first + "\"}");
     // The corrected file has both rows too, so they count until that is undone as well.

@@ -1,10 +1,12 @@
 package io.parley.app.load.http;
 
+import io.parley.api.text.Json;
 import io.parley.app.load.Target;
 import io.parley.app.load.option.JsonText;
 import io.parley.app.load.option.LoadOptions;
 import io.parley.app.load.option.Option;
 import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;
 import java.util.List;
 
@@ -42,6 +44,13 @@ final class Choices {
 
   JsonObject read() {
     return target.register(register).orElse(JsonValue.EMPTY_JSON_OBJECT);
+  }
+
+  /** Adds the columns that the stream remembers. */
+  JsonObject readWith(JsonObject columns) {
+    JsonObjectBuilder all = Json.PROVIDER.createObjectBuilder(read());
+    columns.forEach(all::add);
+    return all.build();
   }
 
   void remember(LoadOptions options) {

@@ -83,11 +83,12 @@ public class LoadResource {
     Target target = target(call, stream);
     Loader loader = new Loader(target, stream);
     try {
+      JsonObject columns = loader.columns().read();
       return Responses.json(
           Json.object()
               .add("items", Json.PROVIDER.createArrayBuilder(loader.loads()))
-              .add("options", new Choices(target, stream).read())
-              .add("columns", loader.columns().read()));
+              .add("options", new Choices(target, stream).readWith(columns))
+              .add("columns", columns));
     } catch (Target.Failure e) {
       return LoadResponse.problemOf(e).response(call.path());
     }

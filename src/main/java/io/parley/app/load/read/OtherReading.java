@@ -19,11 +19,11 @@ public record OtherReading(LoadOptions options, String cause) {
   public static List<OtherReading> of(Input input) throws IOException {
     List<OtherReading> all = new ArrayList<>();
     LoadOptions options = input.options();
-    // Without the option, a total above the records is loaded as a record.
+    // An earlier load may have kept a total above the records.
     if ("skip".equals(options.text(Option.SUMMARY_ROWS))) {
       all.add(
           new OtherReading(
-              options.with(Option.SUMMARY_ROWS, null), "this total was loaded as a record"));
+              options.with(Option.SUMMARY_ROWS, "keep"), "this total was loaded as a record"));
     }
     Workbook book = input.workbook();
     // A row without an id is known by its number, which shifts if hidden rows are loaded or left

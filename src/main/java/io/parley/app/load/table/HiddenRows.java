@@ -15,7 +15,7 @@ final class HiddenRows {
   private final BitSet lines;
   private final @Nullable String answer;
   private final Consumer<Problem> warnings;
-  private boolean warned;
+  private boolean reported;
 
   HiddenRows(BitSet lines, LoadOptions options, Consumer<Problem> warnings) {
     this.lines = lines;
@@ -23,31 +23,38 @@ final class HiddenRows {
     this.warnings = warnings;
   }
 
-  /** Whether the row is left out. The first hidden row gets the warning for all of them. */
+  /**
+   * Whether the row is left out. The first hidden row gets the question or the note for all of
+   * them.
+   */
   boolean skips(Row row) {
     if (lines.isEmpty() || !lines.get((int) row.line()) || "keep".equals(answer)) {
       return false;
     }
-    if (!warned) {
-      warned = true;
-      warnings.accept(warning((int) row.line()));
+    if (!reported) {
+      reported = true;
+      Problem problem = problem((int) row.line());
+      if (answer == null) {
+        throw new CsvException(row, problem);
+      }
+      warnings.accept(problem);
     }
-    return answer != null;
+    return true;
   }
 
-  private Problem warning(int first) {
+  private Problem problem(int first) {
     int count = lines.get(first, lines.length()).cardinality();
     String fact =
         count == 1
-            ? "line %s is hidden or filtered out in the sheet, and is ".formatted(first)
-            : "%s rows are hidden or filtered out in the sheet (lines %s), and are "
+            ? "line %s is hidden or filtered out in the sheet".formatted(first)
+            : "%s rows are hidden or filtered out in the sheet (lines %s)"
                 .formatted(count, ranges(first));
     return answer != null
-        ? Problem.of(first, fact + "left out")
+        ? Problem.of(first, fact + (count == 1 ? ", and is left out" : ", and are left out"))
         : Problem.of(
                 first,
                 fact
-                    + "loaded too. To leave such rows out, add --hidden-rows skip; to accept them, --hidden-rows keep")
+                    + ". To leave such rows out, add --hidden-rows skip; to load them too, --hidden-rows keep")
             .or("Leave hidden rows out", Option.HIDDEN_ROWS, "skip")
             .or("Load hidden rows too", Option.HIDDEN_ROWS, "keep");
   }

@@ -82,8 +82,7 @@ final class Table {
     if (row.width() == 0) {
       return null;
     }
-    boolean summary = !"keep".equals(summaryRows) && summaries.test(row);
-    if (summary || (row.line() == leadingTotal && !"keep".equals(summaryRows))) {
+    if (!"keep".equals(summaryRows) && (summaries.test(row) || row.line() == leadingTotal)) {
       String start = JsonText.shown(row.cell(row.filled().findFirst().orElseThrow()));
       if (summaryRows != null) {
         warnings.accept(
@@ -99,11 +98,7 @@ final class Table {
                       .formatted(start))
               .or("Skip such rows", Option.SUMMARY_ROWS, "skip")
               .or("Keep them as records", Option.SUMMARY_ROWS, "keep");
-      if (summary) {
-        throw new CsvException(row, question);
-      }
-      // This is a total above the records. It only gets a warning, and stays a record.
-      warnings.accept(question);
+      throw new CsvException(row, question);
     }
     Map<String, String> record = header.record(row);
     cells.apply(row, record, fillDown);
