@@ -60,7 +60,7 @@ class PageCorrectionsIT extends ApiTest {
     loadAndChart();
     closeTheMonth("Close", "Statement 1");
     correctThePriceOfTheRug();
-    closeTheMonth("Add supplement", "Supplement 2");
+    closeTheMonth("Add supplement", "Statement 2");
 
     page.click(MONTH + " a[href*='number=2']");
     page.seeMatch(LINE_ROWS, "502.0\\s+1\\s+1\\s+-72.00\\s+0\\s+0\\s*");
@@ -115,8 +115,7 @@ class PageCorrectionsIT extends ApiTest {
     page.fill("dialog", "Reason", "A zero too many");
     assertEquals(List.of(), page.accessibilityViolations("dialog"));
     page.press("Replace");
-    page.seeMatch("dialog + dialog", ".*The view till would reject.*8,00.*");
-    page.press("dialog + dialog", "Cancel");
+    page.seeMatch("dialog", ".*The view till cannot read the new content.*8,00.*");
     page.fill("dialog", "UnitPrice", "8.00");
     page.press("Replace");
     page.see("tr:has([title='WOOL RUG'])", "Corrected");
