@@ -146,11 +146,10 @@ class FirstMinutePageTest {
 
   @Test
   void eachViewShowsItsMainFigureWhateverTheOthersDo() {
-    String totals = "GET /api/v1/views/%s/totals?values=net";
+    String totals = "GET /api/v1/views/%s/totals?values=net&partial=true";
     String result = "{\"items\":[{\"values\":{\"net\":\"1234.5\"}}]%s}";
     node.replyOnce(totals.formatted("whole"), 200, result.formatted(""));
-    node.replyOnce(
-        totals.formatted("early") + "&partial=true", 200, result.formatted(",\"partial\":true"));
+    node.replyOnce(totals.formatted("early"), 200, result.formatted(",\"partial\":true"));
     node.replyOnce(
         totals.formatted("gaps"),
         200,

@@ -116,7 +116,7 @@ class PageProposalIT extends ApiTest {
     append("{'Paid Date':'2026-03-02 12:30','Amount':1,'Status':'CAPTURED'}");
     append("{'Paid Date':'2026-03-02 12:40','Amount':2,'Status':'VOIDED'}");
     append("{'Paid Date':'2026-03-02 12:50','Amount':4,'Status':'REFUNDED'}");
-    seeTotalsBy("hour", "Amount 31.00 count 3");
+    seeTotalsBy("hour", "Amount 31.00 Partial count 3 Partial");
     page.click(".sections a[href*='show=rejected']");
     page.see("the unlisted value REFUNDED");
   }
@@ -129,7 +129,7 @@ class PageProposalIT extends ApiTest {
     append("{'time':'2026-04-03 09:30','card':'c1','currency':'USD','amount':2,'cups':'1,5'}");
     append("{'time':'2026-04-03 09:40','card':'c1','currency':'USD','amount':4,'cups':3}");
     append("{'time':'2026-04-04','card':'c1','currency':'USD','amount':8}");
-    seeTotalsBy("hour", "amount 61.35 USD cups 16 count 8…09 5.00 3 2 10 37.85");
+    seeTotalsBy("hour", "amount 61.35 USD Partial cups 16 Partial count 8…09 5.00 3 2 10 37.85");
     page.click(".sections a[href*='show=rejected']");
     page.see("1,5");
   }
