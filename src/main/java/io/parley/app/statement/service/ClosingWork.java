@@ -332,7 +332,7 @@ final class ClosingWork {
           && closer.order.by() != null
           && !closer.result.isCompletedExceptionally()) {
         // A user's successful closing ends the view's hold after a restore.
-        restores.confirm(ledger);
+        restores.confirm(ledger.view);
         nextReview.remove(ledger);
       }
       // The next period may be due as well.

@@ -100,9 +100,9 @@ final class Restores {
   /**
    * Call it when an administrator's request has found a period of the view closed, or closed it.
    */
-  void confirm(Ledger ledger) {
-    if (holds(ledger)) {
-      record(CONFIRMED + ledger.view.name(), latest());
+  void confirm(View view) {
+    if (view.definition().grace() != null && latest() > recorded(CONFIRMED + view.name())) {
+      record(CONFIRMED + view.name(), latest());
     }
   }
 
