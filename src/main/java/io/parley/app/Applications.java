@@ -57,7 +57,6 @@ public final class Applications {
   private final RestoreWatch restores;
   private final @Nullable Sinks sinks;
   private final @Nullable Transfers transfers;
-  private final HardLimitWarnings hardLimits;
   private final ConflictWatch conflicts;
   private final Components components;
 
@@ -146,8 +145,7 @@ public final class Applications {
       all.add(TransferTask.component(transfers(), linkPorts, node));
     }
     data.retention().policies().protect(this::readers);
-    hardLimits = new HardLimitWarnings(node, this::readers);
-    all.add(hardLimits.component());
+    all.add(new HardLimitWarnings(node, this::readers).component());
     conflicts = new ConflictWatch(node);
     all.add(conflicts.component());
     components = new Components(all);
@@ -185,10 +183,6 @@ public final class Applications {
           .ifPresent(rules -> all.put("headquarters gets them", rules.getUpList()));
     }
     return all;
-  }
-
-  public HardLimitWarnings hardLimits() {
-    return hardLimits;
   }
 
   public ConflictWatch conflicts() {

@@ -12,7 +12,6 @@ import io.parley.replica.Store;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -23,7 +22,7 @@ import java.util.function.Supplier;
  * a limit needs a confirmation, but a reader may also come later, or from another node.
  * Thread-safe.
  */
-public final class HardLimitWarnings {
+final class HardLimitWarnings {
   /**
    * The seconds between reviews while nothing is known to have changed. They are needed because a
    * site gets its rules from headquarters without any change of a definition.
@@ -113,9 +112,5 @@ public final class HardLimitWarnings {
                     "hard limit of \"%s\": it can delete entries before %s. Use a retention, which waits, and bound the disk with parley.max-bytes"
                         .formatted(one.getKey(), String.join(", or ", one.getValue())))
             .toList();
-  }
-
-  public Optional<String> ifLimited(String name) {
-    return Optional.empty();
   }
 }

@@ -46,7 +46,6 @@ public class ServerApplications implements Plugin {
   @Produces final Service<BilledPeriods> billedPeriods = () -> running().statements();
   @Produces final Service<Thresholds> thresholds = () -> running().thresholds();
   @Produces final Service<RestoreWatch> restores = () -> running().restores();
-  @Produces final Service<HardLimitWarnings> hardLimits = () -> running().hardLimits();
   @Produces final Service<ConflictWatch> conflicts = () -> running().conflicts();
   @Produces final Service<Sinks> sinks = () -> running().sinks();
   @Produces final Service<Sites> sites = () -> running().transfers().sites();

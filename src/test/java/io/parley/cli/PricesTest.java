@@ -234,6 +234,14 @@ class PricesTest extends CommandFixture {
     parley("streams set s --inherit").expect(6, "view \"bill\" bills them");
   }
 
+  @Test
+  void soDoesAViewThatBillsAStreamWithAHardLimit() {
+    parley("streams set s --hard-limit 30d").expect(0);
+    piped(view(TWO), "views define bill").expect(6, "hard limit of \"s\"");
+    define(TWO, "--yes");
+    define(TWO);
+  }
+
   private void sellToOneCustomer(String month) {
     for (String key : List.of("42", "42.0", "4.2e1")) {
       sell(month + key, month, "'n':1.50,'k':" + key);
