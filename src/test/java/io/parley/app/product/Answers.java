@@ -2,6 +2,7 @@ package io.parley.app.product;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.parley.api.problem.RequestException;
 import io.parley.app.statement.http.StatementQuery;
 import io.parley.app.view.http.ViewQuery;
 import io.parley.cli.signer.SiteProofs;
@@ -109,7 +110,30 @@ record Answers(Server node) {
   }
 
   JsonObject totals(String query) {
-    return parse(view(query).totals());
+    return totals(Company.VIEW, query);
+  }
+
+  /** Accepts partial totals, which the node must have refused without that. */
+  private JsonObject totals(String name, String query) {
+    JsonObject totals;
+    boolean refused = false;
+    try {
+      totals = parse(view(name, query).totals());
+    } catch (RequestException e) {
+      refused = true;
+      totals = parse(view(name, query + "&partial=true").totals());
+    }
+    Disagreement.unless(refused == isPartial(totals), "only partial totals are refused", totals);
+    return totals;
+  }
+
+  static boolean isPartial(JsonObject totals) {
+    return totals.getBoolean("partial", false);
+  }
+
+  /** Whether totals have this flag among the reasons why they are partial. */
+  static boolean omits(JsonObject totals, String reason) {
+    return isPartial(totals) && totals.getJsonObject("omitted").getBoolean(reason, false);
   }
 
   /** Empty unless a step has defined that view. */
@@ -117,11 +141,11 @@ record Answers(Server node) {
     return node.views.all().stream()
         .filter(one -> one.name().equals(Company.PERIODLESS))
         .findFirst()
-        .map(one -> parse(view(one.name(), "by=sale,key,site").totals()));
+        .map(one -> totals(one.name(), "by=sale,key,site"));
   }
 
   static boolean saysTooHigh(JsonObject totals) {
-    return String.valueOf(totals.get("warnings")).contains("may be too high");
+    return omits(totals, "mayCountVoided");
   }
 
   List<JsonObject> rejected() {

@@ -7,6 +7,7 @@ import io.parley.access.ForbiddenException;
 import io.parley.app.correction.service.Change;
 import io.parley.app.correction.service.EventName;
 import io.parley.app.correction.service.Outcome;
+import io.parley.app.correction.service.UnreadableReplacementException;
 import io.parley.app.product.Model.Copy;
 import io.parley.app.product.Model.Sale;
 import io.parley.app.product.Model.State;
@@ -20,6 +21,7 @@ import io.parley.replica.ExpiryCell;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Corrects sales, and tells the model what was acknowledged. */
 record Clerks(Company company, Model model, Tills tills, Consumer<String> trace) {
@@ -37,11 +39,17 @@ record Clerks(Company company, Model model, Tills tills, Consumer<String> trace)
             false,
             sale.key(),
             voids ? null : type -> new Value("application/json", sale.payload().getBytes(UTF_8)));
+    Supplier<Outcome> correcting =
+        () ->
+            node.commit(
+                    node.apps.corrections().correcting(entry.stream(), List.of(change), "ann", 0))
+                .get(0);
     Outcome outcome;
     try {
       outcome =
-          node.commit(node.apps.corrections().correcting(entry.stream(), List.of(change), "ann", 0))
-              .get(0);
+          voids || model.isReadable(sale) || !company.hasView(node)
+              ? correcting.get()
+              : storeUnreadable(node, named, correcting);
     } catch (PartRefusedException e) {
       trace.accept("  refused: " + e.getMessage());
       here.values().removeIf(one -> hasExpired(node, one));
@@ -58,6 +66,32 @@ record Clerks(Company company, Model model, Tills tills, Consumer<String> trace)
           named);
     } else {
       acknowledged(cluster, named, sale, voids, outcome.entry());
+    }
+  }
+
+  /**
+   * A node refuses a replacement that its view cannot read. A log can still have one, as from
+   * before the view was defined, so this then stores it without that check.
+   */
+  private Outcome storeUnreadable(Server node, Copy named, Supplier<Outcome> correcting) {
+    try {
+      Outcome outcome = correcting.get();
+      unless(
+          model.versionsOf(named).stream()
+              .anyMatch(one -> !one.isVoid && !model.isReadable(one.sale)),
+          "an unreadable replacement is refused",
+          named);
+      return outcome;
+    } catch (PartRefusedException e) {
+      if (!(e.getCause() instanceof UnreadableReplacementException)) {
+        throw e;
+      }
+    }
+    node.apps.corrections().checkReplacementsWith(List::of, company.clock::now);
+    try {
+      return correcting.get();
+    } finally {
+      node.apps.corrections().checkReplacementsWith(node.views::all, company.clock::now);
     }
   }
 

@@ -45,6 +45,9 @@ final class Company implements AutoCloseable {
   static final String SINK = "dwh";
   static final String HQ = "hq";
 
+  /** The only user who accepts a statement that leaves entries out. */
+  static final String ACCEPTING = "ann";
+
   final Clock clock = new Clock();
   final Cluster hq;
   final List<Cluster> shops = new ArrayList<>();
@@ -232,10 +235,17 @@ final class Company implements AutoCloseable {
             == 1;
   }
 
-  /** Orders a statement, which later ticks make. */
+  /** Orders a statement, which later ticks make. {@link #ACCEPTING} accepts a partial one. */
   CompletableFuture<?> close(Server node, String period, boolean force) {
-    CompletableFuture<?> closing =
-        new Answers(node).statements("force=" + force).close(period, "ann");
+    return close(node, period, "partial=true&force=" + force, ACCEPTING);
+  }
+
+  CompletableFuture<?> closeIfComplete(Server node, String period) {
+    return close(node, period, "", "bob");
+  }
+
+  private CompletableFuture<?> close(Server node, String period, String query, String by) {
+    CompletableFuture<?> closing = new Answers(node).statements(query).close(period, by);
     closings.put(closing, node);
     return closing;
   }

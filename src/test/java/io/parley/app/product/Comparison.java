@@ -2,6 +2,8 @@ package io.parley.app.product;
 
 import static io.parley.app.product.Disagreement.unless;
 
+import io.parley.api.problem.ProblemKind;
+import io.parley.api.problem.RequestException;
 import io.parley.app.product.Answers.Bounds;
 import io.parley.app.product.Answers.Item;
 import io.parley.app.product.Model.Copy;
@@ -9,11 +11,11 @@ import io.parley.app.product.Model.Sale;
 import io.parley.app.product.Model.State;
 import io.parley.replica.Entry;
 import jakarta.json.JsonObject;
-import jakarta.json.JsonValue;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -22,10 +24,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** Compares statements, totals, {@code recompute} and the table with the model. */
 final class Comparison {
@@ -125,22 +130,84 @@ final class Comparison {
     company.clock.pass(Duration.ofDays(2));
     company.run(3);
     releaseHold();
-    List<CompletableFuture<?>> closings = new ArrayList<>();
-    days().forEach(day -> closings.add(company.close(company.hq.first(), day, false)));
-    company.rest();
-    for (CompletableFuture<?> closing : closings) {
-      Throwable failure = closing.handle((closed, thrown) -> thrown).join();
-      unless(failure == null, "a period can be closed", failure);
+    Server node = company.hq.first();
+    Map<String, Throwable> refused = close(days(), day -> company.closeIfComplete(node, day));
+    unless(
+        refused.values().stream().allMatch(Comparison::isIncomplete),
+        "a period can be closed",
+        refused);
+    if (!refused.isEmpty()) {
+      reached.add("refused closing");
+      unless(mayLackAnything(), "only a gap holds a closing", refused);
+      refused = close(refused.keySet(), day -> company.close(node, day, false));
+      unless(refused.isEmpty(), "a period can be closed", refused);
     }
     compare(true);
+  }
+
+  /** Returns the failures by period. */
+  private Map<String, Throwable> close(
+      Collection<String> days, Function<String, CompletableFuture<?>> order) {
+    Map<String, CompletableFuture<?>> closings = new TreeMap<>();
+    days.forEach(day -> closings.put(day, order.apply(day)));
+    // A rest lets the clock jump, after which a site may seem offline.
+    for (int ticks = 0; ticks < 40 && !company.closings.isEmpty(); ticks++) {
+      company.run(1);
+    }
+    company.rest();
+    Map<String, Throwable> failures = new TreeMap<>();
+    closings.forEach(
+        (day, closing) -> {
+          if (closing.isCompletedExceptionally()) {
+            failures.put(day, closing.exceptionNow());
+          }
+        });
+    return failures;
+  }
+
+  private static boolean isIncomplete(Throwable failure) {
+    return failure instanceof RequestException refusal && refusal.kind() == ProblemKind.INCOMPLETE;
+  }
+
+  /** Whether anything has happened that can make a figure partial. */
+  private boolean mayLackAnything() {
+    Set<Copy> kept = withBodies(company.hq);
+    return model.allowsLoss
+        || model.copies.stream()
+            .anyMatch(
+                one ->
+                    (!one.isVoid && !model.isReadable(one.sale))
+                        || !kept.contains(one)
+                        || model.copies.stream()
+                            .anyMatch(
+                                other ->
+                                    Model.shareId(one.sale, other.sale)
+                                        && !one.sale.equals(other.sale)));
+  }
+
+  private void checkErasures() {
+    for (Cluster cluster : company.clusters()) {
+      for (Server node : cluster.nodes()) {
+        for (Copy copy : NodeLog.sales(node, cluster.name, model).keySet()) {
+          unless(copy.state != State.ERASED, "an erased entry leaves the log", copy, cluster.name);
+        }
+      }
+    }
+    for (Server node : company.hq.nodes()) {
+      for (JsonObject found : new Answers(node).search()) {
+        unless(
+            model.copiesOf(Answers.saleOf(found)).stream()
+                .anyMatch(one -> one.state != State.ERASED),
+            "a search finds no erased sale",
+            found);
+      }
+    }
   }
 
   /** Call it while the product is at rest. */
   void compare(boolean allClosed) {
     present = withBodies(company.hq);
-    for (Copy copy : present) {
-      unless(copy.state != State.ERASED, "an erased entry leaves the log", copy);
-    }
+    checkErasures();
     losses.update(present);
     model.rested(company.clock.now());
     reusedIds.decide(present);
@@ -197,6 +264,7 @@ final class Comparison {
   /** Such a view counts what the log still has. */
   private void checkPeriodless(JsonObject totals) {
     String where = "a view without periods";
+    checkUnmarked(totals, where);
     for (List<Copy> event : events) {
       Optional<Sale> sale = counted(event, Answers.items(totals), where);
       Optional<Copy> first =
@@ -288,6 +356,14 @@ final class Comparison {
           statement.containsKey("by") || !held.has(Clock.micros(statement.getString("opened"))),
           "nothing closes unasked after a restore",
           statement);
+      JsonObject account = statement.getJsonObject("account");
+      unless(
+          statement.getString("by", "").equals(Company.ACCEPTING)
+              || (!statement.getBoolean("partial")
+                  && Stream.of("rejected", "conflicts", "lost")
+                      .allMatch(count -> account.getInt(count, 1) <= 0)),
+          "a statement leaves out only what was accepted",
+          statement);
       billed.addAll(items);
     }
     requireKnown(billed, "a statement");
@@ -313,6 +389,30 @@ final class Comparison {
     }
     for (JsonObject period : periods) {
       unless(!allClosed || period.getInt("unbilled") == 0, "a closing leaves nothing", period);
+    }
+  }
+
+  /** Totals that are not partial get no excuse, unless the rules leave an event open. */
+  private void checkUnmarked(JsonObject totals, String where) {
+    if (Answers.isPartial(totals)) {
+      unless(mayLackAnything(), "only a gap makes totals partial", where, totals);
+      return;
+    }
+    for (List<Copy> event : events) {
+      if (event.stream().anyMatch(one -> one.state == State.EITHER || model.isInDoubt(one))) {
+        continue;
+      }
+      List<Copy> due =
+          event.stream()
+              .filter(one -> one.state == State.LIVE && !corrections.isSettled(one))
+              .toList();
+      Set<Sale> counted =
+          counted(event, Answers.items(totals), where).stream().collect(Collectors.toSet());
+      unless(
+          due.stream().map(one -> one.sale).collect(Collectors.toSet()).equals(counted),
+          where + " is exact, or partial",
+          model.versionsOf(event.get(0)),
+          totals);
     }
   }
 
@@ -495,8 +595,7 @@ final class Comparison {
     JsonObject totals = answers.totals("by=sale,key,site" + window);
     List<Item> items = Answers.items(totals);
     requireKnown(items, "a total");
-    JsonObject omitted = totals.getOrDefault("omitted", JsonValue.EMPTY_JSON_OBJECT).asJsonObject();
-    boolean marked = totals.getBoolean("partial", false) || omitted.getBoolean("expired", false);
+    checkUnmarked(totals, "a total");
     corrections.checkTotals(items, billed);
     // A day of the new rules is only a part of a period that was closed under the old ones.
     boolean cutsPeriods = zoneHasChanged && !window.isEmpty();
@@ -514,7 +613,7 @@ final class Comparison {
             event,
             totals);
         unless(
-            marked || isInReportedGap(event), "totals say that they lack an event", event, totals);
+            Answers.omits(totals, "expired"), "totals say that they lack an event", event, totals);
       }
     }
     // Totals without groups may come from other sums.

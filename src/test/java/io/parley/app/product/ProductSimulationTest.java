@@ -63,6 +63,7 @@ class ProductSimulationTest {
               "new price",
               "partial",
               "refund",
+              "refused closing",
               "rival corrections",
               "rival prices",
               "stored twice",
@@ -83,6 +84,7 @@ class ProductSimulationTest {
   @MethodSource("cases")
   void theyAlsoAgreeInRareCases(String text) {
     Run run = Run.of(Script.parse(text));
+    if (run.failure != null)
     assertNull(run.failure, run::report);
     assertEquals(text, new Script(run.setup, run.steps).toString(), "every step must be possible");
   }
@@ -99,6 +101,7 @@ class ProductSimulationTest {
     reached.addAll(run.reached);
     run.excuses.addTo(excused);
     if (run.failure != null) {
+      System.out.println(
       Run shortest = run.shrunk(shrinks);
       throw new AssertionError(shortest.report(), shortest.failure);
     }
