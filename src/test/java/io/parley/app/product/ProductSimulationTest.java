@@ -84,7 +84,6 @@ class ProductSimulationTest {
   @MethodSource("cases")
   void theyAlsoAgreeInRareCases(String text) {
     Run run = Run.of(Script.parse(text));
-    if (run.failure != null)
     assertNull(run.failure, run::report);
     assertEquals(text, new Script(run.setup, run.steps).toString(), "every step must be possible");
   }
@@ -101,7 +100,6 @@ class ProductSimulationTest {
     reached.addAll(run.reached);
     run.excuses.addTo(excused);
     if (run.failure != null) {
-      System.out.println(
       Run shortest = run.shrunk(shrinks);
       throw new AssertionError(shortest.report(), shortest.failure);
     }
