@@ -108,6 +108,11 @@ public final class Archiver implements Archiving {
     return jobs.erasures.hasApplied(erasure);
   }
 
+  /** Whether erased bodies are back in the archive, so that earlier erasures are applied again. */
+  public boolean hasReturnedBodies() {
+    return jobs.erasures.hasReturnedBodies();
+  }
+
   @Override
   public boolean isIdle() {
     return idle;

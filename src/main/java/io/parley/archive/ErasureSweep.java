@@ -62,6 +62,9 @@ final class ErasureSweep {
   /** Tests whether an erasure was complete at the last run. Any thread may read it. */
   private volatile Predicate<ErasureCell> applied = erasure -> false;
 
+  /** Whether erased bodies were found again, and are not all removed yet. For any thread. */
+  private volatile boolean returned;
+
   /** When the current or last pass began, in microseconds. */
   private long began;
 
@@ -86,6 +89,10 @@ final class ErasureSweep {
     return applied.test(erasure);
   }
 
+  boolean hasReturnedBodies() {
+    return returned;
+  }
+
   /**
    * Updates {@link #hasApplied}. An erasure is complete only once every peer has it, because a peer
    * that lacks it may still upload its bodies.
@@ -94,6 +101,9 @@ final class ErasureSweep {
     VersionVector stable = run.input.stable();
     Set<Stamp> open = waiting.stream().map(ErasureCell::stamp).collect(Collectors.toSet());
     applied = one -> one.version() <= stable.get(one.origin()) && !open.contains(one.stamp());
+    if (open.isEmpty()) {
+      returned = false;
+    }
   }
 
   void run(Run run) {
@@ -138,6 +148,8 @@ final class ErasureSweep {
   void repeatAll(Run run) {
     // A pass that is under way would record its progress, which includes the earlier erasures.
     ranges.clear();
+    applied = erasure -> false;
+    returned = true;
     applying = Set.of();
     damage = null;
     node.records

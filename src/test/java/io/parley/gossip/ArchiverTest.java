@@ -26,6 +26,7 @@ import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryBody;
 import io.parley.replica.EntryFilter;
+import io.parley.replica.ErasureCell;
 import io.parley.replica.Feed;
 import io.parley.replica.LocalRecord;
 import io.parley.replica.LogIndex;
@@ -105,18 +106,22 @@ class ArchiverTest {
 
   private void run() {
     for (int i = 0; i < 50; i++) {
-      Server.round(all);
-      heads.tick();
-      node.elapsed += 1_000_000;
-      node.turn(
-          batch -> {
-            cleaner.step(batch, batch.now());
-            batch
-                .attached(LocalRecord.class)
-                .forEach((key, record) -> records.put(key, record.text()));
-          });
-      archiver.run();
+      step();
     }
+  }
+
+  private void step() {
+    Server.round(all);
+    heads.tick();
+    node.elapsed += 1_000_000;
+    node.turn(
+        batch -> {
+          cleaner.step(batch, batch.now());
+          batch
+              .attached(LocalRecord.class)
+              .forEach((key, record) -> records.put(key, record.text()));
+        });
+    archiver.run();
   }
 
   private void append(String stream, int count, int bytes) {
@@ -391,8 +396,14 @@ class ArchiverTest {
     } else {
       node.elapsed += TimeUnit.HOURS.toMicros(1);
     }
+    for (int i = 0; i < 100 && !archiver.hasReturnedBodies(); i++) {
+      step();
+    }
+    assertTrue(archiver.hasReturnedBodies());
+    assertTrue(node.store.all(ErasureCell.KIND).stream().noneMatch(archiver::hasApplied));
     run();
     run();
+    assertFalse(archiver.hasReturnedBodies());
     assertFalse(holdsKey(late));
     assertEquals(0, archiver.status().pendingErasures());
     assertEquals(20, archiver.erased().entries());

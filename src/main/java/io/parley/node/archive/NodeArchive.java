@@ -280,10 +280,11 @@ public final class NodeArchive {
   /** What an erasure waits for in the archive. */
   public ErasureStep erasureStep() {
     return ErasureStep.until(
-        ErasureStep.Stage.OUTSIDE,
-        "archive",
-        "The archive may still hold the bodies. It changes once all nodes have the erasure.",
-        one -> url == null ? reader.archived().isEmpty() : archiver.hasApplied(one));
+            ErasureStep.Stage.OUTSIDE,
+            "archive",
+            "The archive may still hold the bodies. It changes once all nodes have the erasure.",
+            one -> url == null ? reader.archived().isEmpty() : archiver.hasApplied(one))
+        .reopenedWhile(archiver::hasReturnedBodies);
   }
 
   public List<String> warnings() {

@@ -45,6 +45,9 @@ public abstract class ErasureStep {
   /** Whether an erasure must pass all earlier steps before this one begins for it. */
   final boolean followsEarlierSteps;
 
+  /** See {@link #reopenedWhile}. */
+  BooleanSupplier reopened = () -> false;
+
   /**
    * @param kind its name in the API, in lower case
    * @param detail a sentence that says what remains, and what an administrator must do
@@ -67,6 +70,15 @@ public abstract class ErasureStep {
   /** Runs at every tick. A result below the ledger's size says that erased data has come back. */
   int recheck(ErasureLedger ledger) {
     return ledger.size();
+  }
+
+  /**
+   * Makes even finished erasures wait for this step while a condition holds. Unlike {@link
+   * #recheck}, that repeats no other step.
+   */
+  public ErasureStep reopenedWhile(BooleanSupplier condition) {
+    reopened = condition;
+    return this;
   }
 
   /** Forgets the work that was begun or done for later erasures. */

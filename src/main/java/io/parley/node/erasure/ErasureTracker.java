@@ -121,7 +121,7 @@ final class ErasureTracker {
     List<String> kinds = new ArrayList<>();
     for (int i = 0; i < steps.size(); i++) {
       ErasureStep step = steps.get(i);
-      int before = Math.max(finished, ledger.count(passed[i]));
+      int before = step.reopened.getAsBoolean() ? 0 : Math.max(finished, ledger.count(passed[i]));
       int due = step.followsEarlierSteps ? ready : ledger.size();
       int done = before < due ? attempt(before, () -> step.advance(ledger, before, due)) : before;
       passed[i] = ledger.mark(done);

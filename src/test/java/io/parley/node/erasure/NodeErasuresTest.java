@@ -39,6 +39,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -59,6 +60,7 @@ class NodeErasuresTest {
     final PartitionStates states;
     final Wipe wipe;
     final NodeErasures erasures;
+    boolean bodiesAreBack;
 
     Node(String name) {
       member = nodes.node(name);
@@ -84,7 +86,13 @@ class NodeErasuresTest {
                   StableWrites.askedOf(member.writer, () -> 2),
                   marks,
                   () -> now),
-              DatabaseSteps.of(store, storage, wipe, marks, false),
+              Stream.concat(
+                      DatabaseSteps.of(store, storage, wipe, marks, false).stream(),
+                      Stream.of(
+                          ErasureStep.until(
+                                  ErasureStep.Stage.OUTSIDE, "archive", "", one -> !bodiesAreBack)
+                              .reopenedWhile(() -> bodiesAreBack)))
+                  .toList(),
               Duration.ofMinutes(10),
               Runnable::run);
       member.onCommit = erasures::committed;
@@ -218,6 +226,20 @@ class NodeErasuresTest {
                 .checkpoint(0, last.cursor(), last.states(), parked, 0));
     one.tick();
     two.tick();
+    assertTrue(one.erasures.status().finished() && two.erasures.status().finished());
+  }
+
+  @Test
+  void bodiesThatReturnToTheArchiveReopenTheErasureAtAllNodes() {
+    one.erase("ann");
+    run();
+    assertTrue(one.erasures.status().finished(), one.holds().toString());
+    two.bodiesAreBack = true;
+    run();
+    assertEquals(List.of("n2 archive"), one.holds());
+    assertFalse(one.erasures.status().finished() || two.erasures.status().finished());
+    two.bodiesAreBack = false;
+    run();
     assertTrue(one.erasures.status().finished() && two.erasures.status().finished());
   }
 
