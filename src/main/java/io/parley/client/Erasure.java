@@ -1,12 +1,8 @@
 package io.parley.client;
 
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
 /**
@@ -21,15 +17,15 @@ import java.util.stream.Collectors;
  * @param skippedPatterns the patterns that forbid erasure, also in streams that the node lacks
  * @param unbilled by view, how many of the erased entries no statement had billed
  * @param remaining by view, how often entries and statement lines still have the key as the view's
- *     key or as a field's value; see {@link Erasures#withMentions}
+ *     key or as a field's value; see {@link Erasures#allowPartial}
  * @param incompleteViews the views that could not be searched to the end, so that their counts may
  *     be too low
  * @param copiesUnknown whether the entry had no body any more, so that equal entries could not be
  *     recognised and may remain
  * @param correctionsUnknown whether the archive could not be searched to the end for other versions
  *     of the erased events. Unless it is {@code incomplete}, the node does that later. Since 1.2.0
- * @param incomplete whether something could not be searched and never will be, so that data may
- *     remain after the erasure has finished. Since 1.2.0
+ * @param incomplete whether something was left or could not be searched, so that data may remain
+ *     after the erasure has finished. Since 1.2.0
  * @param warnings what remains, and what the erasure does to bills. Since 1.2.0
  * @param warningCodes the stable code of each warning, in the same order. Since 1.2.0
  * @since 1.0.0
@@ -49,20 +45,6 @@ public record Erasure(
     boolean incomplete,
     List<String> warnings,
     List<String> warningCodes) {
-  /**
-   * Warnings that a later request for the same key repeats if they still apply, so that the earlier
-   * ones are dropped.
-   */
-  private static final Set<String> SUPERSEDED =
-      Set.of("erasure-leaves-mentions", "erasure-mentions-unknown");
-
-  /**
-   * Warnings that count what one request has erased. They are all kept, even if their texts are
-   * equal.
-   */
-  private static final Set<String> OF_ONE_REQUEST =
-      Set.of("erasure-takes-unbilled", "erasure-loses-credit", "erasure-stays-in-totals");
-
   /**
    * Copies the collections.
    *
@@ -179,47 +161,5 @@ public record Erasure(
     return erasure.objects(list, item -> item).stream()
         .collect(
             Collectors.toMap(item -> item.text("view"), item -> item.number(count), Long::sum));
-  }
-
-  /**
-   * Adds the result of an earlier request for the same key, when {@link Erasures#withMentions}
-   * needs several. Counts of erased entries add up, whereas what remains is taken from this later
-   * result.
-   */
-  Erasure plus(Erasure earlier) {
-    Map<String, Long> both = new HashMap<>(unbilled);
-    earlier.unbilled.forEach((view, count) -> both.merge(view, count, Long::sum));
-    List<String> messages = new ArrayList<>();
-    List<String> codes = new ArrayList<>();
-    BiConsumer<Erasure, Set<String>> addAllBut =
-        (result, outdated) -> {
-          for (int i = 0; i < result.warnings.size(); i++) {
-            String code = result.warningCodes.get(i);
-            String message = result.warnings.get(i);
-            if (!outdated.contains(code)
-                && (OF_ONE_REQUEST.contains(code) || !messages.contains(message))) {
-              messages.add(message);
-              codes.add(code);
-            }
-          }
-        };
-    addAllBut.accept(earlier, SUPERSEDED);
-    // A follow-up request that finds nothing is no news, because the earlier one found something.
-    addAllBut.accept(this, Set.of("erasure-found-nothing"));
-    return new Erasure(
-        time,
-        reason,
-        entries + earlier.entries,
-        more || earlier.more,
-        skippedStreams,
-        skippedPatterns,
-        both,
-        remaining,
-        incompleteViews,
-        copiesUnknown,
-        correctionsUnknown || earlier.correctionsUnknown,
-        incomplete || codes.contains("erasure-site-versions-unknown"),
-        messages,
-        codes);
   }
 }

@@ -3,53 +3,86 @@ package io.parley.client;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Erases payloads on all nodes, which needs the role {@code parley-admin}. The entries stay
  * provable. Readers see the reason, so keep personal data out of it. Immutable.
  *
+ * <p>An erasure throws {@link ConfirmationRequiredException} if it would harm a bill or a total, or
+ * take statement lines or others' entries, and {@link PartialResultException} if data would remain.
+ * Nothing is erased then.
+ *
  * @since 1.0.0
  */
 public final class Erasures {
   private final Nodes nodes;
-  private final boolean mentions;
-  private final boolean keepsCredits;
+  private final @Nullable Boolean mentions;
+  private final boolean confirmed;
+  private final boolean partial;
 
   Erasures(Nodes nodes) {
-    this(nodes, false, false);
+    this(nodes, null, false, false);
   }
 
-  private Erasures(Nodes nodes, boolean mentions, boolean keepsCredits) {
+  private Erasures(Nodes nodes, @Nullable Boolean mentions, boolean confirmed, boolean partial) {
     this.nodes = nodes;
     this.mentions = mentions;
-    this.keepsCredits = keepsCredits;
+    this.confirmed = confirmed;
+    this.partial = partial;
   }
 
   /** The same, with another replication level. */
   public Erasures withLevel(ReplicationLevel level) {
-    return new Erasures(nodes.withLevel(level), mentions, keepsCredits);
+    return new Erasures(nodes.withLevel(level), mentions, confirmed, partial);
   }
 
   /**
-   * The same, but erasing a key also takes the entries and statement lines that have it as a view's
-   * key or as a field's value.
+   * The same, but an erasure may take unbilled entries, credits, statement lines, and others'
+   * entries that have the key as a value.
+   *
+   * @since 2.0.0
+   */
+  public Erasures confirmed() {
+    return new Erasures(nodes, mentions, true, partial);
+  }
+
+  /**
+   * The same, but an erasure may leave data behind. {@link Erasure#warnings} then says where.
+   *
+   * @since 2.0.0
+   */
+  public Erasures allowPartial() {
+    return new Erasures(nodes, mentions, confirmed, true);
+  }
+
+  /**
+   * The same, but erasing a key takes its own statement lines without a confirmation. If it is
+   * {@link #confirmed}, it also takes the entries that have the key within a longer text.
    */
   public Erasures withMentions() {
-    return new Erasures(nodes, true, keepsCredits);
+    return new Erasures(nodes, true, confirmed, partial);
   }
 
   /**
-   * The same, but the node refuses an erasure that would lose a credit, or if a view cannot tell. A
-   * credit is lost if a billed entry was voided or replaced, and is erased before its period is
-   * closed again. The {@link RefusedException} then has the type {@code confirmation-required}.
+   * The same, but erasing a key leaves statement lines and others' entries. That implies {@link
+   * #allowPartial}.
    *
-   * <p>Erasing many {@linkplain #withMentions mentions} takes several requests, so some may be
-   * erased before one is refused.
+   * @since 2.0.0
+   */
+  public Erasures withMentionsKept() {
+    return new Erasures(nodes, false, confirmed, true);
+  }
+
+  /**
+   * The same, but not {@link #confirmed}.
    *
    * @since 1.2.0
+   * @deprecated every erasure that would lose a credit is refused unless it is confirmed
    */
+  @Deprecated(since = "2.0.0")
   public Erasures withCreditsKept() {
-    return new Erasures(nodes, mentions, true);
+    return new Erasures(nodes, mentions, false, partial);
   }
 
   /**
@@ -78,8 +111,8 @@ public final class Erasures {
   }
 
   /**
-   * Erases all earlier entries with this key, also those that have not reached the node yet. Check
-   * {@link Erasure#skippedStreams}.
+   * Erases all earlier entries with this key, also those that have not reached the node yet, and
+   * those that the node finds it in.
    */
   public Erasure eraseKey(String key, String reason) {
     return Outcome.of(eraseKeyAsync(key, reason));
@@ -112,42 +145,20 @@ public final class Erasures {
   }
 
   private CompletableFuture<Erasure> post(Map<String, String> body) {
-    if (!mentions) {
-      return call("POST", "log/erasures", Json.object(body));
-    }
     Map<String, String> all = new HashMap<>(body);
-    all.put("mentions", "true");
-    return eraseMentions(Json.object(all), Long.MAX_VALUE);
-  }
-
-  /**
-   * Erases a key with its mentions. One request erases only a limited number, so it is repeated as
-   * long as some remain and their number falls.
-   *
-   * @param before how many erasable mentions the previous request has left
-   */
-  private CompletableFuture<Erasure> eraseMentions(String json, long before) {
-    return send("POST", "log/erasures", json)
-        .thenCompose(
-            result -> {
-              Erasure erasure = Erasure.of(result);
-              long left =
-                  result.objects("remaining", place -> place).stream()
-                      .filter(place -> place.isTrue("erasable"))
-                      .mapToLong(place -> place.number("count"))
-                      .sum();
-              return left > 0 && left < before
-                  ? eraseMentions(json, left).thenApply(later -> later.plus(erasure))
-                  : CompletableFuture.completedFuture(erasure);
-            });
+    if (mentions != null) {
+      all.put("mentions", mentions.toString());
+    }
+    return call("POST", "log/erasures", Json.object(all));
   }
 
   private CompletableFuture<Erasure> call(String method, String path, String json) {
-    return send(method, path, json).thenApply(Erasure::of);
-  }
-
-  private CompletableFuture<JsonObject> send(String method, String path, String json) {
-    String target = keepsCredits ? Nodes.withParameter(path, "keepCredits", "true") : path;
-    return nodes.call(MemberCalls.request(method, target, json)).thenApply(Calls::object);
+    String accepted = partial ? Nodes.withParameter(path, "partial", "true") : path;
+    String target = confirmed ? Nodes.withParameter(accepted, "confirm", "true") : accepted;
+    return PartialResultException.ifIncomplete(
+        nodes
+            .call(MemberCalls.request(method, target, json))
+            .thenApply(Calls::object)
+            .thenApply(Erasure::of));
   }
 }

@@ -50,7 +50,6 @@ public class RefusedException extends ParleyException {
       case CursorExpiredException.TYPE ->
           problem.has("first") ? new CursorExpiredException(this, problem.text("first")) : this;
       case BelowFloorException.TYPE -> new BelowFloorException(this);
-      // An erasure that keeps credits is refused with this type too, but cannot be confirmed.
       case ConfirmationRequiredException.TYPE ->
           problem.has("loss")
               ? new ConfirmationRequiredException(

@@ -58,13 +58,22 @@ class EraseCommandTest extends CommandFixture {
             {'erasures':{'finished':true,'incomplete':[
               {'time':'1999-01-01T00:00:00.000000Z','warning':'no body','warningCode':'x'}]}}
             """);
-    cluster.next("/status", status, status);
+    appendPeople("a");
+    cluster.next("/status", status, status, status);
+    parley("erase --check --wait").expect(6, "--partial");
     assertEquals(
         List.of(
-            "Finished, except for what could not be searched",
+            "Incomplete: what was found and chosen is erased, but data may remain",
             "  erasure of 1999-01-01T00:00:00Z: no body"),
-        parley("erase --check --wait").expect(0).out().lines().toList());
+        parley("erase --check --partial").expect(0).out().lines().toList());
     parley("erase --key ann --reason r --wait").expect(0, "Finished everywhere");
+  }
+
+  @Test
+  void anErasureThatFindsNothingDoesNotSayThatItHasFinished() {
+    cluster.next("/status", FINISHED);
+    Run run = parley("erase --key ann --reason r --wait").expect(0, "Nothing was erased");
+    assertFalse(run.out().contains("inished"), run::out);
   }
 
   @Test
@@ -72,24 +81,16 @@ class EraseCommandTest extends CommandFixture {
     piped("{\"streams\":[\"a\"],\"key\":\"/k\",\"rules\":3}", "views define v").expect(0);
     piped("{\"k\":\"077\"}\n{\"k\":\"77\"}\n", "append a --key-field k").expect(0);
     assertEquals("", parley("erase --key 077 --dry-run").expect(0, "Found 1 entry").err());
-    parley("erase --key 77.0 --dry-run").expect(0, "the key 77 are not", "read it as 77");
+    parley("erase --key 77.0 --dry-run").expect(0, "in another spelling");
   }
 
   @Test
-  void itNamesMentionsAndErasesThemOnRequest() {
+  void oneRequestErasesMoreEntriesThanOneCommitTakes() {
     piped("{\"streams\":[\"a\"],\"key\":\"/k\",\"period\":\"month\"}", "views define v").expect(0);
     piped("{\"k\":\"ann\"}\n".repeat(1001), "append a").expect(0);
-    parley("erase --key ann --reason r")
-        .expect(0, "view v still has the name as its key in 1,001 entries", "--mentions");
-    for (String mentions : List.of("", " --mentions")) {
-      parley("erase --key ann --reason r --stream b" + mentions)
-          .expect(0, "repeat this with --mentions and without --stream");
-    }
+    parley("erase --key ann --reason r").expect(6, "takes 1,001 entries from");
     // Nodes in memory replicate and clean within the request, which takes long on a busy machine.
-    Run run =
-        parley("erase --key ann --reason r --mentions --timeout 5m")
-            .expect(0, "Erased 1,001 entries", "takes 1,000 entries from", "takes 1 entry from");
-    assertFalse(run.err().contains("still has the name"), run::err);
+    parley("erase --key ann --reason r --yes --timeout 5m").expect(0, "Erased 1,001 entries");
     assertEquals("", payloads());
   }
 
@@ -104,6 +105,8 @@ class EraseCommandTest extends CommandFixture {
             "--entry o/1 --stream a --reason r",
             "--entry 1 --reason r",
             "--key ann --check",
+            "--key ann --reason r --mentions --keep-mentions",
+            "--key ann --reason r --yes --keep-credits",
             "--check --reason r")) {
       parley("erase " + wrong).expect(2);
     }
@@ -116,14 +119,14 @@ class EraseCommandTest extends CommandFixture {
     HttpHandler lost =
         exchange -> keys.add(exchange.getRequestHeaders().getFirst("Idempotency-Key"));
     cluster.next("/status", FINISHED);
-    // The dry run fails too, which must not stop a script.
-    cluster.next("/log/erasures", problem(503, "behind", "The view is behind"), lost, lost);
+    cluster.next("/log/erasures", problem(503, "behind", "Still searching"), lost, lost);
     parley("erase --key ann --reason r --wait").expect(0);
     assertEquals(List.of(keys.get(0), keys.get(0)), keys);
   }
 
   @Test
   void itWaitsForItsOwnErasureAndNamesWhoHoldsItUp() {
+    appendPeople("a");
     cluster.next("/status", heldSince("1999"));
     parley("erase --key ann --reason r --wait 0s")
         .expect(7, "n1, n2: In the archive.", "n3: Unreachable.");
@@ -147,6 +150,7 @@ class EraseCommandTest extends CommandFixture {
 
   @Test
   void sitesThatHaveNotConfirmedAreNamedButNotAwaited() {
+    appendPeople("a");
     HttpHandler two = unconfirmedBy("'berlin','bonn'");
     String named = "Not yet confirmed by 2 of 5 sites: berlin, bonn";
     cluster.next("/status", two, two, two, unconfirmedBy(""));
@@ -191,7 +195,7 @@ class EraseCommandTest extends CommandFixture {
       piped("{\"payer\":\"acme\",\"t\":\"2020-01-05\"}\n", "append a --key " + key).expect(0);
     }
     parley("close v 2020-01").expect(0);
-    String warning = "once period 2020-01 of view v expires, its totals include 1 entry";
+    String warning = "period 2020-01 of view v expires, its totals include 1 entry";
     parley("erase --key ann --reason r --dry-run").expect(0, "nothing was erased", warning);
     typed("n\n", "erase --key ann --reason r").expect(6, warning, "--yes");
     typed("y\n", "erase --key ann --reason r").expect(0, "Erased 1 entry", warning);
@@ -210,13 +214,19 @@ class EraseCommandTest extends CommandFixture {
     piped("1\n2\n", "append a --key emil").expect(0);
     piped("3\n", "append b --key Emil").expect(0);
     parley("erase --key EMIL --reason r --dry-run")
-        .expect(0, "Found 0 entries", "must match exactly", "in lower case", "in title case");
+        .expect(
+            0,
+            "Found 0 entries",
+            "must match exactly",
+            "2 entries of stream a",
+            "another spelling");
     assertEquals(
         "",
         parley("erase --key emil --stream a --reason r --dry-run")
             .expect(0, "Found 2 entries")
             .err());
-    parley("erase --key emil --reason r").expect(0, "Erased 2 entries", "in title case");
+    parley("erase --key emil --reason r").expect(6, "1 entry of stream b", "--partial");
+    parley("erase --key emil --reason r --partial").expect(0, "Erased 2 entries");
     assertEquals("", parley("erase --key Emil --reason r").expect(0, "Erased 1 entry").err());
     parley("erase --key emil --reason r --mentions").expect(0, "must match exactly");
   }

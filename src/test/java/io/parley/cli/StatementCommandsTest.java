@@ -284,7 +284,7 @@ class StatementCommandsTest extends CommandFixture {
       "--partial"
     };
     Run.of(recompute).expect(0, "ok statement 1", "4 of its 4", "ok statement 2");
-    parley("erase --key zeta --reason asked").expect(0);
+    parley("erase --key zeta --reason asked --keep-mentions").expect(0);
     Run.of(recompute).expect(0, "PARTLY CHECKED statement 1", "1 erased");
 
     piped("{\"at\":\"2020-02-09\",\"model\":\"z\",\"tokens\":1}\n", "append usage.us").expect(0);

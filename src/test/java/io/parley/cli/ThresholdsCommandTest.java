@@ -20,7 +20,7 @@ class ThresholdsCommandTest extends CommandFixture {
     assertEquals(
         1, rows("tail _thresholds.usage").stream().filter(line -> line.contains("acme")).count());
 
-    parley("erase --key acme --reason asked").expect(0);
+    parley("erase --key acme --reason asked --yes").expect(0);
     assertEquals(List.of("NAME KEY VALUE AT"), rows("thresholds list usage"));
     assertEquals(
         0, rows("tail _thresholds.usage").stream().filter(line -> line.contains("acme")).count());

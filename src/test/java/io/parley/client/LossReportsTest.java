@@ -9,7 +9,6 @@ import io.parley.client.testing.LoopbackCluster;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -47,25 +46,5 @@ class LossReportsTest {
               .map(line -> line.substring(0, line.indexOf(" writes")))
               .toList());
     }
-  }
-
-  private static HttpHandler erased(int entries, int left) {
-    return json(
-        200,
-        """
-        {'time':'2027-01-01T00:00:00Z','reason':'r','entries':%1$d,
-        'unbilled':[{'view':'v','period':'2027-01','entries':%1$d}],
-        'remaining':[{'view':'v','count':%2$d,'erasable':true},{'view':'v','count':1,'erasable':false}]}\
-        """
-            .formatted(entries, left));
-  }
-
-  @Test
-  void mentionsAreErasedForAsLongAsFewerAreLeft() {
-    cluster.next("/log/erasures", erased(1000, 7), erased(5, 2), erased(0, 2), erased(99, 0));
-    Erasure erasure = parley.erasures().withMentions().eraseKey("ann", "r");
-    assertEquals(1005, erasure.entries());
-    assertEquals(Map.of("v", 1005L), erasure.unbilled());
-    assertEquals(Map.of("v", 3L), erasure.remaining());
   }
 }

@@ -12,9 +12,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the key and the field values in an entry that a view has rejected, so that an erasure or a
- * customer's link can still tell whom the entry is about. Each path is read by itself, so that a
- * fault in one hides no other.
+ * Finds the key and the field values in an entry that a view may have rejected, so that an erasure
+ * or a customer's link can still tell whom the entry is about. Each path is read by itself, so that
+ * a fault in one hides no other.
  */
 public final class RejectedNames {
   private final ViewDefinition view;
@@ -46,7 +46,7 @@ public final class RejectedNames {
       return reading;
     }
     RejectedNames names = new RejectedNames(view, entry, reading.time());
-    List<String> keys = names.textsAt(names.view.key());
+    List<String> keys = names.keys();
     return keys.size() != 1
         ? reading
         : new Reading(
@@ -64,7 +64,7 @@ public final class RejectedNames {
    */
   public boolean hasKey(String name) {
     if (values != null) {
-      return textsAt(view.key()).contains(name);
+      return keys().contains(name);
     }
     String quoted =
         DefinitionJson.object().add("name", name).build().getJsonString("name").toString();
@@ -72,6 +72,11 @@ public final class RejectedNames {
         && Pattern.compile(Pattern.quote(quoted) + "(?!\\s*:)")
             .matcher(new String(payload, StandardCharsets.UTF_8))
             .find();
+  }
+
+  /** The texts that the entry has as the view's key. */
+  public List<String> keys() {
+    return textsAt(view.key());
   }
 
   /** The names of the fields that have this value. */

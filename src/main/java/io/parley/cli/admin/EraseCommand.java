@@ -2,6 +2,7 @@ package io.parley.cli.admin;
 
 import io.parley.cli.remote.Api;
 import io.parley.cli.remote.ApiException;
+import io.parley.cli.remote.ConfirmOption;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.remote.NodeCommand;
 import io.parley.cli.support.Backoff;
@@ -11,7 +12,6 @@ import io.parley.cli.support.Units;
 import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -21,11 +21,12 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * Erases the entries with a key, or one entry. It first warns of the effects on bills and totals,
- * and with {@code --wait} polls until no node or archive has the erased bodies any more.
+ * Erases the entries with a key, or one entry. With {@code --wait} polls until no node or archive
+ * has the erased bodies any more.
  */
 @Command(
     name = "erase",
@@ -36,7 +37,13 @@ import picocli.CommandLine.Option;
 public final class EraseCommand extends NodeCommand {
   private static final Duration POLL = Duration.ofMillis(250);
 
-  @Option(names = "--key", paramLabel = "KEY", description = "Erase all entries with this key.")
+  /** A node needs a while to erase many entries that lack the key, because each gets a record. */
+  private static final Duration WORK = Duration.ofMinutes(10);
+
+  @Option(
+      names = "--key",
+      paramLabel = "KEY",
+      description = "Erase all entries of this key or customer.")
   @Nullable String key;
 
   @Option(names = "--stream", paramLabel = "NAME", description = "Only those of this stream.")
@@ -44,9 +51,13 @@ public final class EraseCommand extends NodeCommand {
 
   @Option(
       names = "--mentions",
-      description =
-          "Also erase the entries and statement lines that have the key as a view's key or field.")
+      description = "Also erase the entries that have the key within a longer text.")
   boolean mentions;
+
+  @Option(
+      names = "--keep-mentions",
+      description = "Leave statement lines and others' entries. Implies --partial.")
+  boolean keepMentions;
 
   @Option(
       names = "--entry",
@@ -68,12 +79,13 @@ public final class EraseCommand extends NodeCommand {
       description = "Only show what it would do to bills, totals and statements.")
   boolean dryRun;
 
-  @Option(
-      names = "--yes",
-      description = "Do not ask at a terminal if a credit is lost or a total will rise again.")
-  boolean yes;
+  @Mixin ConfirmOption confirm = new ConfirmOption();
 
-  @Option(names = "--keep-credits", description = "Refuse if a period would lose a credit.")
+  @Option(names = "--partial", description = "Accept an erasure after which data may remain.")
+  boolean partial;
+
+  /** Asks for what every unconfirmed erasure gets. */
+  @Option(names = "--keep-credits", hidden = true)
   boolean keepCredits;
 
   @Option(
@@ -100,10 +112,10 @@ public final class EraseCommand extends NodeCommand {
                   progress.flag("finished"),
                   progress.has("incomplete"),
                   ErasureProgress.incompleteSearches(progress, any -> true)));
-      return progress.flag("finished") ? Exit.OK : Exit.NOT_READY;
+      return exit(progress.flag("finished"), progress.has("incomplete"));
     }
     if (dryRun) {
-      Fields preview = preview();
+      Fields preview = send(path(Objects.requireNonNullElse(reason, "dry run"), "dryRun"));
       print(
           preview,
           () -> {
@@ -112,21 +124,27 @@ public final class EraseCommand extends NodeCommand {
                 .print(
                     "Found %s to erase at this node"
                         .formatted(Units.entries(preview.number("found"))));
-            ErasureImpact.warnings(preview, key).forEach(terminal()::warn);
+            preview.texts("warnings").forEach(terminal()::warn);
           });
       return Exit.OK;
     }
-    List<String> announced = announceFigures();
-    Fields result = erase();
+    String path = path(Objects.requireNonNull(reason), partial || keepMentions ? "partial" : null);
+    Fields result = confirm.send(terminal(), path, this::send);
+    boolean nothing = result.texts("warningCodes").contains("erasure-found-nothing");
     if (!wantsJson()) {
-      showErased(result);
+      showErased(result, nothing);
     }
-    // Each warning that was printed before the erasure is left out once.
-    ErasureImpact.warnings(result, key).stream()
-        .filter(one -> !announced.remove(one))
-        .forEach(terminal()::warn);
+    result.texts("warnings").forEach(terminal()::warn);
     if (limit == null) {
-      print(result, "To wait until it is finished everywhere, run: parley erase --check --wait");
+      print(
+          result,
+          () -> {
+            if (!nothing) {
+              terminal()
+                  .print(
+                      "To wait until it is finished everywhere, run: parley erase --check --wait");
+            }
+          });
       return Exit.OK;
     }
     Instant time = Instant.parse(result.text("time"));
@@ -140,38 +158,23 @@ public final class EraseCommand extends NodeCommand {
     if (!left.isEmpty()) {
       result.json().addProperty("incomplete", true);
     }
-    print(result, () -> show(progress, finished, result.flag("incomplete"), left));
+    print(
+        result,
+        () -> {
+          // "Finished" would sound as if somebody had been erased.
+          if (!nothing || !finished) {
+            show(progress, finished, result.flag("incomplete"), left);
+          }
+        });
+    return exit(finished, result.flag("incomplete"));
+  }
+
+  private Exit exit(boolean finished, boolean incomplete) {
+    if (finished && incomplete && !partial && !keepMentions) {
+      terminal().error("Data may remain. To accept that, run: parley erase --check --partial");
+      return Exit.REFUSED;
+    }
     return finished ? Exit.OK : Exit.NOT_READY;
-  }
-
-  private Fields preview() {
-    HttpRequest.Builder request = request(Objects.requireNonNullElse(reason, "dry run"), true);
-    return api().retrying(() -> api().send(request)).body();
-  }
-
-  /**
-   * Makes a dry run, warns of bills and totals that the erasure would leave too high, and asks at a
-   * terminal whether to go on. Returns the warnings that it has printed.
-   */
-  private List<String> announceFigures() {
-    boolean asks = terminal().interactive() && !yes;
-    List<String> warnings = new ArrayList<>();
-    try {
-      Fields preview =
-          asks ? preview() : api().send(request(Objects.requireNonNull(reason), true)).body();
-      warnings.addAll(ErasureImpact.ofFigures(preview));
-    } catch (ApiException e) {
-      // A failed dry run must not stop a script. The erasure itself reports any invalid request.
-      if (asks) {
-        throw e;
-      }
-    }
-    warnings.forEach(terminal()::warn);
-    if (asks && !warnings.isEmpty() && !terminal().confirm("Erase anyway?")) {
-      throw new CommandException(
-          Exit.REFUSED, "nothing was erased. To go on, repeat this with --yes");
-    }
-    return warnings;
   }
 
   private void requireOptions() {
@@ -184,80 +187,77 @@ public final class EraseCommand extends NodeCommand {
     if (stream != null && key == null) {
       throw CommandException.usage("--stream needs --key");
     }
-    if (mentions && key == null) {
-      throw CommandException.usage("--mentions needs --key");
-    }
-    // --check takes neither option. Otherwise a reason must not be blank, and only a dry run may
-    // omit it.
-    if (check ? reason != null || keepCredits : reason == null ? !dryRun : reason.isBlank()) {
+    if ((mentions || keepMentions) && (key == null || (mentions && keepMentions))) {
       throw CommandException.usage(
-          check ? "--check takes no --reason or --keep-credits" : "give a --reason");
+          "--mentions and --keep-mentions need --key, and exclude each other");
+    }
+    if (keepCredits && confirm.given()) {
+      throw CommandException.usage(
+          "--yes accepts a lost credit, and --keep-credits does not. To keep credits, give neither");
+    }
+    // A reason must not be blank, and only a dry run may omit it.
+    if (check ? reason != null : reason == null ? !dryRun : reason.isBlank()) {
+      throw CommandException.usage(check ? "--check takes no --reason" : "give a --reason");
     }
     if (entry != null && !entry.matches("[^/]+/[0-9]+")) {
       throw CommandException.usage("--entry: got \"%s\", want ORIGIN/SEQUENCE".formatted(entry));
     }
   }
 
-  /**
-   * Erases, and returns the merged responses. One request erases a limited number of mentions, so
-   * it is repeated for as long as some are left and their number falls.
-   */
-  private Fields erase() {
-    Fields result = eraseOnce();
-    long before = Long.MAX_VALUE;
-    for (long left = ErasureImpact.erasable(result);
-        mentions && left > 0 && left < before;
-        left = ErasureImpact.erasable(result)) {
-      before = left;
-      result = ErasureImpact.sum(result, eraseOnce());
+  /** The path of the request, with a query parameter that is true. */
+  private String path(String why, @Nullable String flag) {
+    if (entry == null) {
+      return "/log/erasures" + (flag == null ? "" : "?" + flag + "=true");
     }
-    return result;
+    String[] parts = entry.split("/", 2);
+    return "/log/entries/%s/%s/payload?reason=%s%s"
+        .formatted(
+            Api.encode(parts[0]),
+            parts[1],
+            Api.encode(why),
+            flag == null ? "" : "&" + flag + "=true");
   }
 
-  private Fields eraseOnce() {
+  /** Repeats the request for as long as the node is searching its log. */
+  private Fields send(String path) {
     // Without the idempotency key, a retry would also erase entries that were written in between.
     HttpRequest.Builder request =
-        request(Objects.requireNonNull(reason), false)
-            .header("Idempotency-Key", UUID.randomUUID().toString());
-    return api().retrying(() -> api().send(request)).body();
+        request(path).header("Idempotency-Key", UUID.randomUUID().toString());
+    while (true) {
+      try {
+        return api().retrying(() -> api().send(request, WORK)).body();
+      } catch (ApiException e) {
+        if (!e.problem.flag("searching")) {
+          throw e;
+        }
+        terminal().error("still searching the log");
+      }
+    }
   }
 
-  private HttpRequest.Builder request(String why, boolean preview) {
-    String option = preview ? "dryRun=true" : keepCredits ? "keepCredits=true" : "";
-    if (entry != null) {
-      String[] parts = entry.split("/", 2);
-      return api()
-          .request(
-              "/log/entries/%s/%s/payload?reason=%s%s"
-                  .formatted(
-                      Api.encode(parts[0]),
-                      parts[1],
-                      Api.encode(why),
-                      option.isEmpty() ? "" : "&" + option))
-          .DELETE();
+  private HttpRequest.Builder request(String path) {
+    if (key == null) {
+      return api().request(path).DELETE();
     }
-    Fields body = Fields.of("key", Objects.requireNonNull(key), "reason", why);
+    Fields body = Fields.of("key", key, "reason", Objects.requireNonNullElse(reason, "dry run"));
     if (stream != null) {
       body.json().addProperty("stream", stream);
     }
-    if (mentions) {
-      body.json().addProperty("mentions", true);
+    if (mentions || keepMentions) {
+      body.json().addProperty("mentions", mentions);
     }
-    return api()
-        .request(
-            "POST",
-            "/log/erasures" + (option.isEmpty() ? "" : "?" + option),
-            "application/json",
-            body.toString());
+    return api().request("POST", path, "application/json", body.toString());
   }
 
-  private void showErased(Fields result) {
+  private void showErased(Fields result, boolean nothing) {
     terminal()
         .print(
-            "Erased %s at this node%s"
-                .formatted(
-                    Units.entries(result.number("entries")),
-                    result.flag("more") ? "; more may follow in the background" : ""));
+            nothing
+                ? "Nothing was erased, because this node has no entry of that key"
+                : "Erased %s at this node%s"
+                    .formatted(
+                        Units.entries(result.number("entries")),
+                        result.flag("more") ? "; more may follow in the background" : ""));
   }
 
   /** Reads the progress of erasures from the node's status, and updates {@link #keptFromSites}. */
@@ -292,7 +292,7 @@ public final class EraseCommand extends NodeCommand {
     Optional<String> sites = ErasureProgress.unconfirmedSites(progress);
     boolean linked = progress.flag("linked");
     if (finished && incomplete) {
-      terminal().print("Finished, except for what could not be searched");
+      terminal().print("Incomplete: what was found and chosen is erased, but data may remain");
     } else if (finished) {
       terminal()
           .print(

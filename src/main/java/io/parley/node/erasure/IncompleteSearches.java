@@ -42,7 +42,7 @@ public final class IncompleteSearches {
         "the archive could not be searched to the end for corrections of entry %s. Repeat the erasure, or erase the keys of its corrections"),
     MENTIONS(
         "erasure-mentions-unknown",
-        "some views could not be searched completely, so mentions of the key may remain. Repeat the erasure with --mentions once the views have caught up"),
+        "the search for the name was incomplete, so it may remain in entries or statement lines. Repeat the erasure once the archive, the views and all nodes are available"),
     REPEAT(
         "erasure-repeat-unknown",
         "a site has erased an entry that may repeat an earlier event, which has no body here to compare. If the correction %s is of that event, erase it too"),

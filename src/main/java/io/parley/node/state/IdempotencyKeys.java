@@ -65,6 +65,11 @@ public final class IdempotencyKeys {
         write.bytes());
   }
 
+  /** Whether a request has succeeded under a key. Call it on the writer. */
+  public boolean isUsed(String key) {
+    return stored.find(name(key)).isPresent();
+  }
+
   private static IdempotentAnswer stage(
       WriteBatch batch, String key, Hash request, Write<String> write) {
     String response = write.operation().stage(batch);

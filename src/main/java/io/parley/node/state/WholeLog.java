@@ -4,6 +4,7 @@ import io.parley.archive.ArchiveReader;
 import io.parley.archive.erased.ErasedSet;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.gossip.Peer;
 import io.parley.head.LogTiles;
 import io.parley.node.writer.Writes;
 import io.parley.persistence.query.LogPage;
@@ -57,6 +58,19 @@ public final class WholeLog {
   /** The first position from which the filter's streams can be read. */
   public VersionVector first(EntryFilter filter) {
     return index().cuts(store.visible(writer.state()), filter);
+  }
+
+  /** The position up to which this node can read the log now. */
+  public VersionVector end() {
+    return store.visible(writer.state()).version();
+  }
+
+  /** The registered peers that are unreachable, and so may have entries that this node lacks. */
+  public List<String> silentPeers() {
+    return writer.status().peers().stream()
+        .filter(peer -> peer.expected() && peer.state() == Peer.State.STALE)
+        .map(Peer::node)
+        .toList();
   }
 
   /** All entries before this one have expired. */

@@ -3,19 +3,27 @@ package io.parley.api.log;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.api.http.JsonFields;
+import io.parley.api.problem.Confirmation;
+import io.parley.api.problem.ProblemKind;
+import io.parley.api.problem.RequestException;
 import io.parley.api.response.DataWrite;
 import io.parley.app.erasure.http.ErasureWrites;
+import io.parley.app.erasure.service.Scans;
 import io.parley.app.statement.service.Statements;
 import io.parley.app.view.service.ViewNode;
 import io.parley.crdt.VersionVector;
 import io.parley.local.LocalNetwork;
+import io.parley.node.erasure.IncompleteSearches;
 import io.parley.replica.CellKinds;
 import io.parley.replica.Entry;
+import io.parley.replica.EntryAttributes;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.NamedCell;
+import io.parley.replica.NewEntry;
 import io.parley.replica.RetentionLimits;
 import io.parley.retention.StreamPolicy;
 import jakarta.json.JsonObject;
@@ -146,7 +154,7 @@ class ErasureWritesTest {
     sell("sales.a", "ann", "2026-11", "ann", "x");
     sell("sales.a", null, "2026-11", "bob", "ann");
     sell("sales.a", null, "2026-11", "cy", "x");
-    var closing = statements.close(a.views.get("v"), "2026-11", false, "root");
+    var closing = statements.close(a.views.get("v"), "2026-11", false, false, "root");
     for (int i = 0; i < 100 && !closing.isDone(); i++) {
       network.round();
       a.finishViews();
@@ -167,24 +175,106 @@ class ErasureWritesTest {
     String december = "[{'view':'v','period':'2026-12','entries':1}]";
 
     JsonObject result = eraseAnn(false);
-    assertEquals(2, result.getInt("entries"));
-    assertJson(december, result, "unbilled");
+    assertEquals(3, result.getInt("entries"));
+    assertJson(december.replace(":1}", ":2}"), result, "unbilled");
     assertJson(
-        "["
-            + locked
-            + ",{'view':'v','in':'entries','count':1,'erasable':true},"
-            + "{'view':'v','in':'entries','field':'for','count':1,'erasable':true},"
+        "[{'view':'v','in':'entries','field':'for','count':1,'erasable':true},"
             + "{'view':'v','in':'statements','count':1,'erasable':true},"
-            + "{'view':'v','in':'statements','field':'for','count':1,'erasable':true}]",
+            + "{'view':'v','in':'statements','field':'for','count':1,'erasable':true},"
+            + locked
+            + "]",
         result,
         "remaining");
 
     result = eraseAnn(true);
-    assertEquals(4, result.getInt("entries"));
-    assertJson(december, result, "unbilled");
+    assertEquals(3, result.getInt("entries"));
+    assertJson("[]", result, "unbilled");
     assertJson("[" + locked + "]", result, "remaining");
     assertJson("[]", result, "incompleteViews");
     assertEquals(1, payloads(a).stream().filter(text -> text.contains("\"ann\"")).count());
     assertJson("[{'view':'v','period':'2026-11','entries':1}]", erase(late), "unbilled");
+  }
+
+  private static ErasureWrites.Prepared ofAnn(ErasureWrites node) {
+    byte[] json = "{\"key\":\"ann\",\"reason\":\"asked\"}".getBytes(UTF_8);
+    return node.eraseKey(JsonFields.parse(json, ErasureWrites.KEY_FIELDS), null);
+  }
+
+  private JsonObject confirmed(ErasureWrites.Prepared erasure, boolean partial) {
+    return commit(erasure.write(new Confirmation(true), partial, null));
+  }
+
+  private ProblemKind refusal(ErasureWrites.Prepared erasure, boolean partial) {
+    return assertThrows(RequestException.class, () -> confirmed(erasure, partial)).kind();
+  }
+
+  @Test
+  void aLongSearchErasesNothingUntilRepeatedRequestsHaveFinishedIt() {
+    ErasureWrites slow = new ErasureWrites(a.data, a.views, statements, new Scans(Duration.ZERO));
+    a.append("s", null, null, "{'who':'ann'}");
+    byte[] filler = "{}".getBytes(UTF_8);
+    a.local.write(
+        batch -> {
+          for (int i = 0; i < 9000; i++) {
+            batch.append(new NewEntry("s", "application/json", filler, EntryAttributes.NONE));
+          }
+          return true;
+        });
+    a.append("s", null, null, "{'who':'\\u0061nn'}");
+    assertEquals(ProblemKind.BEHIND, refusal(ofAnn(slow), true));
+    // That refusal has made this node load its log again, which begins a new search of three pages.
+    for (int page = 1; page < 3; page++) {
+      assertThrows(RequestException.class, ofAnn(slow)::preview);
+    }
+    assertEquals(2, ofAnn(slow).preview().build().getInt("found"));
+    a.append("s", null, null, "{'who':'ann'}");
+    assertEquals(3, confirmed(ofAnn(slow), false).getInt("entries"));
+  }
+
+  @Test
+  void onlyEntriesWithoutTheKeyNeedAllNodes() {
+    ViewNode.inMemory("b", network);
+    network.settle();
+    network.split(List.of(Set.of("a")));
+    for (int i = 0; i < 1000 && a.data.wholeLog().silentPeers().isEmpty(); i++) {
+      network.round();
+    }
+    a.append("s", "ann", null, "1");
+    assertEquals(1, confirmed(ofAnn(erasures), false).getInt("entries"));
+    a.append("s", null, null, "{'who':'ann'}");
+    assertEquals(ProblemKind.INCOMPLETE, refusal(ofAnn(erasures), false));
+    assertTrue(confirmed(ofAnn(erasures), true).getBoolean("incomplete"));
+    assertEquals(1, IncompleteSearches.stored(a.store).size());
+    network.split(List.of());
+    network.settle();
+    assertFalse(confirmed(ofAnn(erasures), false).containsKey("incomplete"));
+    assertEquals(List.of(), IncompleteSearches.stored(a.store));
+  }
+
+  @Test
+  void aProtectedStreamMayKeepTheKeyButNotTheNameInAPayload() {
+    a.local.write(
+        batch -> {
+          new StreamPolicy("audit", RetentionLimits.NONE, RetentionLimits.NONE, false).write(batch);
+          return true;
+        });
+    a.append("audit", "ann", null, "{'action':'moved'}");
+    a.append("s", "ann", null, "1");
+    assertEquals(1, confirmed(ofAnn(erasures), false).getInt("entries"));
+    a.append("audit", "ann", null, "{'user':'ann'}");
+    assertEquals(ProblemKind.INCOMPLETE, refusal(ofAnn(erasures), false));
+  }
+
+  @Test
+  void anEntryWhoseCopiesCannotBeFoundIsErasedOnlyInPart() {
+    Entry first = a.append("s", null, "id", "1");
+    limit(new RetentionLimits(1, 0, 0));
+    for (int i = 0; i < 12; i++) {
+      network.round();
+    }
+    ErasureWrites.Prepared erasure =
+        erasures.eraseEntry(first.origin().toString(), "" + first.sequence(), "asked", null);
+    assertEquals(ProblemKind.INCOMPLETE, refusal(erasure, false));
+    assertTrue(confirmed(erasure, true).getBoolean("incomplete"));
   }
 }

@@ -152,7 +152,7 @@ public interface CorrectionsContract extends ClientContract {
   }
 
   @Test
-  default void anErasureThatKeepsCreditsWaitsForTheSupplement() {
+  default void anErasureThatWouldLoseACreditWaitsForTheSupplement() {
     View view = bill();
     String key = name("ada");
     Appended billed =
@@ -161,7 +161,7 @@ public interface CorrectionsContract extends ClientContract {
     sales().eventAt(billed).markVoid("refund");
     assertEquals(1, view.period("2020-03").credits());
 
-    Erasures erasures = client("n1").erasures().withCreditsKept().withLevel(ReplicationLevel.ALL);
+    Erasures erasures = client("n1").erasures().withLevel(ReplicationLevel.ALL);
     refused("confirmation-required", () -> erasures.erase(billed, "asked"));
     refused("confirmation-required", () -> erasures.eraseKey(key, "asked"));
     refused("confirmation-required", () -> erasures.withMentions().eraseKey(key, "asked"));

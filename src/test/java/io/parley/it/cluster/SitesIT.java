@@ -286,7 +286,8 @@ class SitesIT {
     String original = path(withKey(paris.node(), "customer-42").get(0));
     String copy = path(withKey(hq, "customer-42").get(0));
     cut(paris);
-    send("POST", "/log/erasures", "{'key':'customer-42','reason':'Request 17'}").expect(200);
+    send("POST", "/log/erasures?confirm=true", "{'key':'customer-42','reason':'Request 17'}")
+        .expect(200);
     hq.call("GET", copy, null, null).expect(410);
     eventually("only paris has yet to confirm", this::unconfirmed, List.of("paris")::equals);
     get(paris.node(), original);

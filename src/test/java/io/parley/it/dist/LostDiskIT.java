@@ -112,7 +112,8 @@ echo '{"streams":["sales"],"time":"/day","period":"day","values":{"sum":{"sum":"
       String issued = run(name + " tokens create leaver --role reader -o " + name + day);
       run(name + " tokens revoke " + issued.split("[ ,]", -1)[1]);
     }
-    run("shop erase --key person --reason asked --wait; hq erase --key person --reason asked");
+    run(
+        "shop erase --key person --reason asked --wait; hq erase --key person --reason asked --yes --keep-mentions");
     // Without wipe.sql, PostgreSQL holds the erasure, so only the backup is awaited.
     Instant erased = Instant.now();
     eventually(

@@ -279,7 +279,7 @@ class YearIT {
   private void eraseAtHeadquarters() throws Exception {
     books.erase("carl");
     storekeeper.forget("carl");
-    hq.run("parley erase --key carl --reason 'Request 2' --wait");
+    hq.run("parley erase --key carl --reason 'Request 2' --yes --keep-mentions --wait");
     for (Office shop : List.of(berlin, paris)) {
       awaitNoEntries(shop, "/log/entries?key=carl");
     }

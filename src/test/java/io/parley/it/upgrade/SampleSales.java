@@ -156,7 +156,11 @@ record SampleSales(NodeClient hq, NodeClient shop) {
   void assertErasuresCross() {
     String original = path(feed(shop, "sales.berlin").get(0));
     String copy = path(feed(hq, "sales.berlin").get(1));
-    send(hq, "POST", "/log/erasures", "{'key':'customer-1','reason':'asked'}").expect(200);
+    String billed = "{'key':'customer-1','reason':'asked'}";
+    // Only today's headquarters asks about the statement's line, and only it knows the parameter.
+    NodeClient.Answer answer = send(hq, "POST", "/log/erasures", billed);
+    (answer.status() == 409 ? send(hq, "POST", "/log/erasures?confirm=true", billed) : answer)
+        .expect(200);
     send(shop, "POST", "/log/erasures", "{'key':'customer-2','reason':'asked'}").expect(200);
     eventually("the original is erased", () -> shop.call("GET", original, null, null).expect(410));
     eventually("the copy is erased", () -> hq.call("GET", copy, null, null).expect(410));

@@ -5,11 +5,14 @@ import io.parley.api.http.QueryFlag;
 import io.parley.api.http.RequestBody;
 import io.parley.api.log.Appends;
 import io.parley.api.log.RetentionJson;
+import io.parley.api.problem.Confirmation;
+import io.parley.api.problem.RequestException;
 import io.parley.api.response.AsyncResponses;
-import io.parley.api.response.DataWrite;
 import io.parley.api.response.DataWrites;
 import io.parley.api.response.Responses;
 import io.parley.api.route.RequestContext;
+import io.parley.api.session.IdempotencyKey;
+import io.parley.app.erasure.service.Scans;
 import io.parley.app.statement.service.Statements;
 import io.parley.app.view.service.Views;
 import io.parley.node.DataServices;
@@ -30,6 +33,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.io.InputStream;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -44,8 +48,11 @@ public class ErasureResource {
   @Inject private DataWrites writes;
   @Inject private AsyncResponses responses;
 
+  /** A request searches for much less than the 30 s that clients wait. */
+  private final Scans scans = new Scans(Duration.ofSeconds(10));
+
   private ErasureWrites erasures() {
-    return new ErasureWrites(data.get(), views.get(), statements.get());
+    return new ErasureWrites(data.get(), views.get(), statements.get(), scans);
   }
 
   /** Erases an entry, its equal copies and all versions of its event. */
@@ -56,11 +63,14 @@ public class ErasureResource {
       @PathParam("sequence") String sequence,
       @QueryParam("reason") @Nullable String reason,
       @QueryParam("dryRun") @Nullable String dryRun,
+      @QueryParam("confirm") @Nullable String confirm,
+      @QueryParam("partial") @Nullable String partial,
       @QueryParam("keepCredits") @Nullable String keepCredits,
       @Context UriInfo uri,
       @Context HttpServletRequest request) {
     String by = Appends.writer(RequestContext.of(request).caller());
-    respond(erasures().eraseEntry(origin, sequence, reason, by), dryRun, keepCredits, uri);
+    Options options = Options.of(dryRun, confirm, partial, keepCredits);
+    respond(erasures().eraseEntry(origin, sequence, reason, by), options, uri, request);
   }
 
   /** Erases all entries with a key. The key is in the body, because paths are logged. */
@@ -70,24 +80,42 @@ public class ErasureResource {
       InputStream body,
       @Context HttpHeaders headers,
       @QueryParam("dryRun") @Nullable String dryRun,
+      @QueryParam("confirm") @Nullable String confirm,
+      @QueryParam("partial") @Nullable String partial,
       @QueryParam("keepCredits") @Nullable String keepCredits,
       @Context UriInfo uri,
       @Context HttpServletRequest request) {
     JsonFields fields = RequestBody.fields(body, headers, ErasureWrites.KEY_FIELDS);
     String by = Appends.writer(RequestContext.of(request).caller());
-    respond(erasures().eraseKey(fields, by), dryRun, keepCredits, uri);
+    Options options = Options.of(dryRun, confirm, partial, keepCredits);
+    respond(erasures().eraseKey(fields, by), options, uri, request);
+  }
+
+  private record Options(boolean dryRun, Confirmation confirmation, boolean partial) {
+    /** {@code keepCredits} asks for what every unconfirmed request gets. */
+    static Options of(
+        @Nullable String dryRun,
+        @Nullable String confirm,
+        @Nullable String partial,
+        @Nullable String keepCredits) {
+      Confirmation confirmation = QueryFlag.confirmation(confirm);
+      if (QueryFlag.of("keepCredits", keepCredits) && confirmation.given()) {
+        throw RequestException.invalid(
+            "keepCredits: got it with confirm=true, which accepts a lost credit, want only one");
+      }
+      return new Options(
+          QueryFlag.of("dryRun", dryRun), confirmation, QueryFlag.of("partial", partial));
+    }
   }
 
   private void respond(
-      ErasureWrites.Prepared erasure,
-      @Nullable String dryRun,
-      @Nullable String keepCredits,
-      UriInfo uri) {
-    DataWrite<?> write = erasure.write(keepCredits);
-    if (QueryFlag.of("dryRun", dryRun)) {
+      ErasureWrites.Prepared erasure, Options options, UriInfo uri, HttpServletRequest request) {
+    if (options.dryRun()) {
       responses.when(CompletableFuture.completedFuture(erasure.preview()), uri, Responses::json);
     } else {
-      writes.respond(write, uri);
+      writes.respond(
+          erasure.write(options.confirmation(), options.partial(), IdempotencyKey.of(request)),
+          uri);
     }
   }
 

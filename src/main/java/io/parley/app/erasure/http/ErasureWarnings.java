@@ -2,6 +2,8 @@ package io.parley.app.erasure.http;
 
 import io.parley.app.erasure.service.AssessedErasures.Assessed;
 import io.parley.app.erasure.service.Impact;
+import io.parley.app.erasure.service.Impact.Holder;
+import io.parley.app.erasure.service.Impact.Place;
 import io.parley.app.erasure.service.KeyRequest;
 import io.parley.node.erasure.IncompleteSearches.Cause;
 import io.parley.replica.internal.StatementStreams;
@@ -11,34 +13,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts into words what an erasure leaves behind, and what it does to figures. A response may be
- * stored beyond the erasure, so a message must not reveal more of the key than the response's other
- * members do.
+ * Puts into words what an erasure harms and what it leaves behind. A response may be stored beyond
+ * the erasure, so no message quotes the key.
  *
  * @param request null for the erasure of an entry
  */
-record ErasureWarnings(Assessed erasure, @Nullable KeyRequest request, Spellings spellings) {
-  /** The other spellings of a key that stay. They are the response's members of these names. */
-  record Spellings(
-      List<String> otherCases, List<Integer> otherDecimals, Optional<String> numberReadAs) {
-    static final Spellings NONE = new Spellings(List.of(), List.of(), Optional.empty());
-  }
-
-  /** All warnings for an erasure that has erased, or would erase, so many entries. */
-  List<Warning> of(Erasures.Result result, long entries) {
+record ErasureWarnings(Assessed erasure, @Nullable KeyRequest request) {
+  /** All that a response or a dry run reports. */
+  List<Warning> of(Erasures.Result result) {
     List<Warning> all = new ArrayList<>();
-    if (request != null && entries == 0) {
+    if (request != null && erasure.found() == 0 && result.entries() == 0) {
       all.add(
           new Warning(
               "erasure-found-nothing",
-              "found no entry to erase, but archived ones are not counted. A key must match exactly, so check its spelling and case"
-                  + (request.mentions()
-                      ? ""
-                      : ". It is an entry's own key (Parley-Key or partitionkey), which a view's key need not be")));
+              "found no entry to erase. A name must match exactly, so check its spelling"));
     }
     List<String> locked =
         result.skippedStreams().stream()
@@ -50,55 +41,45 @@ record ErasureWarnings(Assessed erasure, @Nullable KeyRequest request, Spellings
               "erasure-skips-streams",
               "these streams forbid erasure: " + String.join(", ", locked)));
     }
-    addSearches(all);
-    addFigures(all);
-    if (request != null) {
-      addMentions(all, request);
-      addSpellings(all);
-    }
-    return all;
-  }
-
-  /**
-   * Warns of the places that the erasure could not search. A warning is left out if the erasure's
-   * own list of unfinished searches already has one for the same cause.
-   */
-  private void addSearches(List<Warning> all) {
-    Impact impact = erasure.impact();
-    all.addAll(erasure.unsearched());
     if (erasure.repeated()) {
       all.add(
           new Warning(
               "erasure-repeated",
               "the entry was erased already, and no version of its event is left here. If a site later sends a correction that has moved the event to another key, erase that correction"));
     }
-    if (impact.copiesUnknown() && !has(Cause.NO_BODY) && !has(Cause.SITE)) {
+    if (erasure.impact().copiesUnknown() && !has(Cause.NO_BODY) && !has(Cause.SITE)) {
       all.add(
           new Warning(
               Cause.NO_BODY.code,
               "the entry had no body any more, or its original had none, so this could not look for its equal copies or for its original at a site. To erase those, erase its key or a copy that still has its body"));
     }
-    if (impact.correctionsUnknown() && !has(Cause.ARCHIVE)) {
+    if (erasure.impact().correctionsUnknown() && !has(Cause.ARCHIVE)) {
       all.add(
           new Warning(
               "erasure-archive-pending",
               "the archive could not be searched to the end for other versions. That search is left to the background, and parley erase --check says when it has finished"));
     }
-    if (!impact.incomplete().isEmpty()) {
-      all.add(
-          new Warning(
-              "erasure-views-incomplete",
-              "these views could not be searched completely, so their counts may be too low: "
-                  + String.join(", ", impact.incomplete())
-                  + ". If they are behind, repeat this with --dry-run once they have caught up"));
-    }
+    all.addAll(omissions());
+    all.addAll(losses());
+    return all;
   }
 
   private boolean has(Cause cause) {
     return erasure.unsearched().stream().anyMatch(one -> one.code().equals(cause.code));
   }
 
-  private void addFigures(List<Warning> all) {
+  /** Why data may remain, which the caller must accept with {@code partial=true}. */
+  List<Warning> omissions() {
+    List<Warning> all = new ArrayList<>();
+    erasure.obstacles().forEach(why -> all.add(new Warning("erasure-unsearched", why)));
+    all.addAll(erasure.unsearched());
+    erasure.impact().remaining().forEach((place, count) -> all.add(left(place, count)));
+    return all;
+  }
+
+  /** The harm to bills, totals and others' entries, which the caller must confirm. */
+  List<Warning> losses() {
+    List<Warning> all = new ArrayList<>();
     Impact impact = erasure.impact();
     addPeriods(
         all,
@@ -115,6 +96,31 @@ record ErasureWarnings(Assessed erasure, @Nullable KeyRequest request, Spellings
         impact.staysInTotals(),
         "erasure-stays-in-totals",
         "once period %1$s of view %2$s expires, its totals include %3$s of this erasure again, and say includesErased");
+    for (String view : impact.incomplete()) {
+      all.add(
+          new Warning(
+              "erasure-views-incomplete",
+              "this may take unbilled entries or a credit from view " + view));
+    }
+    impact
+        .taken()
+        .forEach(
+            (place, count) -> {
+              boolean ownLines = place.holder() == Holder.STATEMENTS && place.field() == null;
+              // Whoever asks for the mentions means at least the customer's own lines.
+              if (!ownLines || request == null || !request.asksForMentions()) {
+                all.add(
+                    new Warning(
+                        "erasure-takes-mentions",
+                        "this erases %s%s"
+                            .formatted(
+                                where(place, count),
+                                ownLines
+                                    ? ". Export the statements that you must keep before you erase"
+                                    : ". Each goes as a whole, even if it is another customer's")));
+              }
+            });
+    return all;
   }
 
   /**
@@ -132,60 +138,63 @@ record ErasureWarnings(Assessed erasure, @Nullable KeyRequest request, Spellings
                         at.period(), at.view(), count(entries, "entry", "entries")))));
   }
 
-  private void addMentions(List<Warning> all, KeyRequest key) {
-    String advice =
-        key.stream() != null
-            ? ". To erase those too, repeat this with --mentions and without --stream"
-            : key.mentions()
-                ? ". Repeat this to erase them"
-                : ". To erase those too, repeat this with --mentions";
-    erasure.impact().remaining().forEach((place, count) -> all.add(held(place, count, advice)));
-  }
-
-  /**
-   * Returns the warning that {@code count} entries, lines or summaries still hold the key's text.
-   */
-  private static Warning held(Impact.Place place, long count, String advice) {
-    if (place.holder() == Impact.Holder.SUMMARIES) {
+  private Warning left(Place place, long count) {
+    if (place.holder() == Holder.SUMMARIES) {
       return new Warning(
           "erasure-leaves-summaries",
           "view %s keeps the key's text as the value %s in %s of an earlier release, which cannot be erased"
               .formatted(
-                  place.view(),
+                  place.name(),
                   place.field(),
                   count(count, "statement summary", "statement summaries")));
     }
     return new Warning(
-        "erasure-leaves-mentions",
-        "view %s still has the name as %s in %s%s"
-            .formatted(
-                place.view(),
-                place.field() == null ? "its key" : "the field " + place.field(),
-                place.holder() == Impact.Holder.STATEMENTS
-                    ? count(count, "statement line", "statement lines")
-                    : count(count, "entry", "entries"),
-                place.erasable() ? advice : ", where erasure is forbidden"));
+        "erasure-leaves-mentions", "this leaves " + where(place, count) + remedy(place));
   }
 
-  private void addSpellings(List<Warning> all) {
-    String stay =
-        "entries that have this key %s are not erased. If it means the same, repeat this with that spelling";
-    for (String name : spellings.otherCases()) {
-      all.add(new Warning("erasure-other-spelling", stay.formatted("in " + name + " case")));
+  private String remedy(Place place) {
+    if (!place.erasable()) {
+      return ", because erasure is forbidden there";
     }
-    for (int decimals : spellings.otherDecimals()) {
-      String places = count(decimals, "decimal", "decimals");
-      all.add(new Warning("erasure-other-decimals", stay.formatted("with " + places)));
+    if (request == null || request.keepsMentions()) {
+      return "";
     }
-    spellings
-        .numberReadAs()
-        .ifPresent(
-            text ->
-                all.add(
-                    new Warning(
-                        "erasure-number-spelling",
-                        "where a payload has this key as a JSON number, views read it as %1$s, which is another key. Check whose that is before you repeat this with --key %1$s --mentions"
-                            .formatted(text))));
+    return switch (place.holder()) {
+      case SPELLINGS -> ". If that is the same person, erase that spelling too";
+      case UNCLEAR ->
+          ". Nothing says whom these entries are about, so first set the stream's customer column (Columns on the page, or parley append %s --remember --key-field COLUMN)"
+              .formatted(place.name());
+      default ->
+          place.holder() == Holder.TEXTS && !request.asksForMentions()
+              ? ". To erase them whole, ask for all mentions (--mentions)"
+              : ". To erase them too, name no stream";
+    };
+  }
+
+  /** Such as "2 entries of stream orders with the name in the column Customer". */
+  private static String where(Place place, long count) {
+    boolean lines =
+        place.holder() == Holder.STATEMENTS || StatementStreams.holdsStatements(place.name());
+    String how =
+        switch (place.holder()) {
+          case TEXTS -> " within a longer text";
+          case SPELLINGS -> " in another spelling";
+          case UNCLEAR -> " as a number or within a text";
+          default -> "";
+        };
+    String field =
+        place.holder().isInView()
+            ? place.field() == null ? " as the key" : " in the field " + place.field()
+            : place.field() == null ? "" : " in the column " + place.field();
+    return "%s of %s %s with the name%s%s"
+        .formatted(
+            lines
+                ? count(count, "statement line", "statement lines")
+                : count(count, "entry", "entries"),
+            place.holder().isInView() ? "view" : "stream",
+            place.name(),
+            how,
+            field);
   }
 
   private static String count(long count, String one, String many) {

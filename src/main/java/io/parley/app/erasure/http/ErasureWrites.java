@@ -1,9 +1,10 @@
 package io.parley.app.erasure.http;
 
 import io.parley.api.http.JsonFields;
-import io.parley.api.http.QueryFlag;
 import io.parley.api.log.EntryAccess;
 import io.parley.api.log.RetentionJson;
+import io.parley.api.problem.Confirmation;
+import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
 import io.parley.api.response.DataWrite;
 import io.parley.api.text.Json;
@@ -11,21 +12,25 @@ import io.parley.api.text.WarningJson;
 import io.parley.app.erasure.service.AssessedErasures;
 import io.parley.app.erasure.service.Impact;
 import io.parley.app.erasure.service.KeyRequest;
+import io.parley.app.erasure.service.Scans;
 import io.parley.app.statement.service.Statements;
+import io.parley.app.view.http.OmissionsJson;
 import io.parley.app.view.service.Views;
 import io.parley.crdt.Origin;
 import io.parley.node.DataServices;
 import io.parley.node.retention.ErasureTargets;
+import io.parley.node.writer.Write;
+import io.parley.replica.Entry;
 import io.parley.replica.StreamPattern;
 import io.parley.retention.Erasures;
 import io.parley.text.internal.Warning;
-import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiFunction;
+import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,18 +46,142 @@ public final class ErasureWrites {
   private final DataServices data;
   private final AssessedErasures erasures;
 
+  /** For a log that one request can read. */
   public ErasureWrites(DataServices data, Views views, Statements statements) {
-    this.data = data;
-    this.erasures = new AssessedErasures(data.retention(), data.wholeLog(), views, statements);
+    this(data, views, statements, new Scans(Duration.ofDays(1)));
   }
 
-  /** An erasure that is not committed yet, with the response and the warnings of a dry run. */
-  public record Prepared(
-      DataWrite<Erasures.Result> write, JsonObjectBuilder preview, List<Warning> warnings) {
-    /** The write for a request with this value of the query parameter {@code keepCredits}. */
-    public DataWrite<Erasures.Result> write(@Nullable String keepCredits) {
-      return QueryFlag.of("keepCredits", keepCredits) ? CreditGuard.around(write, warnings) : write;
+  public ErasureWrites(DataServices data, Views views, Statements statements, Scans scans) {
+    this.data = data;
+    this.erasures = new AssessedErasures(data, views, statements, scans);
+  }
+
+  /** An erasure that is not committed yet. */
+  public final class Prepared {
+    private final ErasureWarnings warnings;
+    private final AssessedErasures.Assessed erasure;
+    private final String reason;
+
+    /** The values that tell this request from another one with the same idempotency key. */
+    private final List<?> request;
+
+    /** Its commit then fails, and nobody should first be asked to confirm it. */
+    private final boolean forbidden;
+
+    private Prepared(ErasureWarnings warnings, String reason, List<?> request, boolean forbidden) {
+      this.forbidden = forbidden;
+      this.warnings = warnings;
+      this.erasure = warnings.erasure();
+      this.reason = reason;
+      this.request = request;
     }
+
+    /** The response of a dry run, which has the same form as the real response. */
+    public JsonObjectBuilder preview() {
+      if (erasure.searching()) {
+        throw searching();
+      }
+      return response(data.retention().nothingErased(reason), 0)
+          .add("dryRun", true)
+          .add("found", erasure.found());
+    }
+
+    public DataWrite<Erasures.Result> write(@Nullable String keepCredits) {
+      return write(Confirmation.NONE, false, null);
+    }
+
+    /** As {@link #write(Confirmation, boolean, String)}, for a caller who accepts everything. */
+    public DataWrite<Erasures.Result> write() {
+      return write(new Confirmation(true), true, null);
+    }
+
+    /**
+     * Returns the last or only commit, after making and awaiting any earlier ones. If the erasure
+     * is refused, the returned write fails only when it is staged, so that the retry of a request
+     * that has succeeded gets its stored response.
+     */
+    public DataWrite<Erasures.Result> write(
+        Confirmation confirmation, boolean partial, @Nullable String idempotencyKey) {
+      RequestException refusal = forbidden ? null : refusal(confirmation, partial);
+      if (refusal != null) {
+        return new DataWrite<>(
+            new Write<>(
+                batch -> {
+                  throw refusal;
+                },
+                0),
+            result -> Json.object(),
+            request);
+      }
+      int before = erasure.before().stream().mapToInt(one -> commit(one, idempotencyKey)).sum();
+      return new DataWrite<>(erasure.write(), result -> response(result, before), request);
+    }
+
+    private @Nullable RequestException refusal(Confirmation confirmation, boolean partial) {
+      if (erasure.searching()) {
+        return searching();
+      }
+      if (!partial && !warnings.omissions().isEmpty()) {
+        return OmissionsJson.refusal(
+            "Nothing was erased, because the erasure would be incomplete. "
+                + String.join(" ", sentences(warnings.omissions())));
+      }
+      List<Warning> losses = warnings.losses();
+      return confirmation.given() || losses.isEmpty()
+          ? null
+          : Confirmation.refusal(sentences(losses), WarningJson.add(Json.object(), losses));
+    }
+
+    /** A retry must not erase what was appended after the request that has succeeded. */
+    private int commit(Write<Erasures.Result> write, @Nullable String key) {
+      Write<Integer> once =
+          new Write<>(
+              batch ->
+                  key != null && data.log().keys().isUsed(key)
+                      ? 0
+                      : write.operation().stage(batch).entries(),
+              write.bytes());
+      try {
+        return data.batches().commit(once).toCompletableFuture().join();
+      } catch (CompletionException e) {
+        throw e.getCause() instanceof RuntimeException cause ? cause : e;
+      }
+    }
+
+    private JsonObjectBuilder response(Erasures.Result result, int before) {
+      Impact impact = erasure.impact();
+      JsonObjectBuilder all =
+          RetentionJson.result(result)
+              .add("entries", result.entries() + before)
+              .addAll(json(impact));
+      if (warnings.request() != null) {
+        all.add(
+            "remaining",
+            Json.array(
+                impact.remaining().entrySet().stream()
+                    .filter(count -> count.getKey().holder().isInView())
+                    .toList(),
+                ErasureWrites::remaining));
+      }
+      if (!warnings.omissions().isEmpty()) {
+        all.add("incomplete", true);
+      }
+      return WarningJson.addAlways(all, warnings.of(result));
+    }
+  }
+
+  private static RequestException searching() {
+    return new RequestException(
+        ProblemKind.BEHIND,
+        "Nothing was erased yet, because this node is still searching its log for the name. Repeat the request, and the search goes on.",
+        Json.object().add("searching", true).build());
+  }
+
+  private static List<String> sentences(List<Warning> warnings) {
+    return warnings.stream()
+        .map(Warning::message)
+        .map(text -> Character.toUpperCase(text.charAt(0)) + text.substring(1) + ".")
+        .toList();
   }
 
   public Prepared eraseEntry(
@@ -69,12 +198,11 @@ public final class ErasureWrites {
                 state ->
                     EntryAccess.unknown(
                         state.of(origin), data.wholeLog().firstSequence(origin), sequence));
-    AssessedErasures.Assessed erasure = erasures.ofEntry(target, reason, by);
-    return prepared(
-        new ErasureWarnings(erasure, null, ErasureWarnings.Spellings.NONE),
-        json(erasure.impact()).build(),
+    return new Prepared(
+        new ErasureWarnings(erasures.ofEntry(target, reason, by), null),
         reason,
-        List.of("erase", origin, sequence, reason));
+        List.of("erase", origin, sequence, reason),
+        target.entries().stream().map(Entry::stream).anyMatch(this::isLocked));
   }
 
   public Prepared eraseKey(JsonFields fields, @Nullable String by) {
@@ -86,59 +214,21 @@ public final class ErasureWrites {
     Optional<String> stream =
         fields.text("stream", "a stream's name").map(StreamPattern::requireName);
     String reason = reason(fields.text("reason", REASON + ", in a string"));
-    boolean mentions = fields.flag("mentions").orElse(false);
+    KeyRequest keyRequest =
+        new KeyRequest(key, stream.orElse(null), fields.flag("mentions").orElse(null));
     List<String> request = new ArrayList<>(List.of("erase-key", key, stream.orElse(""), reason));
-    if (mentions) {
+    if (keyRequest.asksForMentions()) {
       request.add("mentions");
     }
-    KeyRequest keyRequest = new KeyRequest(key, stream.orElse(null), mentions);
-    AssessedErasures.Assessed erasure = erasures.ofKey(keyRequest, reason, by);
-    Impact impact = erasure.impact();
-    JsonObjectBuilder members =
-        json(impact)
-            .add(
-                "remaining",
-                Json.array(List.copyOf(impact.remaining().entrySet()), ErasureWrites::remaining));
-    Optional<String> numberReadAs = erasures.numberReadAs(key);
-    numberReadAs.ifPresent(text -> members.add("numberReadAs", text));
-    List<String> otherCases = erasures.otherCases(key, stream.orElse(null));
-    if (!otherCases.isEmpty()) {
-      members.add("otherCases", Json.strings(otherCases));
-    }
-    List<Integer> otherDecimals = erasures.otherDecimals(key, stream.orElse(null));
-    if (!otherDecimals.isEmpty()) {
-      members.add("otherDecimals", Json.PROVIDER.createArrayBuilder(otherDecimals));
-    }
-    var spellings = new ErasureWarnings.Spellings(otherCases, otherDecimals, numberReadAs);
-    return prepared(
-        new ErasureWarnings(erasure, keyRequest, spellings), members.build(), reason, request);
+    return new Prepared(
+        new ErasureWarnings(erasures.ofKey(keyRequest, reason, by), keyRequest),
+        reason,
+        request,
+        stream.filter(this::isLocked).isPresent());
   }
 
-  /**
-   * Builds the write and the response of a dry run, which has the same form as the real response.
-   *
-   * @param impact the JSON members that both responses share
-   * @param request the values that tell this request from another one with the same idempotency key
-   */
-  private Prepared prepared(
-      ErasureWarnings warnings, JsonObject impact, String reason, List<?> request) {
-    AssessedErasures.Assessed erasure = warnings.erasure();
-    BiFunction<Erasures.Result, Long, JsonObjectBuilder> json =
-        (result, entries) -> {
-          JsonObjectBuilder all =
-              RetentionJson.result(result).addAll(Json.PROVIDER.createObjectBuilder(impact));
-          if (!erasure.unsearched().isEmpty()) {
-            all.add("incomplete", true);
-          }
-          return WarningJson.addAlways(all, warnings.of(result, entries));
-        };
-    return new Prepared(
-        new DataWrite<>(
-            erasure.write(), result -> json.apply(result, (long) result.entries()), request),
-        json.apply(data.retention().nothingErased(reason), erasure.found())
-            .add("dryRun", true)
-            .add("found", erasure.found()),
-        warnings.of(data.retention().nothingErased(reason), erasure.found()));
+  private boolean isLocked(String stream) {
+    return data.retention().policies().all().lock(stream) != null;
   }
 
   private static String reason(Optional<String> text) {
@@ -176,7 +266,7 @@ public final class ErasureWrites {
     Impact.Place place = count.getKey();
     JsonObjectBuilder json =
         Json.object()
-            .add("view", place.view())
+            .add("view", place.name())
             .add("in", place.holder() == Impact.Holder.ENTRIES ? "entries" : "statements");
     if (place.holder() == Impact.Holder.SUMMARIES) {
       json.add("summaries", true);

@@ -64,7 +64,6 @@ final class BillingImpact {
 
   private final View view;
   private final Books books;
-  private final Search search;
   private final Predicate<ViewRow> hasErasedKey;
 
   /** The erased rows that were added, so that none counts twice. */
@@ -81,10 +80,9 @@ final class BillingImpact {
    * @param hasErasedKey selects the rows whose view key is being erased. They never return, because
    *     totals leave out all groups of an erased key
    */
-  BillingImpact(View view, Books books, Search search, Predicate<ViewRow> hasErasedKey) {
+  BillingImpact(View view, Books books, Predicate<ViewRow> hasErasedKey) {
     this.view = view;
     this.books = books;
-    this.search = search;
     this.hasErasedKey = hasErasedKey;
   }
 
@@ -145,14 +143,11 @@ final class BillingImpact {
     billed.forEach(
         (statement, byKey) ->
             byKey.forEach(
-                (key, rows) -> {
-                  if (search.mayGoOn(view)) {
+                (key, rows) ->
                     books
                         .reader()
                         .line(statement, key)
-                        .ifPresent(line -> action.accept(new BilledLine(statement, line, rows)));
-                  }
-                }));
+                        .ifPresent(line -> action.accept(new BilledLine(statement, line, rows)))));
   }
 
   /**

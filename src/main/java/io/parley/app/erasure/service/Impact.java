@@ -5,15 +5,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an erasure means for views and statements, as of the moment before it.
+ * What an erasure means for others' entries, views and statements, as of the moment before it.
  *
  * @param unbilled for each period, how many of the erased entries the view counts although no
  *     statement has billed them
  * @param uncredited those of {@code unbilled} that are billed and voided, and now get no credit
  * @param staysInTotals for each period, how many of the erased entries are billed, and are included
  *     in the totals again once the period has expired
+ * @param taken the number of {@link Mentions} that it erases
  * @param remaining the number of entries or lines that still hold the key afterwards
- * @param incomplete the views that could not be searched to the end, whose numbers may be too low
+ * @param incomplete the views that could not be read, whose numbers may be too low
  * @param copiesUnknown whether the named entry or its original has no body, so that its copies
  *     cannot be recognised
  * @param correctionsUnknown whether the archive could not be searched to the end for other versions
@@ -23,6 +24,7 @@ public record Impact(
     Map<ViewPeriod, Long> unbilled,
     Map<ViewPeriod, Long> uncredited,
     Map<ViewPeriod, Long> staysInTotals,
+    Map<Place, Long> taken,
     Map<Place, Long> remaining,
     Collection<String> incomplete,
     boolean copiesUnknown,
@@ -31,19 +33,33 @@ public record Impact(
   /** A period of a view, by their names. */
   public record ViewPeriod(String view, String period) {}
 
-  /** The kind of place where the erased key's text remains. */
+  /** How the erased key's text is held. The first three are in a view, and the rest in a stream. */
   public enum Holder {
+    /** The view reads it from entries, as its key or as a field. */
     ENTRIES,
     STATEMENTS,
     /** Stored summaries without {@code latestIn}, which hold the texts of {@code latest} values. */
-    SUMMARIES
+    SUMMARIES,
+    /** As an entry's key, or as a whole value in its payload. */
+    VALUES,
+    /** Within a longer text. */
+    TEXTS,
+    /** In another spelling, which may be another person's. */
+    SPELLINGS,
+    /** As a number or within a text, in entries of which nothing says whom they are about. */
+    UNCLEAR;
+
+    public boolean isInView() {
+      return compareTo(SUMMARIES) <= 0;
+    }
   }
 
   /**
    * Where a name is held.
    *
-   * @param field a field or a {@code latest} value; null for the view's key
+   * @param name that of the view or the stream
+   * @param field a column, a field or a {@code latest} value; null for a key or a whole payload
    * @param erasable false if an erasure is forbidden there
    */
-  public record Place(String view, Holder holder, @Nullable String field, boolean erasable) {}
+  public record Place(String name, Holder holder, @Nullable String field, boolean erasable) {}
 }

@@ -1,6 +1,7 @@
 package io.parley.app.erasure.service;
 
 import io.parley.replica.EntryAttributes;
+import io.parley.replica.internal.Policies;
 import io.parley.replica.internal.StatementStreams;
 import org.jspecify.annotations.Nullable;
 
@@ -8,23 +9,32 @@ import org.jspecify.annotations.Nullable;
  * A request to erase a key.
  *
  * @param stream the stream in which to erase; null for all streams that allow erasure
- * @param mentions whether to erase also the entries that only mention the key: those in whose
- *     payload a view reads it as its key or as a field's value
+ * @param mentions false keeps the {@link Mentions}, and true also takes those within longer texts.
+ *     Null takes the others
  */
-public record KeyRequest(String key, @Nullable String stream, boolean mentions) {
-  /**
-   * Whether only a view can have this key, because an entry's own key has no control characters.
-   */
+public record KeyRequest(String key, @Nullable String stream, @Nullable Boolean mentions) {
+  public boolean keepsMentions() {
+    return Boolean.FALSE.equals(mentions);
+  }
+
+  public boolean asksForMentions() {
+    return Boolean.TRUE.equals(mentions);
+  }
+
+  /** Whether the erasure of the key itself covers the entries of a stream. */
+  boolean reaches(String other, Policies<?, ?> policies) {
+    return stream == null
+        ? policies.lock(other) == null && !StatementStreams.holdsStatements(other)
+        : other.equals(stream);
+  }
+
+  /** Whether only a payload can have this key, as an entry's own key has no control characters. */
   boolean isViewKeyOnly() {
     return key.chars().anyMatch(Character::isISOControl);
   }
 
   /** Refuses a key that the request cannot find anywhere. */
   void check() {
-    // A view reads its key from the payload, where it may have control characters. If the request
-    // can reach such keys, those characters are masked, so that only the other rules for a key
-    // apply.
-    boolean readsViews = mentions || (stream != null && StatementStreams.includes(stream));
-    EntryAttributes.check("key", readsViews ? key.replaceAll("\\p{Cc}", "?") : key);
+    EntryAttributes.check("key", key.replaceAll("\\p{Cc}", "?"));
   }
 }

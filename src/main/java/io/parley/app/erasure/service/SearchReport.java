@@ -34,22 +34,21 @@ record SearchReport(String subject, List<Cause> incomplete, List<Cause> madeUp) 
   }
 
   /**
-   * Reports on the erasure of a key, whose subject has only the key's hash. A view that was not
-   * searched matters only to a request that erases mentions. For any other request, it merely makes
-   * the reported counts too low.
+   * Reports on the erasure of a key, whose subject has only the key's hash. A request that keeps
+   * the mentions has not asked for a whole search, so it neither lacks one nor makes up for one.
    */
-  static SearchReport ofKey(KeyRequest request, boolean cutOffFromSite, boolean searchedViews) {
+  static SearchReport ofKey(KeyRequest request, boolean cutOffFromSite, boolean searched) {
     List<Cause> incomplete = new ArrayList<>();
     if (cutOffFromSite) {
       incomplete.add(Cause.SITE);
     }
-    if (request.mentions() && !searchedViews) {
+    if (!request.keepsMentions() && !searched) {
       incomplete.add(Cause.MENTIONS);
     }
     return new SearchReport(
         ErasureCell.hashOf(request.key()).hex() + Objects.toString(request.stream(), ""),
         incomplete,
-        request.mentions() && searchedViews ? List.of(Cause.MENTIONS) : List.of());
+        !request.keepsMentions() && searched ? List.of(Cause.MENTIONS) : List.of());
   }
 
   List<Warning> warnings() {

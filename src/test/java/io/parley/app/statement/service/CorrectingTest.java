@@ -14,6 +14,7 @@ import io.parley.app.correction.http.CorrectionWrites;
 import io.parley.app.erasure.service.AssessedErasures;
 import io.parley.app.erasure.service.Impact;
 import io.parley.app.erasure.service.KeyRequest;
+import io.parley.app.erasure.service.Scans;
 import io.parley.app.view.Correction;
 import io.parley.crdt.VersionVector;
 import io.parley.node.DataServices;
@@ -100,7 +101,8 @@ class CorrectingTest extends SalesFixture {
 
   private AssessedErasures erasures() {
     a.advance();
-    return new AssessedErasures(data.retention(), data.wholeLog(), a.node.views, a.statements);
+    return new AssessedErasures(
+        a.node.data, a.node.views, a.statements, new Scans(Duration.ofDays(1)));
   }
 
   private Impact commit(AssessedErasures.Assessed erasure) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.parley.app.erasure.service.AssessedErasures;
 import io.parley.app.erasure.service.Impact;
 import io.parley.app.erasure.service.KeyRequest;
+import io.parley.app.erasure.service.Scans;
 import io.parley.app.statement.Line;
 import io.parley.app.view.EventTime;
 import io.parley.local.LocalNetwork;
@@ -14,6 +15,7 @@ import io.parley.replica.EntryAttributes;
 import io.parley.replica.RetentionLimits;
 import io.parley.replica.internal.StatementStreams;
 import io.parley.retention.StreamPolicy;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -76,8 +78,7 @@ class ErasedLinesTest {
 
   private Impact erase(String key, String stream, boolean mentions) {
     AssessedErasures.Assessed erasure =
-        new AssessedErasures(
-                a.node.data.retention(), a.node.data.wholeLog(), a.node.views, a.statements)
+        new AssessedErasures(a.node.data, a.node.views, a.statements, new Scans(Duration.ofDays(1)))
             .ofKey(new KeyRequest(key, stream, mentions), "asked", null);
     a.node.write(erasure.write());
     passMinutes();
@@ -176,7 +177,7 @@ class ErasedLinesTest {
     Map<Impact.Place, Long> remaining = erase("gus", null, true).remaining();
     assertEquals(1, remaining.get(new Impact.Place(VIEW, Impact.Holder.STATEMENTS, null, false)));
     assertEquals(
-        viewIsDeleted ? List.of("bob", "cy", "gus") : List.of("bob", "gus"),
+        List.of("bob", "gus"),
         books.reader().lines(books.chain().all().get(0), 0, 10).items().stream()
             .map(one -> one.line().key())
             .toList());

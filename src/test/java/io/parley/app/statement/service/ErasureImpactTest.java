@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.parley.app.erasure.service.AssessedErasures;
 import io.parley.app.erasure.service.Impact;
 import io.parley.app.erasure.service.KeyRequest;
+import io.parley.app.erasure.service.Scans;
 import io.parley.app.statement.Records;
 import io.parley.app.statement.Summary;
 import io.parley.app.view.EventTime;
@@ -22,7 +23,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -49,7 +49,7 @@ class ErasureImpactTest extends SalesFixture {
   private AssessedErasures erasures() {
     a.advance();
     return new AssessedErasures(
-        a.node.data.retention(), a.node.data.wholeLog(), a.node.views, a.statements);
+        a.node.data, a.node.views, a.statements, new Scans(Duration.ofDays(1)));
   }
 
   private Impact eraseKey(String key, String stream, boolean mentions) {
@@ -88,7 +88,7 @@ class ErasureImpactTest extends SalesFixture {
         "'who':'annika','n':"
       })
   void aRejectedEntryIsNamedAndErased(String members) {
-    sell(members);
+    sell("other", members);
     sell("'who':'cyrus','n':'1,5'");
     assertEquals(List.of(1L), List.copyOf(eraseKey("annika", null, false).remaining().values()));
     assertEquals(Map.of(), eraseKey("annika", null, true).remaining());
@@ -191,14 +191,11 @@ class ErasureImpactTest extends SalesFixture {
     define("{'streams':'use.*','rules':3,'period':'month','key':'/who'}");
     sell("'who':42.0,'n':7,'note':'as a number'");
     sell("'who':'42.0','n':7,'note':'as a string'");
-    eraseKey("42.0", null, true);
+    assertEquals(
+        Map.of(new Impact.Place("use.a", Impact.Holder.SPELLINGS, null, true), 1L),
+        eraseKey("42.0", null, true).remaining());
     assertEquals(List.of(), entriesWith("as a string"));
     assertEquals(1, entriesWith("as a number").size());
-    assertEquals(Optional.of("42"), erasures().numberReadAs("42.0"));
-    assertEquals(Optional.of("42"), erasures().numberReadAs("4.2e1"));
-    for (String own : List.of("42", "077", "00.50", "+4917012", "77.", ".5", "12e3", " 77")) {
-      assertEquals(Optional.empty(), erasures().numberReadAs(own), own);
-    }
   }
 
   @Test
@@ -207,7 +204,9 @@ class ErasureImpactTest extends SalesFixture {
     a.node.local.write(
         batch -> batch.write(at -> cells.cell(at, "view", "later", "{\"future\":1}")));
     pass(Duration.ZERO);
-    assertEquals(Optional.empty(), erasures().numberReadAs("annika"));
+    sell("'who':'annika','n':7");
+    assertEquals(List.of(), List.copyOf(eraseKey("annika", null, true).incomplete()));
+    assertEquals(List.of(), entriesWith("annika"));
   }
 
   @Test
