@@ -965,7 +965,9 @@ paths:
       - {name: sequence, in: path, required: true, schema: {type: integer, format: int64, minimum: 0}}
       - {name: reason, in: query, required: true, schema: {$ref: '#/components/schemas/ErasureReason'}}
       - {name: dryRun, in: query, description: 'Erase nothing, and only report the effect on views and statements', schema: {type: boolean, default: false}}
-      - {name: keepCredits, in: query, description: 'Erase nothing and respond with 409 if a period would lose a credit, or if a view cannot tell', schema: {type: boolean, default: false}}
+      - $ref: '#/components/parameters/confirm'
+      - {name: partial, in: query, description: 'Accepts that data may remain. Without it, such an erasure gets 409 `incomplete`', schema: {type: boolean, default: false}}
+      - {name: keepCredits, in: query, deprecated: true, description: 'Not with `confirm`. Every unconfirmed erasure keeps credits', schema: {type: boolean, default: false}}
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
       - $ref: '#/components/parameters/prefer'
@@ -1005,10 +1007,12 @@ paths:
       operationId: eraseKey
       tags: [retention]
       summary: Erase all earlier entries with a key on all nodes
-      description: Needs `parley-admin`, and is audited without the key. It also erases earlier entries that arrive later, such as those of a disconnected site.
+      description: Needs `parley-admin`, and is audited without the key. It also erases earlier entries that arrive later, such as those of a disconnected site. The node searches all payloads for the key too, and responds with 503 and `searching` until repeated requests have finished that search.
       parameters:
       - {name: dryRun, in: query, description: 'Erase nothing, and only report the effect on views and statements', schema: {type: boolean, default: false}}
-      - {name: keepCredits, in: query, description: 'Erase nothing and respond with 409 if a period would lose a credit, or if a view cannot tell', schema: {type: boolean, default: false}}
+      - $ref: '#/components/parameters/confirm'
+      - {name: partial, in: query, description: 'Accepts that data may remain. Without it, such an erasure gets 409 `incomplete`', schema: {type: boolean, default: false}}
+      - {name: keepCredits, in: query, deprecated: true, description: 'Not with `confirm`. Every unconfirmed erasure keeps credits', schema: {type: boolean, default: false}}
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
       - $ref: '#/components/parameters/prefer'
@@ -9631,6 +9635,7 @@ components:
           description: The path of the request
         omission: {type: string, description: 'With `incomplete`: what the result would leave out, in sentences for people'}
         loss: {type: string, description: 'With `confirmation-required`: what would be lost, in sentences for people'}
+        searching: {type: boolean, description: 'With `behind`: the node continues its search for an erased key when the request is repeated'}
         entries: {type: integer, format: int64, description: 'With `confirmation-required`: the entries that would be dropped'}
         bytes: {type: integer, format: int64, description: 'With `confirmation-required`: the size of their payloads'}
         exact: {type: boolean, description: 'With `confirmation-required`: false if the numbers are lower bounds'}
@@ -10081,7 +10086,7 @@ components:
         key: {$ref: '#/components/schemas/EntryText'}
         reason: {$ref: '#/components/schemas/ErasureReason'}
         stream: {$ref: '#/components/schemas/StreamName'}
-        mentions: {type: boolean, default: false, description: 'Also erase up to 1,000 entries and statement lines that have the key as the key of a view or as the value of a field'}
+        mentions: {type: boolean, description: 'Without it, a confirmed erasure takes the statement lines and the entries of others that have the key as a value. `true` also takes those that have it within a longer text, and needs no confirmation for the lines of the key itself. `false` leaves them all, and needs `partial=true` if there are any'}
     ErasureResult:
       type: object
       required: [time, reason, entries, more, skippedStreams]
@@ -10111,9 +10116,7 @@ components:
           description: The billed entries that it takes, and that totals include again once their period has expired
           items: {$ref: '#/components/schemas/ErasedInPeriod'}
         dryRun: {type: boolean, description: 'Present if nothing was erased. `entries`, `more` and `skippedStreams` then say nothing'}
-        found: {type: integer, format: int64, description: 'In a dry run, the entries that it would erase at this node. Of a key, it counts up to 100,000 and does not search the archive'}
-        otherCases: {type: array, items: {type: string, enum: [lower, upper, title]}, description: 'Present if entries in the database have the key in these other cases, and so are not erased'}
-        otherDecimals: {type: array, items: {type: integer}, description: 'Present if the key is a whole number, and entries in the database have it with these other numbers of decimals, such as 1 for `501.0`. They are not erased'}
+        found: {type: integer, format: int64, description: 'In a dry run, the entries that it would erase at this node and in the archive'}
         remaining:
           type: array
           description: For a key, the entries and statement lines that still have it as a view's key or as a field's value
@@ -10128,10 +10131,9 @@ components:
               count: {type: integer, format: int64}
               erasable: {type: boolean}
         incompleteViews: {type: array, items: {type: string}, description: 'The views that could not be searched to the end, so that their counts may be too low'}
-        numberReadAs: {type: string, description: 'Present if views read a JSON number that is written like the key as this other key, whose mentions stay'}
         copiesUnknown: {type: boolean, description: 'Present if the entry or its original had no body any more, so that this request could not look for its equal copies or for its original at a site. Erase its key, or a copy that still has its body'}
         correctionsUnknown: {type: boolean, description: 'Present if the archive was unavailable, or too large to be searched to the end for other versions of the erased events. Unless the erasure is `incomplete`, the nodes search it before the erasure is finished'}
-        incomplete: {type: boolean, description: 'Present if something could not be searched and never will be, so that data may remain after the erasure is finished. The warnings say what'}
+        incomplete: {type: boolean, description: 'Present if something was left or could not be searched, so that data may remain after the erasure is finished. The warnings say what'}
         warnings: {type: array, items: {type: string}, description: 'What remains, and what the erasure does to bills and totals'}
         warningCodes: {type: array, items: {type: string}, description: 'The stable code of each warning, in the same order'}
     Erasure:
@@ -12849,7 +12851,7 @@ components:
       description: '`backup-running`: wait for the backup `name`. `backup-unavailable`: the folder is not set, missing or read-only, or the database is not H2.'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     RetentionConflict:
-      description: '`confirmation-required`: the policy would drop `entries` and `bytes` at once; repeat with `confirm=true`. For an erasure with `keepCredits`, it means that a credit may be lost, and `warnings` and `warningCodes` say why. `erasure-forbidden`: the stream forbids erasure permanently. `no-archive`: `parley.archive.url` is not set.
+      description: '`confirmation-required`: the policy would drop `entries` and `bytes` at once; repeat with `confirm=true`. An erasure gets it if it would harm a bill or a total, or take statement lines or mentions. `incomplete`: data may remain after the erasure, as `omission` says; repeat with `partial=true`. `erasure-forbidden`: the stream forbids erasure permanently. `no-archive`: `parley.archive.url` is not set.
         `merge-conflict`: the Idempotency-Key was used for another request.'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     Gone:
