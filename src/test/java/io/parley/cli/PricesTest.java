@@ -181,23 +181,23 @@ class PricesTest extends CommandFixture {
   }
 
   @Test
-  void anUnattendedErasureWarnsOnceAndBeforeItErases() {
+  void aConfirmedErasureSaysWhatItHasLost() {
     billAndMove();
     Run run = parley("erase --key b --reason asked --yes").expect(0, "Erased", "needs a credit");
     assertEquals(1, run.err().lines().filter(line -> line.contains("needs a credit")).count());
   }
 
   @Test
-  void keepCreditsStopsAnErasureUntilTheSupplementIsMade() {
+  void aCreditStopsAnErasureUntilTheSupplementIsMade() {
     billAndMove();
     Fields moved = Fields.parse(parley("tail s -n 1 --json").expect(0).out()).orElseThrow();
     String entry = "--entry " + moved.text("origin") + "/" + moved.text("sequence");
     for (String target : List.of("--key b", entry)) {
-      parley("erase --reason asked --yes --keep-credits " + target)
-          .expect(6, "warning: period 2020-01 of view bill needs a credit", "has erased nothing");
+      parley("erase --reason asked " + target)
+          .expect(6, "2020-01 of view bill needs a credit", "nothing was changed");
     }
     parley("close bill 2020-01").expect(0);
-    parley("erase --key b --reason asked --keep-credits").expect(0, "Erased");
+    parley("erase --key b --reason asked --keep-mentions --yes").expect(0, "Erased");
     parley("statement bill 2020-01 2 --key a").expect(0, "-10");
   }
 
@@ -208,7 +208,8 @@ class PricesTest extends CommandFixture {
     parley(erase + " --dry-run").expect(0, "2020-01 of view bill needs a credit");
     typed("n\n", erase).expect(6, "needs a credit");
     parley("close bill 2020-01").expect(0);
-    assertFalse(parley(erase).expect(0).err().contains("needs a credit"));
+    assertFalse(
+        parley(erase + " --keep-mentions --yes").expect(0).err().contains("needs a credit"));
     parley("statement bill 2020-01 2 --key a").expect(0, "-10");
   }
 
@@ -255,7 +256,7 @@ class PricesTest extends CommandFixture {
     parley("totals bill --key 42.0").expect(0, "as 42");
     sell("text", "01", "'n':1,'k':'42.0'");
     assertEquals(List.of("42 42 4.50 1", "42.0 42.0 1 1"), rows("totals bill --by key,f"));
-    parley("erase --key 42 --mentions --reason asked").expect(0);
+    parley("erase --key 42 --partial --yes --reason asked").expect(0);
     assertEquals(List.of("42.0 1 1"), rows("totals bill --by key"));
   }
 

@@ -84,7 +84,13 @@ final class RetentionRoutes {
   private static Reply commit(MemoryNode node, Call call, ErasureWrites.Prepared erasure) {
     return QueryFlag.of("dryRun", call.parameter("dryRun"))
         ? Reply.json(erasure.preview())
-        : commit(node, call, erasure.write(call.parameter("keepCredits")));
+        : commit(
+            node,
+            call,
+            erasure.write(
+                QueryFlag.confirmation(call.parameter("confirm")),
+                QueryFlag.of("partial", call.parameter("partial")),
+                call.idempotencyKey()));
   }
 
   private static Reply commit(MemoryNode node, Call call, DataWrite<?> write) {
