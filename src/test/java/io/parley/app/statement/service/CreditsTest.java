@@ -134,8 +134,8 @@ class CreditsTest extends SalesFixture {
     a.node.write(a.node.views.deleting(VIEW));
     pass(Duration.ZERO);
     define(SUMS.replace("'period'", "'filter':'n > 0','period'"));
-    Entry skipped = sale(a, "use.b", "acme", null, "2027-01-05", 0);
     sale("1", "2027-01-20", 7);
+    Entry skipped = sale(a, "use.b", "acme", null, "2027-01-05", 0);
     assertEquals("7", billed(JANUARY));
     pass(Duration.ofMinutes(5));
     replace(skipped, "2027-01-05", 2);
