@@ -303,7 +303,7 @@ class CorrectionRoutesTest {
     String[] headers = {"Content-Type", "application/cloudevents-batch+json"};
     is(201, call("POST", "streams/sales/events", events, headers));
     assertFalse(append(sale).containsKey("erased"));
-    is(200, call("POST", "log/erasures", "{'key':'acme','reason':'asked'}"));
+    is(200, call("POST", "log/erasures?confirm=true", "{'key':'acme','reason':'asked'}"));
     for (int i = 0; i < 2; i++) {
       JsonObject repeat = append(sale + ",'key':'retry'");
       assertTrue(repeat.getBoolean("duplicate") && repeat.getBoolean("erased"));
