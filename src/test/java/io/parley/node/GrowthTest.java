@@ -108,6 +108,7 @@ class GrowthTest {
                 at.apps.views().get("usage"),
                 LocalDate.of(2027, 1, day).toString(),
                 false,
+                false,
                 "admin");
     at.await("the day is closed", closing::isDone);
     closing.join();

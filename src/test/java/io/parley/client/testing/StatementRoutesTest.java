@@ -261,7 +261,11 @@ class StatementRoutesTest {
             .map(proof -> parse(payload.apply(proof)).get("tokens").toString())
             .toList());
 
-    call("n1", "POST", "log/erasures", "{'key':'acme','reason':'asked'}");
+    call(
+        "n1",
+        "POST",
+        "log/erasures?partial=true&confirm=true",
+        "{'key':'acme','reason':'asked','mentions':false}");
     JsonObject erased = get(STATEMENTS + "/1/receipt?key=acme&entries=true");
     assertJson("[]", erased.get("entryReceipts"));
     assertEquals(2, erased.getInt("entries"));
@@ -271,7 +275,7 @@ class StatementRoutesTest {
   @Test
   void bodiesHashToTheirLeavesOrSayWhyTheyAreAbsent() {
     append("n1", "gone", "2020-01-08", "'x'", "1");
-    call("n1", "POST", "log/erasures", "{'key':'gone','reason':'asked'}");
+    call("n1", "POST", "log/erasures?confirm=true", "{'key':'gone','reason':'asked'}");
     String tile = "tlog/" + post(201, "n1", STATEMENTS).getString("origin") + "/tile/";
     List<JsonObject> bodies =
         text(tile + "bodies/000.p/3?stream=usage.*")

@@ -143,18 +143,15 @@ public interface ViewsContract extends ClientContract {
     Appended other = append("eu", "{'who':'bob','for':'x'}");
     assertEquals(3, view.entries().count());
 
-    Erasure plain = client("n1").erasures().eraseKey(ada, "asked");
-    assertEquals(0, plain.entries());
-    assertEquals(Map.of(name("view"), 2L), plain.remaining());
+    refused("confirmation-required", () -> client("n1").erasures().eraseKey(ada, "asked"));
+    Erasure plain = client("n1").erasures().withMentionsKept().confirmed().eraseKey(ada, "asked");
+    assertEquals(1, plain.entries());
+    assertEquals(Map.of(name("view"), 1L), plain.remaining());
 
     Erasure all =
-        client("n1")
-            .erasures()
-            .withMentions()
-            .withLevel(ReplicationLevel.ALL)
-            .eraseKey(ada, "asked");
-    assertEquals(2, all.entries());
-    assertEquals(Map.of(name("view"), 2L), all.unbilled());
+        client("n1").erasures().confirmed().withLevel(ReplicationLevel.ALL).eraseKey(ada, "asked");
+    assertEquals(1, all.entries());
+    assertEquals(Map.of(name("view"), 1L), all.unbilled());
     assertEquals(Map.of(), all.remaining());
     assertFalse(all.incompleteViews().contains(name("view")));
     assertEquals(List.of(other), ids(view("n3").entries()));

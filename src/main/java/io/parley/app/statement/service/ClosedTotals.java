@@ -1,5 +1,6 @@
 package io.parley.app.statement.service;
 
+import io.parley.app.statement.Account;
 import io.parley.app.statement.Chain;
 import io.parley.app.statement.ErasedGroups;
 import io.parley.app.statement.Line;
@@ -13,6 +14,7 @@ import io.parley.app.view.Period;
 import io.parley.app.view.Reading;
 import io.parley.app.view.Window;
 import io.parley.app.view.index.Cell;
+import io.parley.app.view.index.Counts;
 import io.parley.app.view.index.PeriodRows;
 import io.parley.app.view.index.RemovalSet;
 import io.parley.app.view.index.Sums;
@@ -29,12 +31,14 @@ import io.parley.app.view.service.SiteReports;
 import io.parley.app.view.service.View;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -170,23 +174,54 @@ public final class ClosedTotals implements BilledPeriods.Totals {
     return partial;
   }
 
-  /** Whether selected entries may have expired, or got lost at a site, before they were billed. */
+  /** Whether selected entries may have expired, or got lost at a site, without being billed. */
   private boolean lacksUnbilled(ViewReader rows) {
     // Retention normally waits for a final statement. An unbilled entry can be gone only if a site
-    // has lost it, or if it expired without that wait. Without either sign, the review of all
-    // periods below is spared.
-    boolean mayHaveSkippedWait = mayHaveExpiredUnbilled();
-    if (!hasSiteLosses() && !(mayHaveSkippedWait && ledger.expiredUpTo(selection.streams()) > 0)) {
+    // has lost it, if it expired without that wait, or if a statement has left it out. Without such
+    // a sign, the review of all periods below is spared.
+    long expired = ledger.expiredUpTo(selection.streams());
+    boolean leftOut =
+        chain.all().stream()
+            .anyMatch(one -> overlaps(one.period()) && uncounted(one.summary().account()) > 0);
+    if (!hasSiteLosses() && !(expired > 0 && (leftOut || mayHaveExpiredUnbilled()))) {
       return false;
     }
     List<PeriodStatus> periods =
         ledger.reviewer.review(rows, ledger.view.cursor(), chain, 0, List.of()).periods();
     // The review lists only periods with entries or statements. A period that has lost all its
-    // entries is not among them, so the query's first period is checked separately.
-    Period first = ledger.definition().periodAt(selection.from());
-    return periods.stream().anyMatch(one -> overlaps(one.period()) && one.isPartial())
-        || (chain.of(first).isEmpty()
-            && ledger.unseen(rows, chain).of(first, List.of(), false).total().mayHave(Fate.LOST));
+    // entries is not among them, so the query's first one and those of sites' losses are checked.
+    Unseen unseen = ledger.unseen(rows, chain);
+    return periods.stream()
+            .filter(one -> overlaps(one.period()))
+            .anyMatch(
+                one ->
+                    one.isPartial()
+                        || (expired >= one.period().start() && lacksUncounted(rows, one)))
+        || Stream.concat(
+                Stream.of(selection.from()),
+                ledger.shortfalls().stream()
+                    .filter(one -> selection.matchesSite(one.site()))
+                    .flatMap(one -> Stream.of(one.from(), one.to())))
+            .map(ledger.definition()::periodAt)
+            .filter(period -> overlaps(period) && chain.of(period).isEmpty())
+            .anyMatch(period -> unseen.of(period, List.of(), false).total().mayHave(Fate.LOST));
+  }
+
+  private static long uncounted(Account account) {
+    return account.total().count(Fate.REJECTED) + account.total().count(Fate.CONFLICT);
+  }
+
+  /** Whether a period's account has rejected entries or conflicts that the rows no longer show. */
+  private static boolean lacksUncounted(ViewReader rows, PeriodStatus status) {
+    long accounted = uncounted(status.account());
+    if (accounted <= 0) {
+      return false;
+    }
+    Period period = status.period();
+    Counts shown =
+        rows.omitted(
+            new Selection(_ -> true, period.start(), period.end(), null, Map.of(), Set.of()));
+    return accounted > shown.rejected() + shown.conflicts();
   }
 
   /**

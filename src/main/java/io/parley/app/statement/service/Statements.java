@@ -279,11 +279,6 @@ public final class Statements implements BilledPeriods, StatementHolds {
     return result;
   }
 
-  /** Orders a statement that may be partial. */
-  public CompletableFuture<Closed> close(View view, String period, boolean force, String by) {
-    return close(view, period, force, true, by);
-  }
-
   /**
    * Returns the caller of one request with an added right: to read the statements of each view
    * whose streams the caller may all read.
