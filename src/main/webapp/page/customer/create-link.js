@@ -106,7 +106,7 @@ function openDialog(tab, status, query) {
     return boxes.length > 0 && el('div', {class: 'field', role: 'group', 'aria-label': title}, el('span', {}, title), toolbar(boxes));
   }
 
-  const columns = el('div', {}, el('div', {class: 'stack'}, ticks('Values', 'values'), ticks('Fields', 'fields'), hint('The customer sees only what you tick, and can verify a statement only if you tick everything.')));
+  const columns = el('div', {}, el('div', {class: 'stack'}, ticks('Values', 'values'), ticks('Fields', 'fields'), hint('The customer sees only what you tick. To let them verify statements, tick every value and field.')));
   const choices = el(
     'div',
     {class: 'stack', onchange: showPreview},
