@@ -109,7 +109,7 @@ class StatementCommandsTest extends CommandFixture {
             "close usage 2020-01 --force")) {
       parley(command).expect(6, "would leave out 2 entries", "add --partial");
     }
-    parley("totals usage --csv --partial").expect(0, "7.25", "leave out 2 rejected entries");
+    parley("totals usage --partial").expect(0, "7.25", "leave out 2 rejected entries");
     parley("totals usage --from 2020-01-07 --partial")
         .expect(0, "these totals leave out 1 rejected entry;");
 
