@@ -221,14 +221,14 @@ class ErasureWritesTest {
           return true;
         });
     a.append("s", null, null, "{'who':'\\u0061nn'}");
-    assertEquals(ProblemKind.BEHIND, refusal(ofAnn(slow), true));
-    // That refusal has made this node load its log again, which begins a new search of three pages.
+    // The log has three pages.
     for (int page = 1; page < 3; page++) {
       assertThrows(RequestException.class, ofAnn(slow)::preview);
     }
     assertEquals(2, ofAnn(slow).preview().build().getInt("found"));
     a.append("s", null, null, "{'who':'ann'}");
     assertEquals(3, confirmed(ofAnn(slow), false).getInt("entries"));
+    assertEquals(ProblemKind.BEHIND, refusal(ofAnn(slow), true), "a new request begins anew");
   }
 
   @Test

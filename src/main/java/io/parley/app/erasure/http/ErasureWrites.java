@@ -86,10 +86,6 @@ public final class ErasureWrites {
           .add("found", erasure.found());
     }
 
-    public DataWrite<Erasures.Result> write(@Nullable String keepCredits) {
-      return write(Confirmation.NONE, false, null);
-    }
-
     /** As {@link #write(Confirmation, boolean, String)}, for a caller who accepts everything. */
     public DataWrite<Erasures.Result> write() {
       return write(new Confirmation(true), true, null);

@@ -119,27 +119,24 @@ final class KeyErasure {
   private void scan() {
     Scans.Scan scan = node.scans().take(request, log, finder);
     try {
-      try {
-        if (scan.advance(request, log, finder)) {
-          mayBeCorrected = Set.copyOf(scan.corrected)::contains;
-        } else {
-          obstacles.add("the search has not reached the end of the log yet");
-          searching = !request.keepsMentions();
-        }
-      } catch (ArchiveException e) {
-        obstacles.add("the archive cannot be read");
-      } catch (StoreException e) {
-        obstacles.add("a part of the log cannot be read");
+      if (scan.advance(request, log, finder)) {
+        mayBeCorrected = Set.copyOf(scan.corrected)::contains;
+      } else {
+        obstacles.add("the search has not reached the end of the log yet");
+        searching = !request.keepsMentions();
       }
-      if (!searching) {
-        erased.addAll(scan.withKey);
-        streams.addAll(scan.streams);
-        scan.corrections.forEach(ref -> read(ref).ifPresent(one -> withKey.put(ref, one)));
-        scan.found.forEach(ref -> read(ref).ifPresent(mentions::add));
-      }
-    } finally {
-      node.scans().keep(request, log, scan);
+    } catch (ArchiveException e) {
+      obstacles.add("the archive cannot be read");
+    } catch (StoreException e) {
+      obstacles.add("a part of the log cannot be read");
     }
+    if (!searching) {
+      erased.addAll(scan.withKey);
+      streams.addAll(scan.streams);
+      scan.corrections.forEach(ref -> read(ref).ifPresent(one -> withKey.put(ref, one)));
+      scan.found.forEach(ref -> read(ref).ifPresent(mentions::add));
+    }
+    node.scans().keep(request, log, scan);
   }
 
   /** Reads an entry again, because it may have lost its body since an earlier request found it. */
