@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  *   <li>{@code parley.sim.ignore=periods-join} looks past the failures of some rules.
  *   <li>{@code parley.sim.shrink=80} is the number of runs that a replay may spend on a shorter
  *       trace.
+ *   <li>{@code parley.sim.cases=.*manifest.*} selects the kept cases by their names.
  * </ul>
  */
 class ProductSimulationTest {
@@ -77,7 +78,8 @@ class ProductSimulationTest {
     return Stream.of(Files.readString(CASES).strip().split("\n\n", -1))
         .skip(1)
         .map(text -> text.split("\n", 2))
-        .map(parts -> Named.of(parts[0].replaceFirst("^# ", ""), parts[1]));
+        .map(parts -> Named.of(parts[0].replaceFirst("^# ", ""), parts[1]))
+        .filter(one -> one.getName().matches(System.getProperty("parley.sim.cases", ".*")));
   }
 
   @ParameterizedTest(name = "{0}")

@@ -122,6 +122,8 @@ final class World implements AutoCloseable {
     }
     say("build the views of all nodes again");
     rebuild();
+    say("erase the first customer");
+    new CustomerErasure(company, model, run.excuses).check();
   }
 
   void reached(String rareCase) {
