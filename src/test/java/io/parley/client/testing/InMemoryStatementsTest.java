@@ -71,8 +71,8 @@ class InMemoryStatementsTest {
     assertThrows(PartialResultException.class, () -> view.closePeriod(MONTH));
     assertThrows(PartialResultException.class, () -> view.forceClosePeriod(MONTH));
     view.thresholds().set("many", "count", BigDecimal.TEN);
-    assertThrows(PartialResultException.class, () -> view.thresholds().usage("acme", MONTH));
-    assertTrue(view.allowPartial().thresholds().usage("acme", MONTH).get(0).partial());
+    assertThrows(PartialResultException.class, () -> view.thresholds().usage("acme"));
+    assertTrue(view.allowPartial().thresholds().usage("acme").get(0).partial());
     assertEquals(1, view.allowPartial().totals().findFirst().orElseThrow().omissions().rejected());
     assertEquals(1, view.period(MONTH).account().unbilled().orElseThrow());
     ViewStatement statement = view.allowPartial().closePeriod(MONTH);
