@@ -10,11 +10,10 @@ import {changePolicy, editPolicy, hasOwnLimits, limitsText, policySource} from '
 /** @import {Policy} from './retention.js' */
 
 /** @param {Policy} policy */
-export const erasureText = ({erasable, lockedBy, correctable, requireOp}) => [
+export const erasureText = ({erasable, lockedBy, correctable}) => [
   erasable ? 'Allowed' : 'Forbidden',
   lockedBy && hint(`by ${lockedBy}`),
   correctable === false && hint('Corrections are forbidden'),
-  requireOp && hint('Corrections without content need an op'),
 ];
 
 /** @type {(view: View, patterns: Policy[], onChanged: () => void) => HTMLElement} */

@@ -10,7 +10,7 @@ import {button, checkbox, field, hint, input, notice} from '../ui.js';
 /** @typedef {{age?: string, entries?: number, bytes?: number}} Limits */
 /** @typedef {'retention' | 'hardLimit' | 'archive'} Group */
 /** @typedef {{policyFrom?: string, lockedBy?: string, inherit?: boolean, policyConflict?: boolean}} Inheritance */
-/** @typedef {Inheritance & {name: string, retention?: Limits, hardLimit?: Limits, archive?: Limits, erasable: boolean, correctable?: boolean, requireOp?: boolean}} Policy */
+/** @typedef {Inheritance & {name: string, retention?: Limits, hardLimit?: Limits, archive?: Limits, erasable: boolean, correctable?: boolean}} Policy */
 
 /** Checked here, because a name such as ".." would change the request's path. */
 const NAME_OR_PATTERN = /^(([\w-]+|\*)\.)*([\w-]+|\*\*?)$/;
@@ -95,7 +95,7 @@ function limitChanges(form, policy, group) {
 
 /** @type {(view: View, policy: Policy, onSaved: () => void) => void} */
 export function editPolicy(view, policy, onSaved) {
-  const {name, erasable, correctable = true, requireOp = false, policyFrom} = policy;
+  const {name, erasable, correctable = true, policyFrom} = policy;
   const isPattern = name.includes('*');
   const content = [
     el('p', {}, 'A limit applies to the oldest entries, on all nodes. An empty field sets no limit.'),
@@ -107,7 +107,6 @@ export function editPolicy(view, policy, onSaved) {
     !isPattern && hasOwnLimits(policy) && checkbox('Drop these limits, and follow the patterns', {name: 'inherit'}),
     checkbox('Forbid erasure permanently', {name: 'forbid', checked: !erasable, disabled: !erasable}),
     checkbox('Forbid corrections', {name: 'uncorrectable', checked: !correctable}),
-    checkbox('Refuse a correction without content, unless it has an op', {name: 'requireOp', checked: requireOp}),
   ];
   view.dialog({title: `Retention of ${name}`, verb: 'Save', content}, async form => {
     const patch = {
@@ -116,7 +115,6 @@ export function editPolicy(view, policy, onSaved) {
       archive: limitChanges(form, policy, 'archive'),
       erasable: form.has('forbid') ? false : undefined,
       correctable: form.has('uncorrectable') === correctable ? !correctable : undefined,
-      requireOp: form.has('requireOp') === requireOp ? undefined : !requireOp,
       inherit: form.has('inherit') || undefined,
     };
     if (Object.values(patch).every(change => change === undefined)) {
@@ -153,7 +151,7 @@ async function inherited(view, name) {
   const page = await get(`streams?${new URLSearchParams({stream: name, limit: '1'})}`, {signal: view.signal});
   const wider = patternsIn(page).filter(one => covers(one.name.split('.'), name.split('.')));
   const source = wider.find(hasOwnLimits);
-  return {...source, name, policyFrom: source?.name, erasable: wider.every(one => one.erasable), correctable: wider.every(one => one.correctable !== false), requireOp: wider.some(one => one.requireOp)};
+  return {...source, name, policyFrom: source?.name, erasable: wider.every(one => one.erasable), correctable: wider.every(one => one.correctable !== false)};
 }
 
 /** @type {(wider: string[], tokens: string[]) => boolean} */

@@ -26,7 +26,6 @@ import org.jspecify.annotations.NullMarked;
  * the limit on age, and keeps the other two. A flag is empty if the request does not name it.
  *
  * @param inherit whether the limits of matching patterns apply; see {@link #change}
- * @param requireOp whether a correction without content must say in {@code op} what it means
  */
 @NullMarked
 record PolicyPatch(
@@ -35,8 +34,7 @@ record PolicyPatch(
     SortedMap<String, Long> archive,
     Optional<Boolean> erasable,
     Optional<Boolean> inherit,
-    Optional<Boolean> correctable,
-    Optional<Boolean> requireOp) {
+    Optional<Boolean> correctable) {
   private static final List<String> LIMITS = List.of("age", "entries", "bytes");
   private static final Duration MAX_AGE = Duration.ofDays(365_000);
 
@@ -52,8 +50,7 @@ record PolicyPatch(
             limits(fields, "archive"),
             fields.isNull("erasable") ? Optional.of(true) : fields.flag("erasable"),
             fields.isNull("inherit") ? Optional.of(true) : fields.flag("inherit"),
-            fields.isNull("correctable") ? Optional.of(true) : fields.flag("correctable"),
-            fields.isNull("requireOp") ? Optional.of(false) : fields.flag("requireOp"));
+            fields.isNull("correctable") ? Optional.of(true) : fields.flag("correctable"));
     if (patch.inherit.orElse(false) && patch.hasLimits()) {
       throw RequestException.invalid(
           "inherit: got true together with limits, want either the patterns' limits or these");
@@ -122,8 +119,7 @@ record PolicyPatch(
             .map(inherits -> inherits ? Limits.INHERITED : Limits.PINNED)
             .orElse(hasLimits() ? Limits.OWN : Limits.UNCHANGED),
         this::applyTo,
-        correctable.orElse(null),
-        requireOp.orElse(null));
+        correctable.orElse(null));
   }
 
   private StreamPolicy applyTo(StreamPolicy policy) {
@@ -155,7 +151,6 @@ record PolicyPatch(
         + " "
         + erasable.map(String::valueOf).orElse("")
         + inherit.map(inherits -> " inherit=" + inherits).orElse("")
-        + correctable.map(allowed -> " correctable=" + allowed).orElse("")
-        + requireOp.map(required -> " requireOp=" + required).orElse("");
+        + correctable.map(allowed -> " correctable=" + allowed).orElse("");
   }
 }

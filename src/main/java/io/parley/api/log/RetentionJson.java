@@ -57,9 +57,6 @@ public final class RetentionJson {
     if (applied.correctionLock() != null) {
       json.add("correctable", false);
     }
-    if (applied.opRequiredBy() != null) {
-      json.add("requireOp", true);
-    }
     Optional.ofNullable(applied.inheritedFrom()).ifPresent(from -> json.add("policyFrom", from));
     if (!applied.hasOwnLock()) {
       Optional.ofNullable(applied.lockFrom()).ifPresent(from -> json.add("lockedBy", from));

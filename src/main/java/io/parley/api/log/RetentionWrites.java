@@ -82,8 +82,8 @@ public final class RetentionWrites {
     if (!present.hasOwnLimits()) {
       if (present.hasOwnCorrectionLock()) {
         throw new MergeConflictException(
-            "Pattern \"%s\" has no limits to remove. To allow all corrections again, patch it with %s."
-                .formatted(present.name(), present.unlockingPatch()));
+            "Pattern \"%s\" has no limits to remove. To allow corrections again, patch it with {\"correctable\": true}."
+                .formatted(present.name()));
       }
       throw present.hasOwnLock()
           ? new RequestException(

@@ -64,7 +64,7 @@ public final class StreamJson {
     CorrectionLocks locks = data.retention().policies().correctionLocks();
     // Patterns are under the key true, and the names of single streams under false.
     Map<Boolean, List<String>> withPolicy =
-        Stream.of(policies.names(), locks.names(), locks.namesRequiringOp())
+        Stream.of(policies.names(), locks.names())
             .flatMap(Collection::stream)
             .distinct()
             .collect(Collectors.partitioningBy(Patterns::hasWildcard));

@@ -48,8 +48,8 @@ final class StreamRemoval {
     }
     if (policy.hasOwnCorrectionLock()) {
       throw new MergeConflictException(
-          "Stream \"%s\" restricts corrections. To remove it, patch it with %s first."
-              .formatted(stream, policy.unlockingPatch()));
+          "Stream \"%s\" forbids corrections. To remove it, patch it with {\"correctable\": true} first."
+              .formatted(stream));
     }
     if (hasEntries(data, stream, batch)) {
       throw new MergeConflictException(

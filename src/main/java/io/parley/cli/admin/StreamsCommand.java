@@ -116,11 +116,8 @@ public final class StreamsCommand extends NodeCommand {
             "Allow corrections of its events, which is the default. --no-correctable forbids them.")
     @Nullable Boolean correctable;
 
-    @Option(
-        names = "--require-op",
-        negatable = true,
-        description =
-            "Refuse a correction that has no content, unless its op says that this is meant.")
+    /** Has no effect, because every stream requires op. */
+    @Option(names = "--require-op", negatable = true, hidden = true)
     @Nullable Boolean requireOp;
 
     @Mixin ConfirmOption confirm = new ConfirmOption();
@@ -143,12 +140,9 @@ public final class StreamsCommand extends NodeCommand {
       if (correctable != null) {
         patch.addProperty("correctable", correctable);
       }
-      if (requireOp != null) {
-        patch.addProperty("requireOp", requireOp);
-      }
-      if (patch.isEmpty()) {
+      if (patch.isEmpty() && requireOp == null) {
         throw CommandException.usage(
-            "give --archive, --retention, --hard-limit, --inherit, --correctable or --require-op");
+            "give --archive, --retention, --hard-limit, --inherit or --correctable");
       }
       Fields stream =
           confirm.send(
@@ -263,12 +257,9 @@ public final class StreamsCommand extends NodeCommand {
     facts.row("retention", Limits.show(stream.object("retention")));
     facts.row("hard limit", Limits.show(stream.object("hardLimit")));
     facts.row("erasable", isErasable(stream) ? "yes" : "no");
-    // The node sends correctable, requireOp and inherit only if they differ from their defaults.
+    // The node sends correctable and inherit only if they differ from their defaults.
     if (stream.has("correctable")) {
       facts.row("correctable", "no");
-    }
-    if (stream.has("requireOp")) {
-      facts.row("requires op", "yes");
     }
     if (stream.has("policyFrom")) {
       facts.row("policy from", stream.text("policyFrom"));

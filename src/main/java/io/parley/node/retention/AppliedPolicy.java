@@ -15,15 +15,13 @@ import org.jspecify.annotations.Nullable;
  * @param lockFrom the stream or pattern that forbids erasure
  * @param conflict whether it has no limits only because of {@link Policies#isConflict}
  * @param correctionLock the stream or pattern that forbids corrections
- * @param opRequiredBy the stream or pattern that demands {@code op} of a correction without content
  */
 public record AppliedPolicy(
     StreamPolicy policy,
     @Nullable String limitsFrom,
     @Nullable String lockFrom,
     boolean conflict,
-    @Nullable String correctionLock,
-    @Nullable String opRequiredBy) {
+    @Nullable String correctionLock) {
 
   public static AppliedPolicy of(
       Policies<?, RetentionLimits> policies, CorrectionLocks corrections, String name) {
@@ -34,8 +32,7 @@ public record AppliedPolicy(
         rule == null ? null : rule.name(),
         lock,
         rule != null && policies.isConflict(rule.name()),
-        corrections.lock(name),
-        corrections.opRequiredBy(name));
+        corrections.lock(name));
   }
 
   static StreamPolicy policy(
@@ -62,16 +59,9 @@ public record AppliedPolicy(
     return name().equals(lockFrom);
   }
 
-  /** Whether it forbids corrections or demands {@code op} itself, and not only by a pattern. */
+  /** Whether it forbids corrections itself, and not only by a pattern. */
   public boolean hasOwnCorrectionLock() {
-    return name().equals(correctionLock) || name().equals(opRequiredBy);
-  }
-
-  /** The patch that lifts those locks. */
-  public String unlockingPatch() {
-    String correctable = name().equals(correctionLock) ? "\"correctable\": true" : "";
-    String op = name().equals(opRequiredBy) ? "\"requireOp\": false" : "";
-    return "{" + correctable + (correctable.isEmpty() || op.isEmpty() ? "" : ", ") + op + "}";
+    return name().equals(correctionLock);
   }
 
   /** Whether its own policy is to have no limits. */

@@ -18,31 +18,13 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The streams and patterns that forbid corrections, and those that demand {@code op} of a
- * correction without content. Each of the two lists is one replicated record. Of concurrent changes
+ * The streams and patterns that forbid corrections, in one replicated record. Of concurrent changes
  * to a name, the later one wins.
  */
 public final class CorrectionLocks {
   private static final RecordKind<CellKind<?>, NamedCell, Stamp> RECORDS = CellKinds.records();
   private static final int TAG = 1;
-
-  /** What a lock forbids. */
-  enum Kind {
-    ALL(
-        "correction-locks",
-        "Pattern \"%s\" forbids corrections of \"%s\". Allow them for that pattern first."),
-    WITHOUT_OP(
-        "correction-op-locks",
-        "Pattern \"%s\" requires op in corrections of \"%s\". End that for the pattern first.");
-
-    private final String recordName;
-    private final String stillLocked;
-
-    Kind(String recordName, String stillLocked) {
-      this.recordName = recordName;
-      this.stillLocked = stillLocked;
-    }
-  }
+  private static final String NAME = "correction-locks";
 
   /** A lifted lock stays listed, because a concurrent value may still have the lock. */
   private record Setting(long time, boolean locked) {
@@ -52,19 +34,15 @@ public final class CorrectionLocks {
   }
 
   private final SortedMap<String, Setting> all;
-  private final SortedMap<String, Setting> withoutOp;
 
-  private CorrectionLocks(SortedMap<String, Setting> all, SortedMap<String, Setting> withoutOp) {
+  private CorrectionLocks(SortedMap<String, Setting> all) {
     this.all = all;
-    this.withoutOp = withoutOp;
   }
 
   /** Reads them through {@code store::named} or {@code batch::named}. */
   public static CorrectionLocks read(
       BiFunction<CellKind<?>, String, List<? extends NamedCell>> cells) {
-    return new CorrectionLocks(
-        merged(cells.apply(RECORDS.kind(), Kind.ALL.recordName)),
-        merged(cells.apply(RECORDS.kind(), Kind.WITHOUT_OP.recordName)));
+    return new CorrectionLocks(merged(cells.apply(RECORDS.kind(), NAME)));
   }
 
   /**
@@ -90,19 +68,9 @@ public final class CorrectionLocks {
     return locked(all);
   }
 
-  /** The streams and patterns that demand {@code op} themselves. */
-  public List<String> namesRequiringOp() {
-    return locked(withoutOp);
-  }
-
   /** The name itself or a pattern that forbids its corrections; null if they are allowed. */
   public @Nullable String lock(String name) {
     return covering(all, name);
-  }
-
-  /** The name itself or a pattern that demands {@code op} for it; null if none does. */
-  public @Nullable String opRequiredBy(String name) {
-    return covering(withoutOp, name);
   }
 
   private static List<String> locked(Map<String, Setting> settings) {
@@ -120,19 +88,21 @@ public final class CorrectionLocks {
   }
 
   /** Sets or lifts a name's own lock. Call it within {@link WriteBatch#together}. */
-  static void stage(WriteBatch batch, Kind kind, String name, boolean locked) {
-    List<? extends NamedCell> present = batch.named(RECORDS.kind(), kind.recordName);
+  static void stage(WriteBatch batch, String name, boolean locked) {
+    List<? extends NamedCell> present = batch.named(RECORDS.kind(), NAME);
     SortedMap<String, Setting> settings = merged(present);
     boolean changes = locked(settings).contains(name) != locked;
     settings.put(name, new Setting(batch.nextTimestamp(), locked));
     if (!locked && covering(settings, name) != null) {
-      throw new MergeConflictException(kind.stillLocked.formatted(covering(settings, name), name));
+      throw new MergeConflictException(
+          "Pattern \"%s\" forbids corrections of \"%s\". Allow them for that pattern first."
+              .formatted(covering(settings, name), name));
     }
     if (changes) {
       CanonicalWriter out = new CanonicalWriter(TAG).number(settings.size());
       settings.forEach(
           (one, setting) -> out.text(one).number(setting.time()).number(setting.locked() ? 1 : 0));
-      batch.write(stamp -> RECORDS.cell(stamp, kind.recordName, present, out.toByteArray()));
+      batch.write(stamp -> RECORDS.cell(stamp, NAME, present, out.toByteArray()));
     }
   }
 }

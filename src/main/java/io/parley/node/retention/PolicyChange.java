@@ -18,14 +18,9 @@ import org.jspecify.annotations.Nullable;
  * @param patch turns the policy that applies now, with any inherited limits, into the new one. So a
  *     limit that the patch leaves alone keeps its value
  * @param correctable whether events may be corrected; null leaves it unchanged
- * @param requireOp whether a correction without content needs {@code op}; null leaves it unchanged
  */
 public record PolicyChange(
-    String name,
-    Limits limits,
-    UnaryOperator<StreamPolicy> patch,
-    @Nullable Boolean correctable,
-    @Nullable Boolean requireOp) {
+    String name, Limits limits, UnaryOperator<StreamPolicy> patch, @Nullable Boolean correctable) {
   /** Whose limits apply afterwards. */
   public enum Limits {
     /** No limits are written. The change can still forbid erasure, or concern corrections. */
@@ -48,15 +43,6 @@ public record PolicyChange(
   /** A change that neither forbids nor allows corrections. */
   public PolicyChange(String name, Limits limits, UnaryOperator<StreamPolicy> patch) {
     this(name, limits, patch, null);
-  }
-
-  /** A change that leaves the demand for {@code op} as it is. */
-  public PolicyChange(
-      String name,
-      Limits limits,
-      UnaryOperator<StreamPolicy> patch,
-      @Nullable Boolean correctable) {
-    this(name, limits, patch, correctable, null);
   }
 
   /** Returns the change that deletes the own limits of a stream or pattern, so that it inherits. */

@@ -348,10 +348,7 @@ public final class PolicyService {
   private static void stage(WriteBatch batch, PolicyChange change, AppliedPolicy present) {
     String name = change.name();
     if (change.correctable() != null) {
-      CorrectionLocks.stage(batch, CorrectionLocks.Kind.ALL, name, !change.correctable());
-    }
-    if (change.requireOp() != null) {
-      CorrectionLocks.stage(batch, CorrectionLocks.Kind.WITHOUT_OP, name, change.requireOp());
+      CorrectionLocks.stage(batch, name, !change.correctable());
     }
     StreamPolicy next = change.patch().apply(present.policy());
     boolean erasable = next.erasable();
