@@ -46,7 +46,6 @@ class AppendCellsTest extends FilesFixture {
   @Test
   void whatLoadedWithoutAStopGetsAWarning() {
     piped("d,n\n2 févr. 2024,1\n", "append v --csv").expect(0, "--date 'd=");
-    piped("d,n\n合計,3\n2025-10-01,1\n2025-11-01,2\n", "append w --csv").expect(0, "like a total");
     parley("append s", SMALL.resolve("compact.csv")).expect(0, "--date 'Date=yyyyMMdd'");
     parley("append t", SMALL.resolve("local-date.jsonl")).expect(0, "--date 'date=");
     piped("m,n\n\" $ 1.50 \",\"$2.50 \"\n", "append u --csv").expect(0, "--decimal-point 'm,n'");
@@ -56,7 +55,9 @@ class AppendCellsTest extends FilesFixture {
   @ValueSource(strings = {"append s", "append s --row-ids"})
   void skippingATotalThatWasLoadedDoublesNothing(String append) throws IOException {
     Path file = write("a.csv", "d,n\nAll,3\n2025-10-01,1\n2025-11-01,2\n");
-    parley(append, file).expect(0, "Appended 3");
+    parley(append, file).expect(2, "looks like a total");
+    piped("d,n\n合計,3\n2025-10-01,1\n2025-11-01,2\n", "append w --csv").expect(2, "like a total");
+    parley(append, file, "--summary-rows=keep").expect(0, "Appended 3");
     parley(append, file, "--summary-rows=skip").expect(6, "count twice");
     parley(append, file, "--summary-rows=skip", "--supersede=a.csv").expect(0);
     parley(append, file, "--summary-rows=skip").expect(0, "Appended 0");

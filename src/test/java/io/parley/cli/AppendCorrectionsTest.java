@@ -62,21 +62,18 @@ class AppendCorrectionsTest extends ExportsFixture {
   void anIdThatTheNodeHasForgottenCanBeUsedForAnotherSale() throws IOException {
     parley("append s", IDS, write("march.csv", HEADER + "1,acme,2026-03-02,1.00\n")).expect(0);
     cluster.advance(Duration.ofDays(8));
-    parley("append s", IDS, write("april.csv", HEADER + "1,acme,2026-04-02,2.00\n"))
-        .expect(0, "Appended 1 entry");
+    Path april = write("april.csv", HEADER + "1,acme,2026-04-02,2.00\n");
+    parley("append s", IDS, april).expect(6, "--unmatched-rows add");
+    parley("append s --unmatched-rows add", IDS, april).expect(0, "Appended 1 entry");
     assertEquals("2 for 3.00", totals("--key", "acme"));
   }
 
   @Test
-  void aLateCorrectedExportWithoutReplaceGetsAWarningWhoseAdviceWorks() throws IOException {
+  void aLateCorrectedExportIsNotStoredBesideTheOldOne() throws IOException {
     parley("append s", IDS, export("wrong.csv")).expect(0);
     cluster.advance(Duration.ofDays(8));
-    parley("append s", IDS, export("corrected.csv"))
-        .expect(0, "line 3: an old entry has the id \"100-02\"");
-    parley("append s --undo corrected.csv --dry-run")
-        .expect(0, "1 of these rows used the id of an old entry");
-    parley("correct s --void --reason late --entry", entryWith("\"19.00")).expect(0);
-    parley("correct s --set Total=19.00 --reason late --entry", entryWith("91.00")).expect(0);
+    parley("append s", IDS, export("corrected.csv")).expect(6, "line 3: ", "--replace");
+    parley("append s --replace", IDS, export("corrected.csv")).expect(0, "replaced 1");
     assertEquals("2 for 29.00", totals("--key", "acme"));
   }
 
@@ -94,7 +91,10 @@ class AppendCorrectionsTest extends ExportsFixture {
   @Test
   void aRowCannotReplaceOneOfSeveralEventsWithItsId() throws IOException {
     for (String month : List.of("03", "04")) {
-      parley("append s", IDS, write(month + ".csv", HEADER + "1,acme,2026-" + month + "-02,1.00\n"))
+      parley(
+              "append s --unmatched-rows add",
+              IDS,
+              write(month + ".csv", HEADER + "1,acme,2026-" + month + "-02,1.00\n"))
           .expect(0);
       cluster.advance(Duration.ofDays(8));
     }
@@ -122,7 +122,8 @@ class AppendCorrectionsTest extends ExportsFixture {
   @Test
   void anUndoKeepsTheRowsOfLaterFilesAndNamesThem() throws IOException {
     Path overlapping = write("b.csv", HEADER + rows(3, 4));
-    parley("append s", IDS, write("a.csv", HEADER + rows(1, 3)), overlapping).expect(0);
+    parley("append s --missing keep", IDS, write("a.csv", HEADER + rows(1, 3)), overlapping)
+        .expect(0);
     parley("append s", IDS, write("c.csv", HEADER + rows(5, 6)), overlapping).expect(0);
     assertEquals("", parley("append s --dry-run --undo c.csv").expect(0).err());
     parley("append s --undo a.csv")
@@ -155,7 +156,7 @@ class AppendCorrectionsTest extends ExportsFixture {
     parley("append s --undo corrected.csv").expect(0, "Voided 0", "replaced (1)", "--replace");
     parley("append s --replace", IDS, export("wrong.csv")).expect(0, "replaced 1");
     assertEquals("2 for 101.00", totals("--key", "acme"));
-    parley("append s --replace", export("corrected.csv")).expect(2, "needs --id-field", "--undo");
+    parley("append t --replace", export("corrected.csv")).expect(2, "needs --id-field", "--undo");
   }
 
   @Test
@@ -191,13 +192,9 @@ class AppendCorrectionsTest extends ExportsFixture {
   @Test
   void anErasedRowIsNamedAndComesBackOnlyOnRequest() throws IOException {
     parley("append s", IDS, export("wrong.csv")).expect(0);
-    parley("erase --reason wrong --entry", entryWith("100-02")).expect(0);
+    parley("erase --yes --reason wrong --entry", entryWith("100-02")).expect(0);
     parley("append s --replace", IDS, export("corrected.csv"))
-        .expect(
-            6,
-            "skipped 2 appended before; left out 1 erased",
-            "line 3: its entry was erased",
-            "--removed-rows restore");
+        .expect(6, "line 3: its entry was erased", "--removed-rows restore");
     parley("append s", IDS, export("wrong.csv")).expect(0, "left out 1 erased", "warning: line 3");
     assertEquals(
         "",
@@ -227,8 +224,8 @@ class AppendCorrectionsTest extends ExportsFixture {
     parley("append s --undo day-month.csv").expect(0, "Voided 2 entries");
 
     parley("append s --date Date=dd/MM/yyyy", IDS, file).expect(0, "Appended 2 entries");
-    parley("erase --key acme --reason wrong").expect(0);
-    parley(right, IDS, file).expect(6, "left out 2 erased", "--removed-rows restore");
+    parley("erase --yes --key acme --reason wrong").expect(0);
+    parley(right, IDS, file).expect(6, "was erased", "--removed-rows restore");
     parley(right + " --removed-rows restore", IDS, file).expect(0, "Appended 2 entries");
     assertEquals("2 for 30.00", totals("--from", "2026-03-01", "--to", "2026-04-01"));
   }
@@ -237,10 +234,10 @@ class AppendCorrectionsTest extends ExportsFixture {
   void undoingALoadSparesTheRowsThatItFoundThere() throws IOException {
     Path early = write("a.csv", HEADER + rows(1, 3));
     Path late = write("b.csv", HEADER + rows(3, 6));
-    parley("append s --batch 2", IDS, early, late).expect(0);
+    parley("append s --batch 2 --missing keep", IDS, early, late).expect(0);
     parley("append s --undo b.csv").expect(0, "Voided 3 entries");
     assertEquals("3 for 3.00", totals());
-    parley("append s", IDS, late).expect(0, "Appended 3 entries", "skipped 1");
+    parley("append s --missing keep", IDS, late).expect(0, "Appended 3 entries", "skipped 1");
     parley("append s --undo s:a.csv@1").expect(0, "Voided 2 entries", "kept 1");
     parley("append s --undo a.csv").expect(0, "undone already");
     parley("append s", IDS, late).expect(0, "Appended 0", "skipped 4");
@@ -260,7 +257,7 @@ class AppendCorrectionsTest extends ExportsFixture {
     parley("append s", file).expect(0, "Appended 2 entries to s; skipped 2");
     assertEquals("4 for 4.00", totals());
 
-    correct("'source':'%s','sourceSequence':7".formatted(source));
+    correct("'op':'void','source':'%s','sourceSequence':7".formatted(source));
     parley("append s", file)
         .expect(0, "line 5: its entry was voided", "skipped 3", "left out 1 voided");
     parley("append s --removed-rows restore", file).expect(0, "Appended 1 entry");
@@ -276,18 +273,18 @@ class AppendCorrectionsTest extends ExportsFixture {
   void whatAPersonHasCorrectedOrVoidedSurvivesOtherLoads() throws Exception {
     Path file = write("a.csv", HEADER + rows(1, 3));
     parley("append s", IDS, file).expect(0);
-    correct("'id':'1'");
+    correct("'op':'void','id':'1'");
     correct("'id':'2','json':{'Date':'2026-03-02','Total':'7.00'}");
-    parley("append s", IDS, write("b.csv", HEADER + rows(0, 2)))
-        .expect(
-            6,
-            "Appended 1 entry",
-            "line 3: its entry was voided",
-            "line 4: its entry has been corrected");
+    Path next = write("b.csv", HEADER + rows(0, 2));
+    parley("append s", IDS, next).expect(6, "line 3: its entry was voided");
+    assertEquals("2 for 8.00", totals());
+    parley("append s --removed-rows skip --missing keep", IDS, next)
+        .expect(0, "Appended 1 entry", "line 4: its entry has been corrected");
     assertEquals("3 for 9.00", totals());
     parley("append s --undo a.csv")
         .expect(0, "Voided 1 entry", "kept 1", "1 had been erased or voided");
-    parley("append s --replace", IDS, file).expect(6, "Appended 1 entry", "left out 1 voided");
+    parley("append s --replace --removed-rows skip --missing keep", IDS, file)
+        .expect(0, "Appended 1 entry", "left out 1 voided");
     assertEquals("3 for 9.00", totals());
   }
 
@@ -295,7 +292,7 @@ class AppendCorrectionsTest extends ExportsFixture {
   void anErasedRowWithoutAnIdDoesNotComeBackWithAnUndoneLoad() throws IOException {
     Path file = export("wrong.csv");
     parley("append s --key-field Customer", file).expect(0);
-    parley("erase --key birch --reason asked").expect(0);
+    parley("erase --yes --key birch --reason asked").expect(0);
     parley("append s --undo wrong.csv").expect(0, "Voided 2 entries");
     parley("append s --key-field Customer", file)
         .expect(6, "1 entry of the undone load", "--removed-rows restore");
@@ -327,6 +324,7 @@ class AppendCorrectionsTest extends ExportsFixture {
   void rowIdsOutlastTheTimeForWhichAnAppendRemembersThem() throws IOException {
     parley("append s --row-ids", write("a.csv", HEADER + rows(1, 2))).expect(0);
     cluster.advance(Duration.ofDays(30));
-    parley("append s --row-ids", write("b.csv", HEADER + rows(2, 3))).expect(0, "Appended 1 entry");
+    parley("append s --row-ids --missing keep", write("b.csv", HEADER + rows(2, 3)))
+        .expect(0, "Appended 1 entry");
   }
 }

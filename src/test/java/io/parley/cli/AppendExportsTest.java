@@ -18,11 +18,11 @@ class AppendExportsTest extends ExportsFixture {
   private static final String[] NET = {"--decimal-point", "Net Sales"};
 
   @Test
-  void anOverlapWithoutIdsIsNamedAndCountsOnce() throws IOException {
+  void anOverlapWithoutIdsCountsOnce() throws IOException {
     defineView("Date", "Cost");
     Path[] files = {export("rolling-1.csv"), export("rolling-2.csv")};
     parley("append s --dry-run", (Object) files).expect(0, "1 new, 2 known");
-    parley("append s", (Object) files).expect(0, "has 2 rows of this file, from " + files[0]);
+    parley("append s", (Object) files).expect(0, "skipped 2");
     assertEquals("3 for 0.60", totals());
     parley("append s --row-ids", files[1]).expect(2, "option", "--undo");
     parley("append s --undo rolling-2.csv").expect(0, "Voided 1 entry");
@@ -55,10 +55,13 @@ class AppendExportsTest extends ExportsFixture {
   }
 
   @Test
-  void aNewColumnIsPointedOutBecauseItChangesRowIds() throws IOException {
-    parley("append s --row-ids", NET, export("square-1.csv")).expect(0);
-    parley("append s --row-ids", NET, "--decimal-point=Commission", export("square-2.csv"))
-        .expect(0, "earlier files lack the column \"Commission\"");
+  void aNewColumnStopsALoadBecauseItChangesRowIds() throws IOException {
+    parley("append s --row-ids", write("a.csv", "item,n\ntea,1\n")).expect(0);
+    Path wider = write("b.csv", "item,n,fee\ntea,1,2\nbun,3,4\n");
+    parley("append s", wider).expect(6, "more or fewer columns", "--leave-out");
+    parley("append s --leave-out fee", wider).expect(0, "Appended 1 entry", "skipped 1");
+    parley("append t --row-ids", write("c.csv", "day,n\n2026-03-01,1\n")).expect(0);
+    parley("append t", write("d.csv", "day,n,fee\n2026-03-01,1,2\n")).expect(6, "lacks 1 row");
   }
 
   @Test
@@ -124,15 +127,15 @@ class AppendExportsTest extends ExportsFixture {
     Path file = export("retail.csv");
     parley("append s --key-field CustomerID", file)
         .expect(0, "the key is 501.0", "--plain-keys", "applies to 4 rows");
-    parley("erase --key 501.00 --reason asked --dry-run").expect(0, "the key 501.0 are not");
-    parley("erase --key 501 --reason asked").expect(0, "Erased 0", "repeat this with --key 501.0");
+    parley("erase --key 501.00 --reason asked --dry-run").expect(0, "in another spelling");
+    parley("erase --key 501 --reason asked").expect(6, "in another spelling");
     parley("append t --key-field CustomerID --plain-keys", file).expect(0);
     assertFalse(
         parley("erase --key 501 --stream t --reason asked")
             .expect(0, "Erased 3")
             .err()
             .contains("501.0"));
-    parley("erase --key 502.0 --reason asked").expect(0, "Erased 1", "repeat this with --key 502");
+    parley("erase --key 502.0 --reason asked").expect(0, "Erased 2");
   }
 
   @Test
@@ -161,8 +164,7 @@ class AppendExportsTest extends ExportsFixture {
     Files.createDirectories(folder.resolve("berlin"));
     Path paris = write("paris/sales.jsonl", "{\"n\":1}\n");
     Path berlin = write("berlin/sales.jsonl", "{\"n\":1}\n{\"n\":2}\n");
-    parley("append s", paris, berlin).expect(0, "it begins as " + paris + " does", "--source");
-    parley("append s --undo", berlin).expect(0, "Voided 1 entry");
+    parley("append s", paris, berlin).expect(6, "the 1 row of " + paris, "--new-file");
     parley("append s --source berlin", berlin).expect(0, "Appended 2 entries");
   }
 

@@ -22,8 +22,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @NullMarked
 class AppendNextExportTest extends ExportsFixture {
   private static final Path SMALL = Path.of("src/test/resources/exports/small");
-  private static final String BY_ID = "append s --id-field Id";
-  private static final String BY_RANK = "append s --id-field Id --row-ids --replace";
+  private static final String BY_ID = "append s --missing keep --id-field Id";
+  private static final String BY_RANK = BY_ID + " --row-ids --replace";
 
   /** A row such as b25 has the id b and the cost 25. */
   private static String table(String rows) {
@@ -52,10 +52,8 @@ class AppendNextExportTest extends ExportsFixture {
             "a.csv",
             header + "Acme,2020-03-04,09:00:00,03:00:00,3\nBirch,2020-03-04,13:00:00,01:00:00,1\n");
     Path second = write("b.csv", header + "Acme,2020-03-04,15:00:00,02:00:00,2\n");
-    parley("append s --dry-run", first).expect(0, "--id-field \"Start date,Start time\"");
-
     defineView("Start date", "Fee");
-    String append = "append s --row-ids --id-field";
+    String append = "append s --missing keep --row-ids --id-field";
     parley(append, "Start date,Client", first).expect(0);
     parley(append, "Start date,Client", second).expect(6, "--replace", "--unmatched-rows add");
     for (int run = 0; run < 2; run++) {
@@ -69,7 +67,7 @@ class AppendNextExportTest extends ExportsFixture {
     defineView("Data da venda", "Total");
     Path all = SMALL.resolve("sales-all.csv");
     parley("append s --dry-run", all).expect(0, "--id-field \"N.º de venda\" --replace");
-    String append = "append s --row-ids --replace --id-field";
+    String append = "append s --missing keep --row-ids --replace --id-field";
     parley(append, "Data da venda", all).expect(0);
     parley(append, "Data da venda", SMALL.resolve("sales-delivered.csv")).expect(0, "skipped 3");
     assertEquals("6 for 870.00", totals());
@@ -96,8 +94,9 @@ class AppendNextExportTest extends ExportsFixture {
     String rows =
         "%s,2020-03-01 10:00,5\n%s,2020-03-02 10:00,5\n%s,2020-03-03 10:00,5\n"
             .formatted((Object[]) values.split(" "));
-    parley("append s --dry-run", write("a.csv", column + ",At,Sum\n" + rows))
-        .expect(0, "--id-field \"" + (proposed ? column : "At") + "\"");
+    String printed =
+        parley("append s --dry-run", write("a.csv", column + ",At,Sum\n" + rows)).expect(0).out();
+    assertEquals(proposed, printed.contains("--id-field \"" + (proposed ? column : "")), printed);
   }
 
   @Test
@@ -131,7 +130,7 @@ class AppendNextExportTest extends ExportsFixture {
     parley(BY_RANK, costs("a.csv", "a1 a2 a4")).expect(0);
     Path next = costs("b.csv", "b16 a4 a8");
     parley(BY_RANK, next).expect(6, "line 4", "--unmatched-rows");
-    piped(table("a4"), BY_RANK + " --csv").expect(6, "a pipe");
+    piped(table("a4"), "append s --id-field Id --row-ids --replace --csv").expect(6, "a pipe");
     assertEquals("3 for 7", totals());
     parley(BY_RANK, next, "--unmatched-rows", answer).expect(0);
     assertEquals(total, totals());
@@ -177,7 +176,7 @@ class AppendNextExportTest extends ExportsFixture {
   @Test
   void anUndoVoidsARowThatASupersessionHasLeftToItButNoneOfAPipe() throws IOException {
     defineView("Date", "Cost");
-    piped(table("p8"), BY_ID + " --csv").expect(0);
+    piped(table("p8"), "append s --id-field Id --csv").expect(0);
     parley(BY_ID, costs("a.csv", "a1 b2"), costs("b.csv", "b2 c4 p8")).expect(0);
     parley(BY_ID + " --supersede a.csv", costs("c.csv", "a1")).expect(0, "still count", "b.csv");
     parley("append s --undo b.csv").expect(0, "Voided 2");
@@ -189,17 +188,14 @@ class AppendNextExportTest extends ExportsFixture {
     parley(BY_ID, costs("b.csv", "b2 x1"), costs("a.csv", "c4 b2")).expect(0);
     removeFromRecords("\"found\"|\"ranges\"(?=:\\{[^}]*},\"overflowed\":false}$)");
     parley("append s --undo b.csv --dry-run").expect(0, "may have some of these rows", "a.csv");
-    parley(BY_ID + " --supersede b.csv", costs("c.csv", "x1")).expect(0, "a.csv", "incomplete");
+    parley(BY_ID + " --supersede b.csv", costs("c.csv", "x1"))
+        .expect(6, "a.csv", "incomplete", "--force");
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void aFailedDownloadSupersedesNothing(boolean olderRecord) throws IOException {
+  @Test
+  void aFailedDownloadSupersedesNothing() throws IOException {
     defineView("Date", "Cost");
     parley("append s", costs("t.csv", "a1 b2 c4 d8 e16")).expect(0);
-    if (olderRecord) {
-      removeFromRecords("\"columns\"");
-    }
     String append = "append s --supersede t.csv";
     for (String failed :
         List.of(
@@ -223,7 +219,7 @@ class AppendNextExportTest extends ExportsFixture {
   void anErrorObjectDoesNotSupersedeJsonLines() throws IOException {
     parley("append s", write("t.jsonl", "{\"id\":1,\"n\":2}\n")).expect(0);
     parley("append s --supersede t.jsonl", write("t.jsonl", "{\"id\":7,\"why\":\"denied\"}\n"))
-        .expect(6, "other columns");
+        .expect(6, "lacks the column \"n\"");
   }
 
   @ParameterizedTest

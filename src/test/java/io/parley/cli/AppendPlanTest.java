@@ -41,11 +41,12 @@ class AppendPlanTest extends ExportsFixture {
   }
 
   @Test
-  void anOverlappingExportNeedsNoOption() throws IOException {
+  void anOverlappingExportAsksAboutTheRowThatItLacks() throws IOException {
     parley("append s", hours(1)).expect(0);
     parley("append s --dry-run", hours(2))
-        .expect(0, "1 new, 2 known, 0 changed, 1 missing", "7:15:00 before, 8:15:00 after");
-    parley("append s", hours(2)).expect(0, "Appended 1 entry", "skipped 2", "Birch");
+        .expect(2, "1 new, 2 known, 0 changed, 1 missing", "7:15:00 before, 8:15:00 after");
+    parley("append s", hours(2)).expect(6, "Birch", "7:15:00 before, 7:30:00 after");
+    parley("append s --missing keep", hours(2)).expect(0, "Appended 1 entry", "skipped 2");
     assertEquals("", parley("append s", hours(2)).expect(0, "Appended 0").err());
     assertEquals(5, payloads().lines().count());
     parley("append s --missing void", hours(2)).expect(0, "voided 1");
@@ -56,14 +57,14 @@ class AppendPlanTest extends ExportsFixture {
   void aMissingRowIsNamedAndCanBeVoided() throws IOException {
     Object ids = new String[] {"--id-field", "Start date,Start time", "--replace"};
     parley("append s", ids, hours(1)).expect(0);
-    Fields plan = plan(0, ids, hours(2));
+    Fields plan = plan(2, ids, hours(2));
     assertEquals(1, plan.number("missing"));
     assertEquals(
         "{\"Client\":\"Birch\",\"Start date\":\"2026-03-03\",\"Start time\":\"13:00:00\",\"Duration\":\"00:45:00\"}",
         plan.objects("missingRows").get(0).text("json"));
-    Fields warning = plan.objects("warnings").get(0);
-    assertEquals("rows-missing", warning.text("code"));
-    assertFalse(warning.text("text").contains("--"));
+    Fields question = plan.objects("problems").get(0);
+    assertEquals("rows-missing", question.text("code"));
+    assertFalse(question.text("text").contains("--"));
     assertEquals("", parley("append s --missing keep", ids, hours(2)).expect(0).err());
     parley("append s --missing void", ids, hours(2)).expect(0, "voided 1");
     assertEquals("Duration 27000 27000", total(plan(0, ids, hours(2))));
@@ -74,9 +75,9 @@ class AppendPlanTest extends ExportsFixture {
     "a11 b22, b22 c34, overlap-unclear, --overlap same, 0, 3 for 7",
     "a11 b22, b22 c34, overlap-unclear, --overlap separate, 1, 4 for 9",
     "a11 b22, b22 b22, overlap-unclear, --overlap same, 0, 3 for 5",
-    "a11 b22 c33, b22 c35 d41, rows-restated, --overlap same --missing void, 0, 4 for 9",
-    "a11 b22 c33, b22 c35 d41, rows-restated, --overlap same --missing keep, 1, 5 for 12",
-    "a11 b22, a13 b24, rows-restated, --overlap same --missing void, 0, 2 for 7",
+    "a11 b22 c33, b22 c35 d41, rows-missing, --overlap same --missing void, 0, 4 for 9",
+    "a11 b22 c33, b22 c35 d41, rows-missing, --overlap same --missing keep, 1, 5 for 12",
+    "a11 b22, a13 b24, rows-missing, --missing void, 0, 2 for 7",
   })
   void anUnclearFileAsksOnceAndEachAnswerHasItsTotal(
       String first, String second, String code, String answer, int choice, String result)
@@ -119,10 +120,10 @@ class AppendPlanTest extends ExportsFixture {
     defineView("Date", "Cost");
     assertEquals("", parley("append s --key n", costs("n.csv", "a11 b22")).err());
     assertEquals("", parley("append s --key s", costs("s.csv", "a11 b22")).err());
-    assertEquals("", parley("append s --key s", costs("t.csv", "d23 c31")).err());
+    assertEquals("", parley("append s --key s", costs("t.csv", "d33 c31")).err());
     assertEquals("6 for 10", totals());
     // On the day where two files touch, a similar row may be a corrected one.
-    parley("append s --key s", costs("u.csv", "c32 e41")).expect(0, "lacks 1 row");
+    parley("append s --key s", costs("u.csv", "c32 e41")).expect(6, "lacks 2 rows");
     Path north = write("north.csv", "Shop,Date,Cost\nn,2020-03-01,1\nn,2020-03-02,1\n");
     Path south = write("south.csv", "Shop,Date,Cost\ns,2020-03-01,1\ns,2020-03-02,1\n");
     assertEquals("", parley("append t", north, south).expect(0).err());
@@ -189,23 +190,26 @@ class AppendPlanTest extends ExportsFixture {
             .toList();
     parley("correct s --reason wrong --set Cost=9 --entry", entries.get(1)).expect(0);
     parley("correct s --reason wrong --void --entry", entries.get(2)).expect(0);
-    parley(append, costs("b.csv", "b22 c33 d44 e55")).expect(6, "left out 1 voided");
+    Path next = costs("b.csv", "b22 c33 d44 e55");
+    parley(append, next).expect(6, "line 3: its entry was voided");
+    assertEquals("3 for 14", totals());
+    parley(append, "--removed-rows=skip", next).expect(0, "left out 1 voided");
     assertEquals("4 for 19", totals());
-    parley("erase --key a --reason asked").expect(0);
+    parley("erase --yes --key a --reason asked").expect(0);
     parley(append, costs("c.csv", "d44 e55 f61")).expect(0, "Appended 1");
-    parley(append, costs("d.csv", "a11 b22 d44")).expect(6, "may bring erased rows back");
+    parley(append, costs("d.csv", "a11 b22 d44")).expect(6, "line 2: ", "--removed-rows skip-all");
     assertEquals("4 for 19", totals());
   }
 
   @Test
-  void aLoadThatCannotSeeTheStreamSaysSo() throws IOException {
+  void aLoadThatCannotSeeTheStreamAsks() throws IOException {
     parley("streams set s --retention 1h").expect(0);
     parley("append s", costs("a.csv", "a11 b22 c33")).expect(0);
     cluster.next("/log/entries", problem(403, "forbidden", "may not read"));
-    parley("append s", costs("b.csv", "b22 c33")).expect(0, "you may not read it", "twice");
+    parley("append s", costs("b.csv", "b22 c33")).expect(6, "you may not read it", "twice");
     parley("append s", write("filler", numbers(1, 512))).expect(0);
     cluster.advance(Duration.ofDays(1));
-    parley("append s", costs("c.csv", "c33 a11")).expect(0, "have expired", "twice");
+    parley("append s", costs("c.csv", "c33 a11")).expect(6, "have expired", "twice");
   }
 
   @Test
@@ -214,9 +218,9 @@ class AppendPlanTest extends ExportsFixture {
     cluster.next("/log/entries", json(200, "{'items':[]}"));
     assertEquals(List.of(), plan(0, costs("b.csv", "d44")).objects("totals"));
     cluster.next("/log/entries", json(200, "{'items':[]}"));
-    parley("append s", costs("b.csv", "b22 c33")).expect(0, "you may not read it", "twice");
+    parley("append s", costs("b.csv", "b22 c33")).expect(6, "you may not read it", "twice");
     cluster.next("/log/entries", json(200, "{'items':[]}"));
-    parley("append s", write("c.csv", "Item,Cost\nb,2\n")).expect(0, "you may not read it");
+    parley("append s", write("c.csv", "Item,Cost\nb,2\n")).expect(6, "you may not read it");
   }
 
   @Test
@@ -238,9 +242,11 @@ class AppendPlanTest extends ExportsFixture {
   }
 
   @Test
-  void aFileThatIsKnownByItsNameIsWarnedOfAfterARestore() throws IOException {
+  void aFileThatIsKnownByItsNameIsAskedAboutAfterARestore() throws IOException {
     cluster.next("/link", json(200, "{\"lostAtSite\":{}}"));
-    parley("append s", write("a.csv", "item,n\ntea,1\n")).expect(0, "under its old name");
+    Path file = write("a.csv", "item,n\ntea,1\n");
+    parley("append s", file).expect(6, "another name before the restore");
+    parley("append s --force", file).expect(0, "Appended 1");
   }
 
   @Test

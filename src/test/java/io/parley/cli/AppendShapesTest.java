@@ -68,12 +68,12 @@ class AppendShapesTest extends ExportsFixture {
     defineView("d", "n");
     String rows = "d;n~!2020-03-01;100~2020-03-02;1~2020-03-03;10";
     Path book = SheetFile.write(folder.resolve("t.xlsx"), rows, "0", false);
-    parley("append s", book).expect(0, "line 2 is hidden");
-    parley("append s --hidden-rows keep", book).expect(0, "Appended 0");
+    parley("append s", book).expect(2, "line 2 is hidden");
+    parley("append s --hidden-rows keep", book).expect(0, "Appended 3");
     parley("append s --hidden-rows skip", book).expect(6, "with its hidden rows");
     parley("append s --hidden-rows skip --supersede t.xlsx", book).expect(0);
     parley("append s --hidden-rows skip", book).expect(0, "Appended 0");
-    parley("append s", book).expect(6, "without its hidden rows");
+    parley("append s --hidden-rows keep", book).expect(6, "without its hidden rows");
     assertEquals("2 for 11", totals());
   }
 }

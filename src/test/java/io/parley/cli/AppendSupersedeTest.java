@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Exports that cover a time again: the warnings, their advice, and files that replace others. */
+/** Exports that cover a time again: the questions, their advice, and files that replace others. */
 @NullMarked
 class AppendSupersedeTest extends ExportsFixture {
   private static final String ROUTE = "/streams/s/corrections";
@@ -47,8 +47,8 @@ class AppendSupersedeTest extends ExportsFixture {
   void theAdviceForARewrittenColumnCountsEachRowOnce(String ids) throws IOException {
     defineView("Date", "Tokens");
     Object files = new Path[] {small("rolling-1.csv"), small("rolling-2.csv")};
-    Run asked = parley("append s", ids, files).expect(6, "only in \"Cost\"");
-    String advised = advice(asked, "--overlap same --missing void");
+    Run asked = parley("append s", ids, files).expect(6, "lacks 1 row");
+    String advised = advice(asked, "(--overlap same )?--missing void");
     for (int run = 0; run < 2; run++) {
       parley(advised, ids, files).expect(0);
       assertEquals("3 for 700", totals());
@@ -56,9 +56,8 @@ class AppendSupersedeTest extends ExportsFixture {
   }
 
   @Test
-  void theProposalOutlastsEqualTimesAndChangedColumns() throws IOException {
+  void numberedIdsOutlastEqualTimesAndChangedColumns() throws IOException {
     defineView("At", "N");
-    String advised = "";
     for (int day = 3; day <= 9; day++) {
       StringBuilder rows = new StringBuilder(day > 5 ? "N,Kind,At,More\n" : "N,Kind,At\n");
       for (int n = 3 * day + 2; n > 3 * day - 6; n--) {
@@ -67,12 +66,9 @@ class AppendSupersedeTest extends ExportsFixture {
                 .formatted(n, n * day, n / 3, n == 17 ? 1 : n % 3, day > 5 ? ",x" : ""));
       }
       Path file = write("usage.csv", rows.toString());
-      advised = day > 3 ? advised : advice(parley("append s --dry-run", file), "--id-field .*");
-      assertEquals("", parley(advised, file).expect(0).err());
+      assertEquals("", parley("append s --id-field At --row-ids --replace", file).expect(0).err());
     }
     assertEquals("26 for 429", totals());
-    Path bill = write("b.csv", "Id,Units,User ID,Day\n1,5,71,2020-04-01\n2,6,72,2020-04-01\n");
-    parley("append t --dry-run", bill).expect(0, "--id-field \"Day,User ID\" --row-ids");
   }
 
   @Test
@@ -80,13 +76,13 @@ class AppendSupersedeTest extends ExportsFixture {
     defineView("Date", "Cost");
     Path restated = small("restated-2.csv");
     Run run = parley("append s --id-field Id --replace", small("restated-1.csv"), restated);
-    String advised = advice(run.expect(0, "lacks 1 row"), "--missing void");
-    parley(advised + " --id-field Id --dry-run", restated).expect(0, "would void 1");
-    assertEquals("3 for 48.00", totals());
-    parley(advised + " --id-field Id", restated).expect(0, "voided 1");
+    String advised = advice(run.expect(6, "lacks 1 row"), "--missing void");
+    parley(advised + " --replace --dry-run", restated).expect(0, "would void 1");
+    assertEquals("2 for 30.00", totals());
+    parley(advised + " --replace", restated).expect(0, "voided 1");
     assertEquals("2 for 28.00", totals());
     parley("append t --id-field Id --replace", costs("a.csv", "a11 b12"), costs("b.csv", "a11 c13"))
-        .expect(0, "lacks 1 row");
+        .expect(6, "lacks 1 row");
   }
 
   @Test
@@ -102,12 +98,12 @@ class AppendSupersedeTest extends ExportsFixture {
 
   @ParameterizedTest
   @ValueSource(strings = {"--csv", "--row-ids", "--id-field=Id"})
-  void onlyATimeThatTheSameShopHasLoadedGetsAWarning(String ids) throws IOException {
+  void onlyATimeThatTheSameShopHasLoadedRaisesAQuestion(String ids) throws IOException {
     Object consecutive = new Path[] {costs("a.csv", "a11 b31"), costs("b.csv", "c31 d51")};
     assertEquals("", parley("append s --key x", ids, consecutive).err());
-    assertEquals("", parley("append s --key x", ids, costs("b.csv", "c31 d51 e21")).err());
+    assertEquals("", parley("append s --key x", ids, costs("b.csv", "c31 d51 e41")).err());
     assertEquals("", parley("append s --key y", ids, costs("c.csv", "f11 g31")).err());
-    parley("append s --key y", ids, costs("d.csv", "h12 i32")).expect(0, "lacks 2 rows", "c.csv");
+    parley("append s --key y", ids, costs("d.csv", "h12 i32")).expect(6, "lacks 2 rows", "c.csv");
   }
 
   @ParameterizedTest
@@ -115,7 +111,7 @@ class AppendSupersedeTest extends ExportsFixture {
   void onlyTheLastVersionOfAFileCountsDespiteLostResponses(String ids) throws IOException {
     defineView("Date", "Cost");
     parley("append s " + ids, costs("t.csv", "a11 b22 c33")).expect(0);
-    String command = "append s --batch 2 --retry 0s --supersede t.csv " + ids;
+    String command = "append s --batch 2 --retry 0s --force --supersede t.csv " + ids;
     for (String rows : List.of("a11 b25 d44", "a11 b25", "b25 c33 e51", "a11 b22 c33", "f19")) {
       Path file = costs("t.csv", rows);
       cluster.next("/batch", cluster::swallow);
@@ -155,7 +151,7 @@ class AppendSupersedeTest extends ExportsFixture {
     cluster.next(ROUTE, problem(403, "forbidden", "needs the role parley-corrector"));
     parley(command, file).expect(3, "nothing was changed");
     assertEquals("2 for 3", totals());
-    parley("erase --key b --reason asked").expect(0);
+    parley("erase --yes --key b --reason asked").expect(0);
     parley(command, file).expect(6, "may bring them back");
     parley(command + " --removed-rows restore", file).expect(0, "voided 1");
     assertEquals("1 for 5", totals());
@@ -214,18 +210,19 @@ class AppendSupersedeTest extends ExportsFixture {
     assertFalse(parley("append s --dry-run", morning).out().contains("--id-field"));
     parley("append s --id-field Id --key n", north).expect(0);
     parley("append s --id-field Id --key s --replace", costs("s.csv", "a15"))
-        .expect(0, "another --key");
+        .expect(6, "another key");
   }
 
   @Test
   void anErasedRowDoesNotTakeItsNeighboursNumber() throws IOException {
     String append = "append s --id-field r --row-ids --key-field who --removed-rows skip";
     parley(append, write("a.csv", "r,who\nr1,alice\nr1,bob\n")).expect(0);
-    parley("erase --key alice --reason asked").expect(0);
+    parley("erase --yes --key alice --reason asked").expect(0);
     Path swapped = write("b.csv", "r,who\nr1,bob\nr1,alice\n");
-    parley(append + " --supersede a.csv", swapped).expect(6, "may bring them back");
     parley(append + " --replace", swapped).expect(6, "--unmatched-rows");
-    parley(append + " --replace --unmatched-rows add --dry-run", swapped).expect(0, "their order");
+    parley(append + " --replace --unmatched-rows add", swapped).expect(6, "skip-all");
+    parley(append + " --supersede a.csv", swapped).expect(0, "skipped 1", "left out 1 erased");
+    assertFalse(payloads().contains("alice"));
   }
 
   @Test
@@ -251,24 +248,25 @@ class AppendSupersedeTest extends ExportsFixture {
 
   @ParameterizedTest
   @ValueSource(strings = {"eve", "eve bob ann", "ann bob joe eve"})
-  void anErasedRowThatGetsAnotherNumberIsNamed(String given) throws IOException {
+  void anErasedRowThatGetsAnotherNumberStaysOut(String given) throws IOException {
     String append =
         "append s --id-field r --row-ids --key-field who --removed-rows skip --replace --unmatched-rows add --batch 1 --header-line 1";
     parley(append, write("a.csv", "r,who\nr1,ann\nr1,bob\nr1,eve\nr2,tom\n")).expect(0);
-    parley("erase --key eve --reason asked").expect(0);
-    assertEquals("", parley(append, write("b.csv", "r,who\nr2,tim\nr2,tom\n")).expect(0).err());
+    parley("erase --yes --key eve --reason asked").expect(0);
     parley(append, write("c.csv", "r,who\n" + given.replaceAll("(\\w+) ?", "r1,$1\n")))
-        .expect(0, "must be removed again");
+        .expect(6, "--removed-rows");
+    assertFalse(payloads().contains("eve"));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"--csv", "--row-ids", "--id-field=Id"})
-  void theAdviceForASupersededRollingWindowBringsItsOldRowsBack(String ids) throws IOException {
+  void aRollingWindowSupersedesOnlyByForce(String ids) throws IOException {
     defineView("Date", "Cost");
     parley("append s", ids, costs("a.csv", "a11 b22")).expect(0);
     Path next = costs("b.csv", "b22 c34");
-    parley("append s --supersede a.csv --dry-run", ids, next).expect(0, "begins later");
-    parley("append s --supersede a.csv", ids, next).expect(0, "begins later");
+    parley("append s --supersede a.csv", ids, next).expect(6, "begins later", "--force");
+    assertEquals("2 for 3", totals());
+    parley("append s --supersede a.csv --force", ids, next).expect(0);
     parley("append s --removed-rows restore", ids, costs("old.csv", "a11")).expect(0);
     assertEquals("3 for 7", totals());
     assertEquals("", parley("append s --supersede b.csv", ids, costs("c.csv", "c35")).err());
@@ -283,10 +281,10 @@ class AppendSupersedeTest extends ExportsFixture {
       value.json().remove("ranges");
       cluster.batch(Fields.of("op", "put", "name", name.group(), "json", value.json()).toString());
     }
-    parley("append s --id-field Id --supersede b.csv", costs("c.csv", "b13"))
+    parley("append s --missing keep --supersede b.csv", costs("c.csv", "b13"))
         .expect(0, "skipped as known");
     assertFalse(
-        parley("append s --id-field Id --supersede a.csv", costs("d.csv", "a13"))
+        parley("append s --missing keep --force --supersede a.csv", costs("d.csv", "a13"))
             .expect(0)
             .err()
             .contains("skipped as known"));

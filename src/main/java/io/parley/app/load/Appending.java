@@ -1,6 +1,7 @@
 package io.parley.app.load;
 
 import io.parley.app.load.option.BadLineException;
+import io.parley.app.load.option.JsonText;
 import io.parley.app.load.option.Option;
 import io.parley.app.load.option.Problem;
 import io.parley.app.load.read.Input;
@@ -67,7 +68,7 @@ final class Appending {
         warn(line);
         read = read.after(line);
         report.read(line);
-        scan.see(line, true);
+        scan.see(line);
         sender.add(line, read, input.repeated() != null);
       }
     } catch (BadLineException e) {
@@ -109,7 +110,7 @@ final class Appending {
                 "%s was appended before it was whole. That entry stays, and the whole line follows it. To avoid this, add --growing"
                     .formatted(line.place())));
         read = read.continuing(start, true);
-        resumption.repeatsLastLine();
+        resumption.beginLoad(start.lines());
         return line;
       }
       // The run that appended a line has normally shown its warnings already.
@@ -129,7 +130,7 @@ final class Appending {
   /** Counts a line that an earlier run has appended. */
   private void pass(Line line, long row, Resumption resumption, boolean review) {
     report.read(line);
-    scan.see(line, false);
+    scan.see(line);
     if (review) {
       sender.review(line, resumption.sequenceOf(row), resumption.start(), input.repeated() != null);
     } else {
@@ -163,9 +164,13 @@ final class Appending {
       report.warning(
           Problem.at(
                   line.place(),
-                  "%s has the same id and content, so they count as one. If each is real, add --row-ids"
+                  "%s has the same id and content, so they count as one. If each is real, add --row-ids to --id-field"
                       .formatted(input.repeated()))
-              .or("Count each of them", Option.ROW_IDS, true));
+              .settledBy(Option.ROW_IDS)
+              .or(
+                  "Count each of them",
+                  JsonText.object(
+                      "idField", input.options().text(Option.ID_FIELD), "rowIds", true)));
     }
   }
 }

@@ -55,12 +55,9 @@ record BatchAppender(
       } else if (result.getBoolean("duplicate", false) && attempts.get() == 1) {
         // Only a first attempt proves this. On a retry, the duplicate may be this run's own entry.
         rows.get(i).standing = Standing.KNOWN;
-      } else if (rows.get(i).differsFromOriginal) {
+      } else if (rows.get(i).differsFromOriginal && resumption != null) {
         // The node has accepted other content under a stored id, so it had forgotten that id.
-        report.warning(rows.get(i).reused());
-        if (resumption != null) {
-          resumption.load().reused++;
-        }
+        resumption.load().reused++;
       }
       results.add(result);
     }

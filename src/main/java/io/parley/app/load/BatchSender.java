@@ -103,6 +103,9 @@ final class BatchSender {
             : "\"source\":" + JsonText.quote(resumption.source()) + ",\"sourceSequence\":";
     this.matching = new RowMatching(input, corrections, shifts, this::otherFiles);
     matching.match();
+    if (plan != null) {
+      plan.begin();
+    }
   }
 
   private OtherFiles otherFiles() {
@@ -123,9 +126,6 @@ final class BatchSender {
         events ? TextFile.trim(line.text()) : appendPrefix + identity + line.members() + "}\n";
     Standing standing = options.hasIds() ? Standing.UNCERTAIN : Standing.NEW;
     Row row = new Row(line, event(line, 0), request, end, repeated ? Standing.REPEATED : standing);
-    if (plan != null && !repeated) {
-      plan.apply(row);
-    }
     queue(row);
   }
 
@@ -157,6 +157,9 @@ final class BatchSender {
   }
 
   private void queue(Row row) {
+    if (plan != null && row.standing != Standing.REPEATED) {
+      plan.apply(row);
+    }
     pending.add(row);
     chars += Math.max(row.request.length(), row.line.payload().length());
     if (pending.size() >= maxLines || chars >= MAX_CHARS) {
@@ -184,19 +187,22 @@ final class BatchSender {
     }
     matching.requireClear(batch);
     if (options.numbersIds() && !options.restores()) {
-      shifts.warn(batch);
+      shifts.keepOut(batch);
+    }
+    for (Row row : batch) {
+      // A till may number its receipts from 1 again each year. The look-up still finds last year's
+      // receipt 7, but the node accepts a new one if it has forgotten that id. So if the user says
+      // that the row is new, it is sent, and the node stores it or answers 409.
+      if (row.differsFromOriginal
+          && row.standing == Standing.CHANGED
+          && !options.replaces()
+          && "add".equals(options.text(Option.UNMATCHED_ROWS))) {
+        row.standing = Standing.UNCERTAIN;
+      }
     }
     if (idsOfDryRun != null) {
       batch.forEach(row -> pretend(row, idsOfDryRun));
       return;
-    }
-    for (Row row : batch) {
-      // A till may number its receipts from 1 again each year. The look-up still finds last year's
-      // receipt 7, but the node accepts a new one if it has forgotten that id. So the row is sent:
-      // the node stores it, or answers 409, which send turns into the refusal of a changed row.
-      if (row.differsFromOriginal && !options.replaces()) {
-        row.standing = Standing.UNCERTAIN;
-      }
     }
     int end = 0;
     while (end < batch.size() && !isRefusedChange(batch.get(end))) {
@@ -220,8 +226,7 @@ final class BatchSender {
 
   /** Whether the row differs from the entry with its id, and may not or cannot replace it. */
   private boolean isRefusedChange(Row row) {
-    return row.standing == Standing.CHANGED
-        && (!corrections.applies(row) || !row.obstacle.isEmpty());
+    return corrections.applies(row) ? !row.obstacle.isEmpty() : row.standing == Standing.CHANGED;
   }
 
   /** Reports in a dry run what would become of the row. */
@@ -252,7 +257,7 @@ final class BatchSender {
       report.notCompared();
     } else if (isRefusedChange(row)) {
       report.problem(row.changed(options));
-    } else if (!row.obstacle.isEmpty() && (row.needsAppending() || corrections.applies(row))) {
+    } else if (!row.obstacle.isEmpty() && row.needsAppending()) {
       report.warning(Problem.at(row.line.place(), row.obstacle));
     }
     count(row);
@@ -288,13 +293,6 @@ final class BatchSender {
       // A conflict may not be the row's fault: another run may have taken this file's new source.
       if (e.status == 409 && resumption != null) {
         resumption.requireUnclaimed();
-      }
-      // This is the changed row that flush has sent on trial, and the node still knows its id.
-      if (batch.size() == 1
-          && e.status == 409
-          && batch.get(0).differsFromOriginal
-          && batch.get(0).needsAppending()) {
-        throw LoadException.refusal(batch.get(0).changed(options));
       }
       if (batch.size() == 1) {
         throw e.saying(batch.get(0).line.place() + ": " + e.reason() + advice(batch.get(0), e));

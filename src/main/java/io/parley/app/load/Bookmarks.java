@@ -74,6 +74,11 @@ final class Bookmarks {
         .flatMap(id -> cached(id).filter(one -> id(one.source).equals(id)).stream());
   }
 
+  boolean hasOtherThan(String source) {
+    return list().keySet().stream()
+        .anyMatch(id -> cached(id).filter(one -> !one.source.equals(source)).isPresent());
+  }
+
   /** Reads a source at most once, and so may miss what another process has written since. */
   Optional<Stored> cached(String id) {
     return cache.computeIfAbsent(id, this::read);

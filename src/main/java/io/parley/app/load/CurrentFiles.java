@@ -3,7 +3,6 @@ package io.parley.app.load;
 import io.parley.app.load.Bookmarks.Stored;
 import io.parley.app.load.option.LoadException;
 import io.parley.app.load.option.Problem;
-import jakarta.json.JsonObject;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -28,28 +27,43 @@ final class CurrentFiles {
   /** The current files whose rows may have ids, with the leaving ones last; null until needed. */
   private @Nullable List<Stored> withIds;
 
+  private final boolean byColumns;
   private @Nullable Stored lastOwner;
+  private @Nullable Boolean allHaveIds;
 
   CurrentFiles(Bookmarks bookmarks) {
-    this(bookmarks, List.of());
+    this(bookmarks, List.of(), false);
   }
 
   /**
    * Takes the sources that are about to be superseded. If one of them shares an entry with a file
    * that stays, {@link #of} names the file that stays.
+   *
+   * @param byColumns whether files with ids may also hold entries that have none
    */
-  CurrentFiles(Bookmarks bookmarks, List<String> leaving) {
+  CurrentFiles(Bookmarks bookmarks, List<String> leaving, boolean byColumns) {
     this.bookmarks = bookmarks;
     this.leaving = leaving;
+    this.byColumns = byColumns;
   }
 
   /** The file that has loaded the event; empty if a pipe or a program has appended it. */
   Optional<Stored> of(StoredRows.Event event) {
-    JsonObject entry = event.entry();
-    if (event.id() == null) {
-      return Optional.ofNullable(entry.getString("source", null))
-          .flatMap(source -> bookmarks.cached(Bookmarks.id(source)));
+    String source = event.id() == null ? event.entry().getString("source", null) : null;
+    return (source == null || byColumns ? listing(event) : Optional.<Stored>empty())
+        .or(() -> source == null ? Optional.empty() : bookmarks.cached(Bookmarks.id(source)));
+  }
+
+  /** Whether the stream has files, and all their rows have ids. */
+  boolean allHaveIds() {
+    if (allHaveIds == null) {
+      List<Stored> all = bookmarks.all().toList();
+      allHaveIds = !all.isEmpty() && all.stream().noneMatch(one -> "".equals(one.history().ids()));
     }
+    return allHaveIds;
+  }
+
+  private Optional<Stored> listing(StoredRows.Event event) {
     if (withIds == null) {
       withIds =
           bookmarks
@@ -123,16 +137,12 @@ final class CurrentFiles {
     }
   }
 
-  /** Whether a file that the successor replaces, or has replaced, skipped rows of these sources. */
-  boolean predecessorReliesOn(String successor, Collection<String> sources) {
+  /** Whether another file has skipped rows of this source. */
+  boolean isReliedOn(String source) {
     return bookmarks
         .all()
-        .filter(
-            file -> leaving.contains(file.source()) || leadsTo(file.source(), List.of(successor)))
-        .filter(file -> !file.source().equals(successor))
         .flatMap(file -> file.history().live())
-        .flatMap(load -> load.skipped.providers.keySet().stream())
-        .anyMatch(provider -> leadsTo(provider, sources));
+        .anyMatch(load -> load.skipped.providers.containsKey(source));
   }
 
   /** Whether the provider, or a file that has since taken its place, is one of these sources. */

@@ -30,8 +30,7 @@ import org.jspecify.annotations.Nullable;
  * and asks whether the stream has a row as the <i>other</i> reading gives it.
  *
  * <p>Call {@link #requireNone} before an ordinary load. {@link #sourcesWithSameRows} finds what
- * {@code --reload} replaces, and {@link #loadWithOtherOptions} is for a file that would bring back
- * rows which a later file has voided.
+ * {@code --reload} replaces.
  */
 record EarlierReadings(Target target, Bookmarks bookmarks, Input input) {
   /**
@@ -94,21 +93,6 @@ record EarlierReadings(Target target, Bookmarks bookmarks, Input input) {
   }
 
   /**
-   * Returns the refusal of a file whose very rows were loaded before with other options; null if
-   * there is no such load, or the user has said that the file is new or replaces one.
-   */
-  @Nullable Problem loadWithOtherOptions() throws IOException {
-    if (input.options().supersedes() || input.options().has(Option.NEW_FILE)) {
-      return null;
-    }
-    return sourcesWithSameRows().stream()
-        .flatMap(source -> bookmarks.cached(Bookmarks.id(source)).stream())
-        .map(file -> PlanMessages.loadedBefore(file.history().path()))
-        .findFirst()
-        .orElse(null);
-  }
-
-  /**
    * Refuses a workbook that begins a source, if the stream has a workbook whose record names no
    * columns. The cells of such a load may be spelled in ways that no reading gives, so no hash can
    * recognise its rows. Only their times can show that it is another file.
@@ -123,7 +107,7 @@ record EarlierReadings(Target target, Bookmarks bookmarks, Input input) {
         bookmarks
             .all()
             .filter(one -> one.history().isCurrent() && !Sniffer.isText(one.history().path()))
-            .filter(one -> one.history().latest().filter(load -> load.columns == null).isPresent())
+            .filter(one -> one.history().latest().filter(load -> !load.comparable).isPresent())
             .toList();
     if (doubtful.isEmpty()) {
       return;
@@ -210,7 +194,7 @@ record EarlierReadings(Target target, Bookmarks bookmarks, Input input) {
    * Whether a row that keeps its id, but has other content, is not checked here. With {@code
    * --replace}, it corrects its entry. With {@code --leave-out}, the check would send the old
    * content, and with it the columns that must not reach the node. The load then treats it like any
-   * changed row: it stops, or warns if the node has forgotten the id.
+   * changed row: it stops.
    */
   private boolean leavesChangesToTheLoad() {
     return input.options().has(Option.REPLACE, Option.LEAVE_OUT);

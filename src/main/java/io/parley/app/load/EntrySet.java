@@ -133,9 +133,15 @@ final class EntrySet {
 
   /** Gives the members that name each entry in a correction. */
   void forEachEvent(Consumer<String> events) {
-    forEach(
-        (origin, sequence) ->
-            events.accept("\"origin\":" + JsonText.quote(origin) + ",\"sequence\":" + sequence));
+    forEach((origin, sequence) -> events.accept(event(origin, sequence)));
+  }
+
+  static String event(JsonObject place) {
+    return event(place.getString("origin"), JsonText.number(place, "sequence"));
+  }
+
+  private static String event(String origin, long sequence) {
+    return "\"origin\":" + JsonText.quote(origin) + ",\"sequence\":" + sequence;
   }
 
   private void forEach(ObjLongConsumer<String> entries) {

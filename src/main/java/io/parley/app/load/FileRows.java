@@ -1,16 +1,19 @@
 package io.parley.app.load;
 
 import io.parley.app.load.option.LoadException;
+import io.parley.app.load.option.LoadOptions;
 import io.parley.app.load.option.Option;
 import io.parley.app.load.read.HashTable;
 import io.parley.app.load.read.Input;
 import io.parley.app.load.read.JsonValues;
 import io.parley.app.load.read.Line;
 import io.parley.app.load.table.ColumnNames;
+import io.parley.app.load.table.Placeholders;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,43 +25,45 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A file's rows as a multiset of hashes, for {@link Overlap} to compare with the stream. A row's
- * hash is the sum of the hashes of its cells. So it does not depend on their order, and one cell
- * can be subtracted to find rows that differ only in that cell.
+ * hash depends neither on the order of its cells nor on the columns that are left out.
  */
 final class FileRows {
   private static final Pattern DECIMAL = Pattern.compile("-?(0|[1-9]\\d{0,30})\\.\\d{1,30}");
-  private static final int MAX_COLUMNS = 100;
+
+  /** Bounds the names that are kept, because each JSON row may bring new ones. */
+  private static final int MAX_COLUMNS = 1000;
 
   final TimeCoverage time = new TimeCoverage();
 
   /** The columns that add up, with sums of zero. */
   final Totals zero;
 
-  /** The column with the number of a transaction; null if there is none. */
-  final @Nullable String identifier;
+  /** The ids that the rows seem to have, if nobody has said whether they have any; or null. */
+  final IdColumns.@Nullable Proposal proposal;
 
   /** Whether the rows that earlier runs have stored are compared too. */
   final boolean comparesAll;
 
+  /** The folded names of its columns. */
+  final Set<String> columns = new LinkedHashSet<>();
+
   private final Input input;
+  private final LoadOptions options;
   private final LongPredicate compared;
 
   /** How many of the compared rows have each hash. */
   private final HashTable counts = new HashTable();
 
-  /** The hash of each row, by the hash of its id. A table cannot store 0, so that becomes 1. */
+  /** The hash of each row, by the hash of its id, and by its {@link #number}. */
   private final HashTable ids = new HashTable();
 
   /** The hashes of the values in the columns that name a shop, a till or the like. */
   private final HashTable shops = new HashTable();
 
-  /**
-   * Caches {@link ColumnNames#folded}. It is bounded, because each JSON row may bring new names.
-   */
   private final Map<String, String> folded = new HashMap<>();
-
-  private final List<String> columns = new ArrayList<>();
-  private final List<String> shopColumns = new ArrayList<>();
+  private final Set<String> leftOut = new HashSet<>();
+  private List<String> shopColumns = List.of();
+  private List<String> idColumns = List.of();
 
   /** The row just before the first compared one, which an earlier run has stored. */
   private Map<?, ?> lastLoaded = Map.of();
@@ -68,19 +73,23 @@ final class FileRows {
   private boolean whole = true;
 
   /** {@code open} selects, by their number from 1, the rows that have no entry of this file. */
-  FileRows(Input input, LongPredicate open) throws IOException {
+  FileRows(Input input, LongPredicate open, int maxTotals) throws IOException {
     this.input = input;
-    this.comparesAll =
-        input.options().hasIds() || input.options().has(Option.MISSING, Option.SUPERSEDE);
+    this.options = input.options();
+    this.comparesAll = options.hasIds() || options.has(Option.MISSING, Option.SUPERSEDE);
     this.compared = comparesAll ? row -> true : open;
+    for (String names : options.list(Option.LEAVE_OUT)) {
+      leftOut.add(fold(names));
+      leftOut.addAll(ColumnNames.split(fold(names), List.of()));
+    }
     Totals.Finder sums = new Totals.Finder();
-    IdColumns idColumns = new IdColumns();
+    IdColumns candidates = new IdColumns();
     read(
         (line, row) -> {
           rows = row;
           sums.see(line.fields());
           if (compared.test(row) && !line.fields().isEmpty()) {
-            idColumns.see(line);
+            candidates.see(line);
             add(line);
           } else if (size == 0) {
             lastLoaded = line.fields();
@@ -90,31 +99,34 @@ final class FileRows {
     if (!time.isEmpty() && time.of(lastLoaded).orElse(Long.MAX_VALUE) < time.from()) {
       time.see(lastLoaded);
     }
-    zero = sums.zero();
-    IdColumns.Proposal proposal = idColumns.propose(Set.of(), null);
-    // A proposal begins with a transaction's number or else with a time, and only the number will
-    // do.
-    String first = proposal == null ? null : proposal.columns().get(0);
-    identifier =
-        first == null || TimeCoverage.isTime(String.valueOf(idColumns.sample.get(0).get(first)))
-            ? null
-            : first;
+    zero = sums.zero(maxTotals);
+    boolean said = options.has(Option.ID_FIELD) || options.inherits(Option.ID_FIELD);
+    proposal = said ? null : candidates.propose(options.text(Option.KEY_FIELD));
+    if (proposal != null) {
+      idColumns = proposal.columns();
+      forEach((line, row) -> ids.put(number(line.fields()), hash(line.fields())));
+    }
   }
 
   private void add(Line line) {
+    Map<?, ?> row = line.fields();
     if (size++ == 0) {
-      line.fields().keySet().stream()
-          .limit(MAX_COLUMNS)
-          .forEach(name -> columns.add(name.toString()));
-      columns.stream().filter(TimeCoverage::isShop).forEach(shopColumns::add);
+      List<String> names = row.keySet().stream().map(Object::toString).toList();
+      String idField = options.text(Option.ID_FIELD);
+      shopColumns = names.stream().filter(TimeCoverage::isShop).toList();
+      idColumns = idField == null ? List.of() : ColumnNames.split(idField, names);
     }
-    time.see(line.fields());
-    long hash = hash(line.fields());
+    if (columns.size() < MAX_COLUMNS && (size == 1 || !input.format().isTable())) {
+      row.keySet().forEach(name -> columns.add(fold(name.toString())));
+    }
+    time.see(row);
+    long hash = hash(row);
     counts.put(hash, counts.get(hash) + 1);
-    shops.put(shop(line.fields()), 1);
+    shops.put(shop(row), 1);
     String id = line.id();
     if (id != null) {
-      ids.put(HashTable.hash(id), hash == 0 ? 1 : hash);
+      ids.put(HashTable.hash(id), hash);
+      ids.put(number(row), hash);
     }
   }
 
@@ -132,17 +144,12 @@ final class FileRows {
   private void read(ObjLongConsumer<Line> rows) throws IOException {
     long row = 0;
     input.rewind(Input.Listener.NONE, false);
-    for (Line line = next(); line != null; line = next()) {
-      rows.accept(line, ++row);
-    }
-  }
-
-  private @Nullable Line next() throws IOException {
     try {
-      return input.next();
+      for (Line line = input.next(); line != null; line = input.next()) {
+        rows.accept(line, ++row);
+      }
     } catch (LoadException e) {
       whole = false;
-      return null;
     }
   }
 
@@ -165,21 +172,33 @@ final class FileRows {
     return counts.get(hash);
   }
 
-  /**
-   * Whether the time of a stored row shows that no compared row equals it, which saves its hash.
-   * The margin of a day is for a time of day whose column is spelled otherwise.
-   */
-  boolean isFarFrom(long seconds) {
-    return seconds < time.from() - TimeCoverage.DAY || seconds > time.to() + TimeCoverage.DAY;
+  /** Whether some columns identify its rows, or seem to. */
+  boolean isIdentified() {
+    return !idColumns.isEmpty();
   }
 
-  boolean hasId(@Nullable String id) {
-    return id != null && ids.get(HashTable.hash(id)) != 0;
+  /** A hash of a row's values in the identifying columns; 0 if it has none. */
+  long number(Map<?, ?> row) {
+    long sum = 0;
+    for (String name : idColumns) {
+      Object value = row.containsKey(name) ? row.get(name) : input.format().find(row, name);
+      if (value == null || (sum == 0 && Placeholders.is(value.toString()))) {
+        return 0;
+      }
+      sum += HashTable.hash("id\n" + name + "\n" + value);
+    }
+    return sum;
   }
 
-  /** The hash of the row with this id. */
-  long hashOf(String id) {
-    return ids.get(HashTable.hash(id));
+  /** The hash of the row with this {@link #number}, or this hash of an id; 0 if there is none. */
+  long rowWith(long id) {
+    return id == 0 ? 0 : ids.get(id);
+  }
+
+  /** Whether the row's time lies between those of the file's earliest and latest rows. */
+  boolean covers(Map<?, ?> row) {
+    long seconds = time.of(row).orElse(Long.MIN_VALUE);
+    return seconds >= time.from() && seconds <= time.to();
   }
 
   /**
@@ -191,9 +210,12 @@ final class FileRows {
    * column: an id from a row's content includes {@code --key}, and so tells the two rows apart.
    */
   boolean isRelated(StoredRows.Event event, Map<?, ?> row) {
-    String own = input.options().text(Option.KEY);
+    String own = options.text(Option.KEY);
     boolean strict =
-        event.id() != null && input.options().hasIds() && !input.options().has(Option.KEY_FIELD);
+        event.id() != null
+            && options.hasIds()
+            && !options.has(Option.KEY_FIELD)
+            && !options.inherits(Option.KEY_FIELD);
     return (Objects.equals(own, event.key()) || (!strict && (own == null || event.key() == null)))
         && (shops.get(shop(row)) != 0 || shopColumns.stream().noneMatch(row::containsKey));
   }
@@ -202,18 +224,34 @@ final class FileRows {
     return shopColumns.stream().mapToLong(name -> cell(name, row.get(name))).sum();
   }
 
+  /** The columns in which a stored row has a plain value, and that the file lacks. */
+  List<String> lackedColumns(Map<?, ?> row) {
+    return row.entrySet().stream()
+        .filter(one -> !(one.getValue() instanceof Map || one.getValue() instanceof List))
+        .filter(one -> !columns.contains(fold(one.getKey().toString())))
+        .filter(one -> cell(one.getKey().toString(), one.getValue()) != 0)
+        .map(one -> one.getKey().toString())
+        .toList();
+  }
+
+  /** The folded names of a stored row's columns, without those that are left out now. */
+  Set<String> columnsOf(Map<?, ?> row) {
+    Set<String> names = new HashSet<>();
+    row.keySet().forEach(name -> names.add(fold(name.toString())));
+    names.removeAll(leftOut);
+    return names;
+  }
+
+  /** It is never 0, which a {@link HashTable} cannot store. */
   long hash(Map<?, ?> row) {
     long sum = 0;
     for (var cell : row.entrySet()) {
       sum += cell(cell.getKey().toString(), cell.getValue());
     }
-    return sum;
+    return sum | 1;
   }
 
-  /**
-   * A hash of a row and its key that, unlike {@link #hash}, tells all spellings apart. It is never
-   * 0.
-   */
+  /** A hash of a row and its key that, unlike {@link #hash}, tells all spellings apart. */
   static long cells(@Nullable String key, Map<?, ?> row) {
     long sum = key == null ? 0 : HashTable.hash(key);
     for (var cell : row.entrySet()) {
@@ -223,42 +261,21 @@ final class FileRows {
     return sum | 1;
   }
 
-  /** For each column that an exporter may restate, the hash of the rest of the row. */
-  Map<String, Long> hashesWithoutOneCell(Map<?, ?> row) {
-    long hash = hash(row);
-    Map<String, Long> all = new HashMap<>();
-    for (String name : columns) {
-      if (!name.equals(identifier) && !time.isTimeColumn(name) && !shopColumns.contains(name)) {
-        // A placeholder takes the cell's place, so that the result also depends on which column was
-        // left out.
-        all.put(name, hash - cell(name, row.get(name)) + cell(name, "\0"));
-      }
-    }
-    return all;
-  }
-
-  /** The hash of the row without its time. */
-  long hashWithoutTime(Map<?, ?> row) {
-    return hash(row)
-        - columns.stream()
-            .filter(time::isTimeColumn)
-            .mapToLong(name -> cell(name, row.get(name)))
-            .sum();
-  }
-
   /** An empty cell counts as none, and 1.50 as 1.5, because exports differ in both. */
   private long cell(String name, @Nullable Object value) {
-    if (value == null) {
+    if (value == null || leftOut.contains(fold(name))) {
       return 0;
     }
     String text = value instanceof String string ? string : JsonValues.write(value);
     if (DECIMAL.matcher(text).matches()) {
       text = new BigDecimal(text).stripTrailingZeros().toPlainString();
     }
-    String column =
-        folded.size() < 10 * MAX_COLUMNS
-            ? folded.computeIfAbsent(name, ColumnNames::folded)
-            : ColumnNames.folded(name);
-    return text.isBlank() ? 0 : HashTable.hash(column + "\n" + text);
+    return text.isBlank() ? 0 : HashTable.hash(fold(name) + "\n" + text);
+  }
+
+  private String fold(String name) {
+    return folded.size() < MAX_COLUMNS
+        ? folded.computeIfAbsent(name, ColumnNames::folded)
+        : ColumnNames.folded(name);
   }
 }

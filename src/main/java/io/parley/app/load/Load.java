@@ -1,8 +1,6 @@
 package io.parley.app.load;
 
 import io.parley.app.load.option.JsonText;
-import io.parley.app.load.table.ColumnNames;
-import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import java.time.Instant;
@@ -21,8 +19,6 @@ import org.jspecify.annotations.Nullable;
  * entries to void.
  */
 final class Load {
-  private static final int MAX_COLUMNS = 32;
-
   /** Counts the loads of one source, from 1. */
   final long number;
 
@@ -59,8 +55,8 @@ final class Load {
   /** The entries that stayed when it was undone or superseded, because other files had them. */
   final EntrySet spared;
 
-  /** The {@link #columnHash} of each column that all its rows have. Null if the record has none. */
-  @Nullable List<String> columns;
+  /** Whether its record has the member {@code columns}, and so its cells are spelled as today. */
+  boolean comparable = true;
 
   /**
    * The JSON members that name each row with an id whose place in the log is not known. A batch
@@ -71,9 +67,6 @@ final class Load {
 
   /** How many of its rows are stored beside an old entry with their id. */
   long reused;
-
-  /** The columns of the row that was noted last. They are not saved. */
-  private Set<?> lastNames = Set.of();
 
   /** How many existing entries its rows have replaced. An undo leaves those as they are. */
   long replaced;
@@ -116,8 +109,7 @@ final class Load {
     voidedIn.addAll(JsonText.texts(json, "voidedIn"));
     this.found = new EntrySet(JsonText.member(json, "found"));
     this.spared = new EntrySet(JsonText.member(json, "spared"));
-    this.columns =
-        json.get("columns") instanceof JsonArray ? JsonText.texts(json, "columns") : null;
+    this.comparable = json.containsKey("columns");
     unconfirmed.addAll(JsonText.texts(json, "unconfirmed"));
     this.replaced = JsonText.number(json, "replaced");
     this.reused = JsonText.number(json, "reused");
@@ -168,7 +160,7 @@ final class Load {
             "spared",
             spared.size() == 0 ? null : spared.writeTo(JsonValue.EMPTY_JSON_OBJECT),
             "columns",
-            columns));
+            comparable ? List.of() : null));
   }
 
   /** The name by which users refer to it, such as {@code sales:march.csv@2}. */
@@ -210,32 +202,15 @@ final class Load {
 
   /**
    * Notes a row before it is stored. If the stream has its id, and the entry is not among those
-   * that the source {@code held} already, it joins {@link #found}. The row also narrows {@link
-   * #columns} to those that it has.
+   * that the source {@code held} already, it joins {@link #found}.
    */
   void note(Row row, EntrySet held) {
-    if (row.wasAppended()) {
-      return;
-    }
-    if (row.line.id() != null && !row.needsAppending() && !held.contains(row.entry)) {
+    if (!row.wasAppended()
+        && row.line.id() != null
+        && !row.needsAppending()
+        && !held.contains(row.entry)) {
       found.add(row.entry);
     }
-    // The hashes are computed only for a row whose columns differ from those of the last one.
-    Set<?> names = row.line.fields().keySet();
-    if (columns == null || !names.equals(lastNames)) {
-      List<String> own = names.stream().map(Load::columnHash).toList();
-      columns =
-          (columns == null
-                  ? own.stream().limit(MAX_COLUMNS)
-                  : columns.stream().filter(own::contains))
-              .toList();
-      lastNames = names;
-    }
-  }
-
-  /** A member's name may be personal data, so the register gets only a short hash of it. */
-  static String columnHash(Object name) {
-    return Integer.toHexString(ColumnNames.folded(name.toString()).hashCode() & 0xffffff);
   }
 
   /**

@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -74,6 +75,20 @@ public final class Loader {
 
   /** Stores what is new. The report also tells how far a failed load came. */
   public void load(Input input, Report report) throws IOException {
+    try {
+      store(input, report);
+    } catch (LoadException e) {
+      // The totals of the answers mean nothing once a part of the file is stored.
+      if (e.problems().getFirst().code() != null && report.lastPlace() == null) {
+        report.restate(e.problems().getFirst());
+        new Outcomes(target, stream, input).addTo(report);
+      }
+      throw e;
+    }
+    columns.learn(input.options());
+  }
+
+  private void store(Input input, Report report) throws IOException {
     report.begin(input, false);
     if (input.isFile()) {
       input.verify();
@@ -93,14 +108,13 @@ public final class Loader {
                 "piped rows without ids count twice if you load them again, and --undo cannot take them back. Next time, name the file, or give --id-field or --source"));
       }
     }
-    columns.learn(input.options());
   }
 
   /** Loads a file in place of earlier ones, in the steps that {@link Supersession} lists. */
   private void supersede(Input input, Report report) throws IOException {
     Supersession change = new Supersession(target, bookmarks, input);
     change.requireCorrector();
-    Report trial = new Report(Report.Listener.NONE);
+    Report trial = Report.trial();
     trial.begin(input, true);
     // Another loader keeps the dry run out of this one's memory of recent files.
     Loader other = new Loader(target, stream);
@@ -109,7 +123,7 @@ public final class Loader {
       // A question about the rows would hide that the user has named the wrong load.
       change.requireCurrent(rehearsed.resumption());
     }
-    trial.requireNoProblems();
+    report.requireNoProblemsWith(trial);
     boolean supersedes = !change.sources().isEmpty();
     other.planVoids(input, change, rehearsed.resumption(), report);
     // planVoids has put the final totals into the report. The run below resets them, so they are
@@ -119,7 +133,7 @@ public final class Loader {
     found.resumption().superseding = change.sources();
     run(input, found, report, false);
     report.totals = totals;
-    report.requireNoProblems();
+    report.requireNoProblemsWith(report);
     change.complete(found.resumption().source());
     if (report.superseded > 0 && input.options().hasIds()) {
       // An archived entry is not found by its id, so its void may have hit a row of this file.
@@ -158,6 +172,15 @@ public final class Loader {
 
   /** Stores nothing. It reports the faults of the file, and does not throw them. */
   public void dryRun(Input input, Report report) throws IOException {
+    boolean alone = !planner.hasRehearsals();
+    tryOut(input, report);
+    if (alone) {
+      new Outcomes(target, stream, input).addTo(report);
+    }
+  }
+
+  /** A {@link #dryRun} that does not tell the totals of its answers. */
+  void tryOut(Input input, Report report) throws IOException {
     report.begin(input, true);
     Recognition.Result found = null;
     try {
@@ -203,7 +226,12 @@ public final class Loader {
       return findSource(input, report, supersedes);
     }
     EarlierReadings earlier = new EarlierReadings(target, bookmarks, input);
-    earlier.requireNone(recent().leftOut);
+    // A plan ignores the columns that the stream has begun to leave out.
+    boolean planned =
+        !options.has(Option.GROWING, Option.SOURCE, Option.OVERLAP)
+            && options.inherits(Option.LEAVE_OUT)
+            && options.list(Option.LEAVE_OUT).stream().allMatch(options::mayLack);
+    earlier.requireNone(planned ? Set.of(options.list(Option.LEAVE_OUT)) : recent().leftOut);
     Recognition.Result found = Objects.requireNonNull(findSource(input, report, false));
     if (found.resumption().start().lines() == 0) {
       earlier.requireNoUncomparableWorkbook(recent());
@@ -234,7 +262,7 @@ public final class Loader {
     if (unchecked && resumption.start().lines() == 0) {
       warnIfMayBeUnknown(source, report);
     }
-    Recognition.requireNoneComesBack(resumption.history(), options);
+    Recognition.requireNoneComesBack(resumption.history(), input);
     if (options.restores() && !options.hasIds()) {
       resumption.requireSameBeforehand();
     }
@@ -272,7 +300,7 @@ public final class Loader {
     }
     input.spellColumnsAs(files.columns());
     RecentFiles.Scan scan = files.new Scan(input, resumption == null ? "" : resumption.source());
-    Plan plan = found == null ? null : planner.plan(input, found, report, dryRun);
+    Plan plan = found == null ? null : planner.plan(input, found, report.maxTotals, dryRun);
     this.plan = plan;
     // A script may load march.csv again with --replace after march-v2.csv has superseded it. That
     // is harmless only if the stream still has each of its rows unchanged.
@@ -285,19 +313,22 @@ public final class Loader {
           "this file has been superseded, and --replace would bring its old rows back. Leave it out, or go back to it with --supersede "
               + JsonText.quote(successor));
     }
-    BatchSender sender =
-        new BatchSender(target, stream, input, resumption, dryRun ? pretended : null, plan, report);
     if (resumption != null) {
       resumption.coverage = scan.coverage;
     }
-    boolean review = resumption != null && reviewsSkippedLines(input.options(), resumption.start());
+    if (plan != null && found != null && !dryRun) {
+      requireNoDoubt(input, found, plan, report);
+    }
+    BatchSender sender =
+        new BatchSender(target, stream, input, resumption, dryRun ? pretended : null, plan, report);
     try {
-      Appending appending = new Appending(input, sender, scan, report, dryRun);
-      if (found != null && found.copied() > 0) {
-        appending.runCopy(found.resumption(), found.copied(), review);
-      } else {
-        appending.run(resumption, review);
-        scan.finish(report);
+      read(input, found, new Appending(input, sender, scan, report, dryRun));
+      if (found == null || found.copied() == 0) {
+        scan.finish(report, ids -> dryRun && !report.isTrial && ids.fits(new StoredRows(target)));
+      }
+      Problem question = plan != null && dryRun ? plan.question() : null;
+      if (question != null) {
+        report.problem(question);
       }
       // The scan has just listed the file as a recent one, but a superseded file must not stay
       // there.
@@ -308,7 +339,7 @@ public final class Loader {
         resumption.finish();
       }
       if (plan != null) {
-        plan.finish(bookmarks, dryRun);
+        plan.finish(bookmarks, report, dryRun);
       }
       if (plan != null && resumption != null && dryRun && !report.hasProblems()) {
         planner.addRehearsal(new Plan.Rehearsal(input, resumption.rehearsed(), sender.added));
@@ -325,6 +356,44 @@ public final class Loader {
     }
     if (keepsRecord && !dryRun && !files.json().equals(before)) {
       bookmarks.saveRecent(files.json());
+    }
+  }
+
+  private void read(Input input, Recognition.@Nullable Result found, Appending pass)
+      throws IOException {
+    Resumption resumption = found == null ? null : found.resumption();
+    boolean review = resumption != null && reviewsSkippedLines(input.options(), resumption.start());
+    if (found != null && found.copied() > 0) {
+      pass.runCopy(found.resumption(), found.copied(), review);
+    } else {
+      pass.run(resumption, review);
+    }
+  }
+
+  /** Refuses the load before its first write if the plan or any row raises a question. */
+  private void requireNoDoubt(Input input, Recognition.Result found, Plan plan, Report report)
+      throws IOException {
+    Report trial = Report.trial();
+    trial.begin(input, false);
+    if (plan.needsTrial()) {
+      BatchSender sender =
+          new BatchSender(target, stream, input, found.resumption(), new HashTable(), plan, trial);
+      RecentFiles.Scan unused = new RecentFiles(JsonValue.EMPTY_JSON_OBJECT).new Scan(input, "");
+      try {
+        read(input, found, new Appending(input, sender, unused, trial, false));
+      } catch (BadLineException e) {
+        // The load stores the lines before it, and reports it.
+        trial.notCompared();
+      }
+    }
+    Problem question = plan.question();
+    if (question != null) {
+      report.problem(question);
+    }
+    report.requireNoProblemsWith(trial);
+    if (plan.voidsRows()) {
+      new Supersession(target, bookmarks, input).requireCorrector();
+      plan.recordVoids();
     }
   }
 

@@ -1,11 +1,11 @@
 package io.parley.app.load;
 
 import io.parley.app.load.Bookmarks.Stored;
-import io.parley.app.load.EqualRows.Match;
 import io.parley.app.load.StoredRows.Event;
 import io.parley.app.load.option.JsonText;
+import io.parley.app.load.option.LoadOptions;
 import io.parley.app.load.option.Option;
-import io.parley.app.load.read.Input;
+import io.parley.app.load.read.HashTable;
 import io.parley.app.load.read.Line;
 import jakarta.json.JsonObject;
 import java.io.IOException;
@@ -13,338 +13,342 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
-import java.util.OptionalLong;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the facts of how a file's rows relate to the stream's. {@link OverlapRules} and {@link
- * Plan} decide what they mean.
+ * Collects the facts of how a file's rows relate to the stream's. {@link Doubts} asks about them.
  *
- * <p>First, {@link #see} is given each stored event. It matches the event with the row that has its
- * id, or else with an equal row that no other event has taken. An event that finds neither, and
- * lies in the time that the file covers, is <b>missing</b> from the file. Then {@link #classify}
- * reads the file again. A row that an event has taken is <b>equal</b>. The others are
- * <b>unmatched</b>, and some of those are {@link RestatedRows restated}.
+ * <p>First, {@link #see} is given each stored event. It ties the event to the row with its id,
+ * which {@link Partners} does, or else to an equal row that no other event has taken. An event that
+ * finds neither, and lies in the time that the file covers, is <b>missing</b> from the file. Then
+ * {@link #classify} reads the file again, and sorts its new rows into the sets below.
  */
 final class Overlap {
   /** Limits the memory of {@link #deferred}. Further events are matched at once. */
   private static final int MAX_DEFERRED = 10_000;
 
-  /** The numbers of the new rows that equal a stored row which counts. */
-  final BitSet equal = new BitSet();
+  /** The rows that equal a stored row which counts. */
+  final RowSet equal = new RowSet();
 
-  /** The numbers of the new rows that equal a stored row which a person has voided. */
+  /** The rows that equal a stored row which a person or a later file has voided. */
   final BitSet voided = new BitSet();
 
-  /** The paths of the files that have equal rows, by source. */
-  final Map<String, String> providers = new LinkedHashMap<>();
+  /** The rows that equal none, in a time in which a row was erased, or voided by a person. */
+  final RowSet suspects = new RowSet();
+
+  /** The rows that differ from a stored row with the same values in the proposed id columns. */
+  final RowSet changed = new RowSet();
+
+  /** The other rows that equal none, in the time of the stored rows. */
+  final RowSet inserted = new RowSet();
+
+  /** The files that have equal rows, by source. */
+  final Map<String, Stored> providers = new HashMap<>();
 
   /** The same sources, each with the number of its last load that may have such a row. */
   final Map<String, Long> providingLoads = new HashMap<>();
 
-  final IdMatches ids;
-  final RestatedRows restated;
-  final ChangedSales changed;
-  final MissingRows missing;
-
-  /**
-   * The events without an id that equal a row whose id is stored with other content, by their hash.
-   * A load without ids has stored that version of the row beside the old one.
-   */
-  final Map<Long, Event> twins = new HashMap<>();
-
-  /** The times of the stored rows that may come from this file's producer. */
-  final LongSummaryStatistics storedTime = new LongSummaryStatistics();
+  /** The columns that the file lacks, of the rows of the files that it supersedes. */
+  final Set<String> lackedColumns = new LinkedHashSet<>();
 
   /** The times of the equal rows, including those that earlier runs have dealt with. */
   final LongSummaryStatistics equalTime = new LongSummaryStatistics();
 
-  final LongSummaryStatistics unmatchedTime = new LongSummaryStatistics();
+  final Partners partners;
+  final MissingRows missing;
 
   /** The earliest time of any event that the node still has. */
   long earliest = Long.MAX_VALUE;
 
-  /** The sums of the stream, and of the file's equal and unmatched rows. */
+  /** The sums of the stream. */
   Totals before;
 
-  Totals ofEqual;
-  Totals ofUnmatched;
+  /** How many stored events the {@link #suspects} may be. */
+  long removed;
 
-  /** How many rows have an id that the stream has too. */
-  long sameId;
+  /** Whether a new row has a stored row's id or content. */
+  boolean sharesRows;
 
-  boolean hasNewRowWithKnownId;
-
-  /** Whether a row equals a row of a file that this file supersedes. */
-  boolean sharesPredecessor;
-
-  /** How many stored events are erased, and so cannot be compared. */
-  long erased;
-
-  long unmatched;
-
-  /** How many unmatched rows lie within the time that the stream covers, or have no time. */
-  long inserted;
-
-  /** The place of the first new row that equals a stored one. */
-  String firstEqual = "";
+  /** A file without times whose columns are some of this file's, or the reverse; or null. */
+  @Nullable Stored otherShape;
 
   private final FileRows file;
-  private final EqualRows rows;
-  private final ContentMatcher byContent;
-  private final Input input;
+  private final ErasedRows erased;
+  private final LoadOptions options;
   private final CurrentFiles files;
   private final List<String> predecessors;
   private final String source;
+  private final long loaded;
+  private final LongSummaryStatistics storedTime = new LongSummaryStatistics();
 
-  /**
-   * The events with a numbered id that equal no row. A changed row may still replace such an event,
-   * so only the end of the load tells which of them are missing.
-   */
-  private final Map<String, Event> unclaimed = new LinkedHashMap<>();
+  /** This table and the next four count, for each hash, the rows that events have claimed. */
+  private final HashTable own = new HashTable();
 
-  /**
-   * Events of other files that equal a row. They wait until all events have been seen, because an
-   * older entry may still turn up that has the row's id or source, and so has the first claim to
-   * it.
-   */
+  private final HashTable inherited = new HashTable();
+  private final HashTable counting = new HashTable();
+  private final HashTable voidedByHand = new HashTable();
+  private final HashTable told = new HashTable();
+
+  /** The hashes of the rows that a load has voided: 1 by an undo, and 2 for a later file. */
+  private final HashTable withdrawn = new HashTable();
+
+  /** The numbers, or else the times, of the rows that a person has voided and the file lacks. */
+  private final HashTable voidedPlaces = new HashTable();
+
+  /** The stored rows that the file lacks but seems to restate, by {@link FileRows#number}. */
+  private final Map<Long, Event> sameNumber = new HashMap<>();
+
+  /** Events that equal a row. They wait, because an older one may have a better claim to it. */
   private final List<Event> deferred = new ArrayList<>();
 
-  Overlap(FileRows file, Input input, CurrentFiles files, Resumption resumption, boolean repeated) {
+  private boolean hasWithdrawn;
+
+  Overlap(
+      FileRows file,
+      LoadOptions options,
+      CurrentFiles files,
+      RecentFiles recent,
+      Resumption from,
+      long loaded) {
     this.file = file;
-    this.rows = new EqualRows(file);
-    this.ids = new IdMatches(file);
-    this.restated = new RestatedRows(file);
-    this.changed = new ChangedSales(file);
-    this.input = input;
+    this.options = options;
     this.files = files;
-    this.source = resumption.source();
-    this.predecessors = input.options().supersedes() ? resumption.superseding : List.of();
+    this.source = from.source();
+    this.loaded = loaded;
+    this.predecessors = options.supersedes() ? from.superseding : List.of();
     this.before = file.zero;
-    this.missing = new MissingRows(file.zero);
-    this.ofEqual = file.zero;
-    this.ofUnmatched = file.zero;
-    this.byContent = new ContentMatcher(file, rows, input, resumption.history(), repeated);
+    this.partners = new Partners(file, options);
+    this.erased = new ErasedRows(options, files, recent, loaded > 0 ? source : "");
+    this.missing = new MissingRows(file, file.rows() <= loaded ? from.history() : History.NONE);
   }
 
-  /**
-   * Takes the stream's next event. Every event counts in the totals, but only those that reach the
-   * end of this method are compared by content. The others have a better claim to a row, or none.
-   */
+  /** Takes the stream's next event. */
   void see(Event event) {
     before = before.plus(event.fields());
     Map<?, ?> row = event.asLoaded();
-    OptionalLong time = file.time.of(row);
-    earliest = Math.min(earliest, time.orElse(earliest));
+    earliest = Math.min(earliest, file.time.of(row).orElse(earliest));
     // An entry that a site has sent counts in the totals, but belongs to no file of this cluster.
     if (event.entry().containsKey("from")) {
       return;
     }
-    // An earlier run of this very file has stored it. If the rows of earlier runs are compared too,
-    // it keeps its row from being taken by another file's equal event.
-    if (source.equals(event.entry().getString("source", ""))) {
-      if (file.comparesAll && !row.isEmpty()) {
-        rows.reserveAsOwn(file.hash(row));
+    if (event.isErased()) {
+      removed++;
+      erased.see(event);
+    } else if (row.isEmpty()) {
+      for (Map<?, ?> version : event.withdrawn()) {
+        earliest = Math.min(earliest, file.time.of(version).orElse(earliest));
+        long hash = file.hash(version);
+        if (file.count(hash) > 0) {
+          hasWithdrawn = true;
+          withdrawn.put(hash, Math.max(withdrawn.get(hash), event.superseded() ? 2 : 1));
+        }
       }
-      return;
+    } else if (loaded > 0 && source.equals(event.entry().getString("source", ""))) {
+      if (file.comparesAll) {
+        var _ = take(own, file.hash(row));
+      }
+    } else if (!partners.matchById(event)) {
+      if (matchesByColumns(event)) {
+        partners.matchByColumns(event);
+      } else {
+        matchByContent(event);
+      }
     }
-    String id = event.id();
-    if (id != null && matchById(id, event, row)) {
-      return;
-    }
-    erased += event.isErased() ? 1 : 0;
-    // There is no row to compare: the event is erased, voided by a load, or no JSON object. If a
-    // later file has voided it, what was loaded is kept, to warn if this file brings it back.
-    if (row.isEmpty()) {
-      event.superseded().forEach(changed::seeSuperseded);
-      return;
-    }
+  }
+
+  /** A reload is to give rows their ids, so it stores them anew unless a file with ids has them. */
+  private boolean matchesByColumns(Event event) {
+    return partners.mayMatch(event)
+        && (!options.has(Option.RELOAD)
+            || files.of(event).filter(one -> one.history().sharesIds(options)).isPresent());
+  }
+
+  private void matchByContent(Event event) {
+    Map<?, ?> row = event.asLoaded();
     // The event leaves with the file that this one supersedes. So it is not missing, and the equal
     // row must be stored in its place, and not be skipped for its sake.
-    if (!predecessors.isEmpty()
-        && files.of(event).filter(one -> predecessors.contains(one.source())).isPresent()) {
-      long hash = file.hash(row);
-      if (file.count(hash) > 0) {
-        sharesPredecessor = true;
-        rows.reserveAsInherited(hash);
+    if (!event.fields().isEmpty() && !predecessors.isEmpty() && isLeaving(event)) {
+      lackedColumns.addAll(file.lackedColumns(row));
+      sharesRows |= take(inherited, file.hash(row));
+    } else if (file.isRelated(event, row)) {
+      file.time.of(row).ifPresent(storedTime);
+      if (deferred.size() < MAX_DEFERRED && file.count(file.hash(row)) > 0) {
+        deferred.add(event);
+      } else {
+        match(event, null);
       }
-      return;
-    }
-    // Most events are of another time. A person's correction may have changed the time, though.
-    if (time.isPresent() && file.isFarFrom(time.getAsLong()) && event.original().isEmpty()) {
-      if (file.isRelated(event, row)) {
-        storedTime.accept(time.getAsLong());
-      }
-    } else if (deferred.size() < MAX_DEFERRED && file.count(file.hash(row)) > 0) {
-      deferred.add(event);
-    } else {
-      byContent.match(this, event, () -> files.of(event).orElse(null));
     }
   }
 
-  /**
-   * Ties an event to the row with its id. Returns false if there is none, so that its content must
-   * decide.
-   *
-   * <p>Numbered ids need more. If receipt 7 has a tea and a cake, they are stored as {@code 7} and
-   * {@code 7#2}. The next export may list a new item first, and {@link RowMatching} then assigns
-   * the ids by content. The ids that the rows have now say nothing in that case, so this returns
-   * true for every event. One in the file's time that equals no row is {@link #unclaimed}.
-   */
-  private boolean matchById(String id, Event event, Map<?, ?> row) {
-    boolean mayRenumber = input.options().matchesByContent();
-    if (mayRenumber
-        && !event.fields().isEmpty()
-        && byContent.isCovered(row)
-        && !rows.takeNumbered(file.hash(row))) {
-      unclaimed.put(id, event);
-    }
-    // An entry that a load has voided reserves no row: a file without ids may have stored it again.
-    boolean withdrawn = row.isEmpty() && !event.isErased();
-    if (!mayRenumber && (!file.hasId(id) || withdrawn)) {
-      return false;
-    }
-    ids.add(id);
-    if (!mayRenumber) {
-      rows.reserveById(file.hashOf(id));
-      ids.noteContent(id, event.key(), row);
-    }
-    ids.noteTotals(id, event.fields());
-    return true;
+  private boolean isLeaving(Event event) {
+    return files.of(event).filter(one -> predecessors.contains(one.source())).isPresent();
   }
 
   /**
-   * Matches the deferred events, after the last call of {@link #see}. Those that a person has
-   * corrected go first. If two equal sales are stored and the file has one, the corrected sale thus
-   * takes the row, and {@code --missing void} voids the other, which loses nobody's work.
+   * Matches the events that have waited, after the last call of {@link #see}. Those that a person
+   * has corrected go first. If two equal sales are stored and the file has one, the corrected sale
+   * thus takes the row, and {@code --missing void} voids the other, which loses nobody's work.
    */
   void matchWaiting() {
     deferred.sort(Comparator.comparing(event -> event.original().isEmpty()));
-    deferred.forEach(event -> byContent.match(this, event, () -> files.of(event).orElse(null)));
+    deferred.forEach(event -> match(event, null));
     deferred.clear();
   }
 
   /** Takes a row that an earlier file of the same dry run would have appended. */
   void pretend(Line line, Stored owner) {
-    String id = line.id();
-    if (id != null && file.hasId(id)) {
-      ids.add(id);
-    } else {
-      JsonObject place = JsonText.object("origin", owner.source(), "sequence", line.number());
-      JsonObject entry = id == null ? place : JsonText.object("id", id);
-      byContent.match(
-          this,
-          new Event(entry, place, line.key(), line.fields(), Map.of(), List.of()),
-          () -> owner);
+    JsonObject place = JsonText.object("origin", owner.source(), "sequence", line.number());
+    JsonObject entry = line.id() == null ? place : JsonText.object("id", line.id());
+    Event event = new Event(entry, place, line.key(), line.fields(), Map.of(), List.of(), false);
+    earliest = Math.min(earliest, file.time.of(line.fields()).orElse(earliest));
+    if (!partners.matchById(event) && file.isRelated(event, line.fields())) {
+      file.time.of(line.fields()).ifPresent(storedTime);
+      match(event, owner);
     }
   }
 
-  /** Records that a row of the file has been stored under this id. */
-  void claim(@Nullable String id) {
-    unclaimed.remove(id);
+  /** Gives the event an equal row, or else records that the file lacks it. */
+  private void match(Event event, @Nullable Stored known) {
+    Map<?, ?> row = event.asLoaded();
+    boolean counts = !event.fields().isEmpty();
+    // If a person has corrected the amount from 10 to 12, the export may have either value.
+    boolean taken =
+        takeFree(counts ? counting : voidedByHand, file.hash(row))
+            || (counts
+                && !event.original().isEmpty()
+                && takeFree(counting, file.hash(event.fields())));
+    boolean restated = !taken && file.rowWith(file.number(row)) != 0;
+    if (restated && file.proposal != null) {
+      sameNumber.putIfAbsent(file.number(row), event);
+    }
+    if (!counts
+        && !taken
+        && file.proposal == null
+        && (restated || (!file.isIdentified() && file.covers(row)))) {
+      removed++;
+      voidedPlaces.put(restated ? file.number(row) : file.time.of(row).orElseThrow(), 1);
+    }
+    boolean lacked = !taken && (file.covers(row) || (restated && file.proposal == null));
+    boolean reshaped = !taken && otherShape == null && file.time.isEmpty() && isReshaped(row);
+    if (!counts || !(taken || lacked || reshaped)) {
+      return;
+    }
+    Stored holder = known == null ? files.of(event).orElse(null) : known;
+    if (holder != null && taken) {
+      // Another run may have stored the event after the file's record was read.
+      long load =
+          JsonText.number(event.entry(), "sourceSequence") > holder.bookmark().entries()
+              ? SkippedRows.ANY_LOAD
+              : holder.history().latest().map(one -> one.number).orElse(0L);
+      providers.put(holder.source(), holder);
+      providingLoads.merge(holder.source(), load, Math::max);
+    } else if (holder != null && lacked) {
+      missing.add(event, holder);
+    } else if (holder != null) {
+      otherShape = holder;
+    }
   }
 
-  /** Counts the events that no row has claimed as missing. Runs after the file's last row. */
+  private boolean isReshaped(Map<?, ?> row) {
+    Set<String> names = file.columnsOf(row);
+    return file.size() > 0 && names.containsAll(file.columns) != file.columns.containsAll(names);
+  }
+
+  private boolean take(HashTable taken, long hash) {
+    boolean free = taken.get(hash) < file.count(hash);
+    if (free) {
+      taken.put(hash, taken.get(hash) + 1);
+    }
+    return free;
+  }
+
+  /** The tables do not limit each other, so a voided event keeps no other from taking its row. */
+  private boolean takeFree(HashTable taken, long hash) {
+    return taken.get(hash) + partners.rowsWith(hash) + reserved(hash) < file.count(hash)
+        && take(taken, hash);
+  }
+
+  /** An interrupted supersession has stored some rows in both files, so the counts do not add. */
+  private long reserved(long hash) {
+    return Math.max(own.get(hash), inherited.get(hash));
+  }
+
+  /** Counts the events as missing that have a row's id, and that no row has claimed. */
   void missUnclaimed() {
-    for (Event event : unclaimed.values()) {
-      if (byContent.isCovered(event.fields()) && file.isRelated(event, event.fields())) {
-        files
-            .of(event)
-            .filter(one -> !predecessors.contains(one.source()))
-            .ifPresent(one -> byContent.addMissing(this, event, one));
+    for (Event event : partners.unclaimed()) {
+      if (file.isRelated(event, event.fields()) && !isLeaving(event)) {
+        files.of(event).ifPresent(holder -> missing.add(event, holder));
       }
     }
   }
 
-  /** Whether the file needs no second pass, because the stream has nothing in its time. */
-  boolean isApart() {
-    return erased == 0
-        && ids.isEmpty()
-        && !file.time.isEmpty()
-        && (storedTime.getMax() < file.time.from() || storedTime.getMin() > file.time.to());
+  /** Sorts the new rows, after the last event. */
+  void classify() throws IOException {
+    boolean apart =
+        removed == 0
+            && partners.isEmpty()
+            && sameNumber.isEmpty()
+            && !hasWithdrawn
+            && !file.time.isEmpty()
+            && (storedTime.getMax() < file.time.from() || storedTime.getMin() > file.time.to());
+    if (!apart) {
+      file.forEach(this::classify);
+    }
   }
 
-  /**
-   * Sorts the rows into equal and unmatched ones, after the last event. The first {@code loaded}
-   * rows use up their events, but join neither set, because earlier runs have dealt with them.
-   */
-  void classify(long loaded) throws IOException {
-    file.forEach(
-        (line, row) -> {
-          if (row <= loaded) {
-            restated.seeLoaded(line);
-          }
-          if (ids.contains(line.id())) {
-            sameId++;
-            hasNewRowWithKnownId |= row > loaded;
-            return;
-          }
-          Match match = rows.next(file.hash(line.fields()));
-          if (match == Match.COUNTING || match == Match.VOIDED) {
-            file.time.of(line.fields()).ifPresent(equalTime);
-            if (row > loaded) {
-              (match == Match.COUNTING ? equal : voided).set(Math.toIntExact(row));
-              ofEqual = ofEqual.plus(line.fields());
-              firstEqual = firstEqual.isEmpty() ? line.place() : firstEqual;
-            }
-          } else {
-            changed.seeUnmatched(line, row > loaded && match == Match.FIRST_UNMATCHED);
-            if (row > loaded) {
-              countUnmatched(line, match == Match.RESERVED);
-            }
-          }
-        });
-  }
-
-  /**
-   * Counts an unmatched row. It can restate another file's row only if it is not {@code reserved}
-   * for this file or its predecessor, and does not lie outside the stream's time.
-   */
-  private void countUnmatched(Line line, boolean reserved) {
-    unmatched++;
-    ofUnmatched = ofUnmatched.plus(line.fields());
-    OptionalLong time = file.time.of(line.fields());
-    time.ifPresent(unmatchedTime);
-    if (reserved
-        || (time.isPresent()
-            && (time.getAsLong() < storedTime.getMin()
-                || time.getAsLong() > storedTime.getMax()))) {
+  private void classify(Line line, long row) {
+    boolean isNew = row > loaded;
+    if (partners.has(line)) {
+      sharesRows |= isNew;
       return;
     }
-    inserted++;
-    restated.seeNew(line);
+    Map<?, ?> cells = line.fields();
+    long hash = file.hash(cells);
+    told.put(hash, told.get(hash) + 1);
+    // Rows with one hash are handed out in this order: the reserved ones, those of events that
+    // count, those of voided events, and the unmatched ones.
+    long nth = told.get(hash) - reserved(hash);
+    boolean taken = nth > 0 && nth <= counting.get(hash) + voidedByHand.get(hash);
+    if (taken) {
+      file.time.of(cells).ifPresent(equalTime);
+      sharesRows = true;
+    }
+    if (nth <= 0 || !isNew) {
+      return;
+    }
+    long time = file.time.of(cells).orElse(Long.MIN_VALUE);
+    boolean inTime =
+        time == Long.MIN_VALUE || (time >= storedTime.getMin() && time <= storedTime.getMax());
+    // A row that moves between two files comes back by its id, and so does a superseding file's.
+    boolean returns =
+        nth == 1
+            && withdrawn.get(hash) == 2
+            && !options.has(Option.ID_FIELD)
+            && !options.supersedes();
+    Event old = sameNumber.get(file.number(cells));
+    if (taken && nth <= counting.get(hash)) {
+      equal.add(row, line, cells);
+    } else if (taken || returns) {
+      voided.set(Math.toIntExact(row));
+    } else if (old != null && !isVoidedAsMissing(old)) {
+      changed.add(row, line, old.asLoaded());
+    } else if (voidedPlaces.get(file.isIdentified() ? file.number(cells) : time) != 0
+        || (old == null
+            && withdrawn.get(hash) == 0
+            && !partners.hasEqual(hash)
+            && erased.mayBeAt(time, inTime))) {
+      suspects.add(row, line, Map.of());
+    } else if (inTime) {
+      inserted.add(row, line, Map.of());
+    }
   }
 
-  /** How many of the new rows equal a stored or a voided one. */
-  long equalRows() {
-    return (long) equal.cardinality() + voided.cardinality();
-  }
-
-  /** Whether the file has any row in common with the stream. */
-  boolean sharesRows() {
-    return sameId > 0 || equalTime.getCount() > 0 || equalRows() > 0;
-  }
-
-  /**
-   * Whether a file that this one replaces had skipped rows of a file whose rows are now missing.
-   * That is a sign that they all export the same events.
-   */
-  boolean inheritsOverlap() {
-    return (!predecessors.isEmpty() || input.options().has(Option.MISSING))
-        && files.predecessorReliesOn(source, missing.files.keySet());
-  }
-
-  /** Whether the file and the stream cover more common time than the instant where they touch. */
-  boolean sharesTime() {
-    return file.time.from() < storedTime.getMax() && storedTime.getMin() < file.time.to();
-  }
-
-  /** Whether the file begins before the stream's rows, and ends after them. */
-  boolean enclosesStream() {
-    return file.time.from() < storedTime.getMin() && storedTime.getMax() < file.time.to();
+  private boolean isVoidedAsMissing(Event event) {
+    return "void".equals(options.text(Option.MISSING)) && missing.contains(event);
   }
 }

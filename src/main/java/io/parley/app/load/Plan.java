@@ -16,20 +16,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides what a load does with a file whose rows the stream may already have, before anything is
- * stored: skip equal rows, void missing ones, warn, or stop with a question.
- *
- * <p>The plan compares the file with the stream's own entries, so it needs no state that a restore
- * or a rename could outdate. {@link Overlap} finds the equal, restated and missing rows, and {@link
- * OverlapRules} tells them from chance. The options {@code --overlap} and {@code --missing} are the
- * user's answers.
+ * stored. It compares the file with the stream's own entries, so it needs no state that a restore
+ * or a rename could outdate.
  *
  * <ol>
- *   <li>{@link #compare} reads the stream, newest first. An event is seldom appended before it
- *       happens, so the read of a large stream ends at the entries that were appended before the
- *       file's time.
- *   <li>{@link #decide} gives the warnings, and returns the question if there is one.
- *   <li>During the load, each row passes {@link #apply}, {@link #review} and {@link #count}.
- *   <li>{@link #finish} voids or reports the missing rows, and reports the totals.
+ *   <li>{@link #compare} reads the stream, newest first, into an {@link Overlap}. An event is
+ *       seldom appended before it happens, so the read of a large stream ends at the entries that
+ *       were appended before the file's time.
+ *   <li>In a pass over the file, each row passes {@link #apply}, {@link #review} and {@link
+ *       #count}.
+ *   <li>{@link #question} returns the most urgent of the {@link Doubts}.
+ *   <li>After the pass that stores the rows, {@link #finish} voids the missing ones on request.
  * </ol>
  */
 final class Plan {
@@ -47,39 +44,28 @@ final class Plan {
    */
   private static final int MAX_LEAD = 2 * TimeCoverage.DAY;
 
-  private static final String HIDDEN =
-      "you may not read it, or the entries of its earlier files have expired";
-
   /** A file of a dry run, with the numbers of the rows that it would append. */
   record Rehearsal(Input input, Stored file, BitSet added) {}
 
   private final Target target;
   private final Input input;
   private final LoadOptions options;
-  private final Report report;
   private final FileRows file;
   private final Overlap overlap;
-  private final OverlapRules rules;
   private final Resumption resumption;
+  private final RecentFiles recent;
   private final long loaded;
+
+  /** Whether the rows are events of their own, however much they resemble stored ones. */
+  private final boolean separate;
 
   /** Why the stream may have rows that were not compared; null if all that matter were. */
   private @Nullable String gap;
 
-  /** The node gives a user who may not read the stream an empty page, and no error. */
-  private boolean showsNothing;
-
   /** Whether the stream's exact totals are known. */
   private boolean hasTotals;
 
-  /** This flag and the next three stay false if {@link #treatsRowsAsSeparate} holds. */
-  private boolean skipsEqualRows;
-
-  private boolean checksMissingRows;
-  private boolean hasQuestion;
-  private boolean voidsMissingRows;
-
-  /** The stream's totals with the rows that have been counted so far. */
+  /** The stream's totals with the rows that this pass has counted so far. */
   private Totals after;
 
   /** The events that one load has voided and another has brought back. */
@@ -89,28 +75,42 @@ final class Plan {
   Plan(
       Target target,
       Input input,
-      Resumption resumption,
+      Resumption from,
       long loaded,
       CurrentFiles files,
-      Report report)
+      RecentFiles recent,
+      int maxTotals)
       throws IOException {
     this.target = target;
     this.input = input;
     this.options = input.options();
-    this.report = report;
     this.loaded = loaded;
-    History history = resumption.history();
+    this.recent = recent;
+    this.resumption = from;
     this.file =
-        new FileRows(input, row -> row > loaded || history.hasSkipped(resumption.sequenceOf(row)));
-    this.overlap = new Overlap(file, input, files, resumption, file.rows() <= loaded);
-    this.rules = new OverlapRules(file, overlap, options, loaded);
-    this.resumption = resumption;
+        new FileRows(
+            input,
+            row -> row > loaded || from.history().hasSkipped(from.sequenceOf(row)),
+            maxTotals);
+    this.overlap = new Overlap(file, options, files, recent, from, loaded);
     this.after = file.zero;
+    // The lines of a log, and of inputs that the user has named, are often equal by chance.
+    boolean log =
+        loaded > 0 && !input.format().isTable() && file.time.isEmpty() && !file.isIdentified();
+    boolean own = log || options.has(Option.SOURCE, Option.GROWING, Option.NEW_FILE);
+    // To give rows ids, the user reloads jan.csv and then feb.csv. A row that both have must not be
+    // skipped in jan.csv for the sake of feb.csv's old entry, which the next reload will void.
+    this.separate =
+        "separate".equals(options.text(Option.OVERLAP))
+            || (own && !options.has(Option.OVERLAP, Option.MISSING))
+            || (options.has(Option.RELOAD) && options.hasIds());
   }
 
   /** Reads the stream, and adds the files that a dry run has pretended to load. */
   void compare(StoredRows stored, List<Rehearsal> rehearsals, boolean dryRun) throws IOException {
-    showsNothing = stored.isEmpty();
+    String source = resumption.source();
+    // The node gives a user who may not read the stream an empty page, and no error.
+    boolean hidden = stored.isEmpty() && rehearsals.isEmpty() && recent.hasOtherThan(source);
     // Past the file's time, the read goes on only for the totals, up to "enough" entries. It never
     // goes beyond "limit", which grows with the file.
     long enough = dryRun ? MAX_READ : SMALL_STREAM;
@@ -130,18 +130,33 @@ final class Plan {
       overlap.see(event);
     }
     overlap.matchWaiting();
-    restored = stored.restored;
-    if (!pastFile && file.size() > 0) {
-      gap = event == null ? stored.gap() : "it has more than " + Plural.entries(limit);
-    }
-    hasTotals = event == null && stored.isExact() && file.isWhole() && rehearsals.isEmpty();
     for (Rehearsal earlier : rehearsals) {
       pretend(earlier);
     }
-    if (!overlap.isApart()) {
-      overlap.classify(loaded);
+    restored = stored.restored;
+    hasTotals =
+        event == null && stored.isExact() && file.isWhole() && rehearsals.isEmpty() && !hidden;
+    if (!pastFile && file.size() > 0) {
+      gap = event == null ? stored.gap() : "it has more than " + Plural.entries(limit);
     }
-    after = overlap.before;
+    // The node reports no expired rows. But suppose that this file covers 1 to 31 January, and the
+    // earliest stored row is of the 20th. If an earlier file covered the 10th, its entries are
+    // gone.
+    // The ends of the range are left out, because consecutive files may touch.
+    boolean gone =
+        file.time.isEmpty()
+            ? hidden && file.size() > 0
+            : loaded == 0
+                && overlap.removed == 0
+                && recent.covers(
+                    file.time.from() + 1, Math.min(file.time.to(), overlap.earliest) - 1, source);
+    if (gap == null && gone && !options.supersedes()) {
+      gap = "you may not read it, or the entries of its earlier files have expired";
+    }
+    if (!options.has(Option.MISSING) && !recent.mayHaveRowsOf(file.time, source, options)) {
+      gap = null;
+    }
+    overlap.classify();
   }
 
   private void pretend(Rehearsal earlier) throws IOException {
@@ -156,115 +171,81 @@ final class Plan {
     }
   }
 
+  /** Whether a row may raise a question that only a pass over the file finds. */
+  boolean needsTrial() {
+    return options.hasIds() || !overlap.voided.isEmpty() || !overlap.suspects.isEmpty();
+  }
+
+  /** Whether it skips rows for the sake of other files. */
+  boolean reliesOnOthers() {
+    return !separate && !overlap.equal.isEmpty();
+  }
+
+  /** Returns the question that stops the load, after a pass if it {@link #needsTrial}; or null. */
+  @Nullable Problem question() {
+    overlap.missUnclaimed();
+    Doubts doubts = new Doubts(file, overlap, options, gap);
+    Problem question = doubts.ofLosses(voidsRows());
+    // A file that has nothing new changes nothing, so nobody is asked about it again.
+    if (question == null && !separate && (file.rows() > loaded || options.has(Option.SUPERSEDE))) {
+      question = doubts.ofRows(lacksRows());
+    }
+    return question == null && keepsRemovedRowsOut() ? doubts.ofSkippedRows() : question;
+  }
+
   /**
-   * Returns the question that stops the load, if there is one. Only the {@code recent} files tell
-   * the times of rows that are erased or have expired.
+   * Whether the file should have had stored rows that it lacks. If it has only new numbers, it
+   * lacks nothing at the instants where it touches other files.
    */
-  @Nullable Problem decide(RecentFiles recent) {
-    String source = resumption.source();
-    rules.noteGrowth(recent, resumption);
-    findHiddenRows(recent, source);
-    boolean loadedTime =
-        recent.covers(overlap.unmatchedTime.getMin(), overlap.unmatchedTime.getMax(), source);
-    String answer = options.text(Option.OVERLAP);
-    if (treatsRowsAsSeparate(answer)) {
-      return null;
-    }
-    PlanMessages messages = new PlanMessages(overlap, hasTotals && overlap.sameId == 0);
-    voidsMissingRows = "void".equals(options.text(Option.MISSING));
-    if (voidsMissingRows
-        && (gap != null || file.time.isEmpty() || !file.isWhole() || overlap.missing.isLossy())) {
-      voidsMissingRows = false;
-      return PlanMessages.cannotVoid(
-          gap != null
-              ? "the missing rows cannot be found in the stream: " + gap
-              : "only a complete file with a column of dates tells which rows are missing");
-    }
-    if (gap != null && !options.hasIds()) {
-      report.notCompared();
-      report.warning(PlanMessages.notCompared(gap));
-    }
-    boolean answered = answer != null || options.has(Option.MISSING);
-    // Live logs, and inputs that the user has named, often have equal rows by chance.
-    boolean onlyWarns =
-        !answered
-            && (options.has(Option.SOURCE, Option.GROWING)
-                || (file.time.isEmpty() && file.identifier == null && !input.format().isTable()));
-    skipsEqualRows = !onlyWarns;
-    boolean restates = rules.isRestated() && !options.has(Option.RELOAD, Option.MISSING);
-    checksMissingRows = true;
-    // This is noted before the first batch, so that it is saved with the load's record.
-    if (voidsMissingRows && rules.hasMissingRows()) {
+  private boolean lacksRows() {
+    boolean wholeInstant = options.has(Option.MISSING) && file.time.from() == file.time.to();
+    return overlap.missing.size() > 0
+        && !separate
+        && !options.has(Option.RELOAD)
+        && (file.rows() > loaded || options.has(Option.MISSING, Option.SUPERSEDE))
+        && (overlap.missing.anyWithin()
+            || overlap.sharesRows
+            || !file.isIdentified()
+            || wholeInstant
+            || (loaded > 0 && options.has(Option.MISSING) && !overlap.partners.isEmpty()));
+  }
+
+  boolean voidsRows() {
+    return "void".equals(options.text(Option.MISSING));
+  }
+
+  private boolean keepsRemovedRowsOut() {
+    return !options.restores()
+        && (!separate || options.supersedes() || options.has(Option.REMOVED_ROWS));
+  }
+
+  /** Begins a pass over the file. */
+  void begin() {
+    after = overlap.before;
+  }
+
+  /** Notes in the load's record, before its first batch, the files in which it voids rows. */
+  void recordVoids() {
+    if (voidsRows() && lacksRows()) {
       resumption.load().voidedIn.addAll(overlap.missing.files.values());
     }
-    PlanQuestions questions = new PlanQuestions(file, overlap, rules, options, report);
-    questions.warnOfChangedRows(messages, restates);
-    if (onlyWarns) {
-      if (overlap.equalRows() > 0) {
-        report.warning(messages.countedTwice());
-      }
-      return null;
-    }
-    Problem question = questions.mostUrgent(messages, restates, answered, loadedTime);
-    hasQuestion = question != null;
-    if (question == null && !answered && overlap.equalRows() > 0) {
-      report.warning(messages.known());
-    }
-    // finish() revises this warning with the totals, but may never run: if the load dies after its
-    // last batch, the next run finds the file loaded, and reports no missing rows. So warn now.
-    // With numbered ids, a changed row may yet claim an event, so the warning is left to finish().
-    if (!hasQuestion
-        && !options.has(Option.MISSING)
-        && !options.numbersIds()
-        && rules.hasMissingRows()) {
-      report.warning(messages.missing(null));
-    }
-    return question;
   }
 
-  /**
-   * Sets {@link #gap} if earlier files have rows that the read of the stream did not show. The node
-   * reports neither expired rows nor forbidden ones as an error, but {@link RecentFiles} still
-   * lists the files that brought them.
-   */
-  private void findHiddenRows(RecentFiles recent, String source) {
-    boolean hidden = showsNothing && recent.hasOtherThan(source);
-    hasTotals &= !hidden;
-    // Without times, any new row may be one of the hidden ones.
-    if (hidden && file.time.isEmpty() && file.size() > loaded) {
-      gap = HIDDEN;
-    }
-    // Suppose that this file covers 1 to 31 January, and the earliest stored row is of the 20th. If
-    // an earlier file covered the 10th, its entries are gone or hidden. The ends of the range are
-    // left out, because consecutive files may touch. The test is for a first load only. Erased rows
-    // have a question of their own, and a supersession checks for expired entries itself.
-    if (gap == null
-        && loaded == 0
-        && overlap.erased == 0
-        && !options.supersedes()
-        && !file.time.isEmpty()
-        && recent.covers(
-            file.time.from() + 1, Math.min(file.time.to(), overlap.earliest) - 1, source)) {
-      gap = hidden ? HIDDEN : "the entries of an earlier file with this time have expired";
-    }
-  }
-
-  /** Whether the options say that no row is to be skipped, and that nothing is to be asked. */
-  private boolean treatsRowsAsSeparate(@Nullable String answer) {
-    // To give rows ids, the user reloads jan.csv and then feb.csv. A row that both have must not be
-    // skipped in jan.csv for the sake of feb.csv's old entry, which the next reload will void.
-    return "separate".equals(answer)
-        || (answer == null && options.has(Option.NEW_FILE) && !options.has(Option.MISSING))
-        || (options.has(Option.RELOAD) && options.hasIds());
-  }
-
-  /** Skips a new row if the stream has an equal row from another file. */
+  /** Skips a new row that the stream has or had, or names the entry that a row stands for. */
   void apply(Row row) {
-    int number = (int) Math.min(row.end.lines(), Integer.MAX_VALUE);
-    if (skipsEqualRows && overlap.equal.get(number)) {
+    int number = row.wasAppended() ? 0 : (int) Math.min(row.end.lines(), Integer.MAX_VALUE);
+    Event partner = overlap.partners.withoutId(row.line);
+    if (partner != null) {
+      row.entry = StoredRows.place(partner.entry());
+      row.event = EntrySet.event(row.entry);
+      row.standing = row.wasAppended() ? row.standing : Standing.CHANGED;
+    } else if (!separate && overlap.equal.numbers.get(number)) {
       row.skip(Standing.KNOWN, overlap.providingLoads);
-    } else if (skipsEqualRows && overlap.voided.get(number) && !options.restores()) {
+    } else if (keepsRemovedRowsOut() && overlap.voided.get(number)) {
       row.skip(Standing.VOIDED, Map.of());
+    } else if (keepsRemovedRowsOut() && overlap.suspects.numbers.get(number)) {
+      row.skip(Standing.ERASED, Map.of());
+      row.doubt = "it lies in a time of which rows were erased or voided, and may be one of them";
     }
   }
 
@@ -276,20 +257,23 @@ final class Plan {
     if (row.standing == Standing.KNOWN && !row.wasAppended() && restored.contains(row.entry)) {
       resumption.load().spared.add(row.entry);
     }
-    boolean differs = row.standing == Standing.CHANGED || row.standing == Standing.CORRECTED;
-    // A load without ids may have stored the row's new content already: see Overlap.twins.
-    if (differs && options.replaces() && !overlap.twins.isEmpty()) {
-      row.twin = overlap.twins.get(file.hash(row.line.fields()));
-    }
-    if (!differs || !overlap.ids.hasSameCells(row.line)) {
+    if (row.standing != Standing.CHANGED && row.standing != Standing.CORRECTED) {
       return;
     }
-    // The node compares bytes, but this row has the cells that were loaded, perhaps in another
-    // order. So the exporter has changed nothing: a person's correction stays, and without one the
-    // row is simply known.
-    if (row.correctedByHand) {
+    Event partner = overlap.partners.of(row.line);
+    if (partner != null) {
+      row.stored = partner.fields();
+      row.hasOtherTime = !file.time.of(row.stored).equals(file.time.of(row.line.fields()));
+    }
+    // The node compares bytes. The exporter has changed nothing if the row has the values that were
+    // loaded, so a person's correction stays. Only --replace adds a key, or drops a column.
+    boolean sameValues = overlap.partners.hasSameValues(row.line);
+    if (row.correctedByHand && sameValues) {
+      row.standing = Standing.CORRECTED;
       row.unchangedSinceLoad = true;
-    } else {
+    } else if (!row.correctedByHand
+        && (overlap.partners.hasSameCells(row.line)
+            || (sameValues && !options.replaces() && !options.has(Option.KEY)))) {
       row.standing = Standing.KNOWN;
       row.differsFromOriginal = false;
     }
@@ -297,57 +281,36 @@ final class Plan {
 
   /** Adds a row to the totals, once the node has told what becomes of it. */
   void count(Row row, Standing counted) {
-    Line line = row.line;
-    if (counted == Standing.CHANGED && row.twin != null) {
-      after = after.minus(file.zero.plus(row.twin.fields()));
-      report.warning(PlanMessages.twin(line.place(), !row.twin.original().isEmpty()));
-    }
-    overlap.claim(line.id());
-    if (counted == Standing.NEW || counted == Standing.CHANGED) {
-      after = after.plus(line.fields());
+    overlap.partners.claim(row.line.id());
+    if (counted == Standing.NEW || (counted == Standing.CHANGED && !row.stored.isEmpty())) {
+      after = after.plus(row.line.fields());
     }
     if (counted == Standing.CHANGED) {
-      Totals old = overlap.ids.totalsOf(line.id());
-      hasTotals &= old != null;
-      after = old == null ? after : after.minus(old);
+      hasTotals &= overlap.partners.has(row.line);
+      after = after.minus(file.zero.plus(row.stored));
     }
-  }
-
-  /** Whether a new row equals one that a later file has voided. */
-  boolean bringsRowsBack() {
-    return overlap.changed.firstSuperseded != null;
-  }
-
-  boolean voidsRows() {
-    return voidsMissingRows;
   }
 
   /**
-   * Voids or reports the missing rows. It runs once the file's rows are stored, so that a failure
-   * before that loses no data.
+   * Voids the missing rows on request, and reports the totals. It runs once the file's rows are
+   * stored, so that a failure before that loses no data.
    */
-  void finish(Bookmarks bookmarks, boolean dryRun) {
-    overlap.missUnclaimed();
-    boolean lacksRows = checksMissingRows && rules.hasMissingRows();
-    if (lacksRows) {
+  void finish(Bookmarks bookmarks, Report report, boolean dryRun) {
+    if (lacksRows()) {
       report.missing(overlap.missing.size(), overlap.missing.examples);
     }
-    if (lacksRows && voidsMissingRows) {
+    if (lacksRows() && voidsRows()) {
       String reason =
           RowCorrections.reason(
               RowCorrections.SUPERSEDED + input.fileName(), options.text(Option.REASON));
       if (!dryRun) {
         overlap.missing.voidAll(target, bookmarks, reason);
       }
-      if (overlap.missing.anyCorrected) {
-        report.note("voids entries that somebody had corrected");
-      }
       report.missingVoided = overlap.missing.size();
       after = after.minus(overlap.missing.totals);
     }
-    if (lacksRows && !hasQuestion && !options.has(Option.MISSING)) {
-      boolean known = hasTotals && !options.supersedes();
-      report.revise(new PlanMessages(overlap, known).missing(known ? after : null));
+    if (gap != null) {
+      report.notCompared();
     }
     report.totals = hasTotals && !options.supersedes() ? overlap.before.json(after) : null;
   }

@@ -1,9 +1,7 @@
 package io.parley.app.load;
 
-import io.parley.app.load.option.LoadException;
 import io.parley.app.load.option.LoadOptions;
 import io.parley.app.load.option.Option;
-import io.parley.app.load.option.Problem;
 import io.parley.app.load.read.Input;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -33,18 +31,25 @@ final class Planner {
     rehearsals.add(rehearsal);
   }
 
+  boolean hasRehearsals() {
+    return !rehearsals.isEmpty();
+  }
+
   /**
-   * Returns the plan; null if the input needs no comparison with the stream. If the plan has a
-   * question, a dry run reports it, and a real load is refused.
+   * Whether a plan can compare the input: it must be a file that can be read again, with columns.
    */
-  @Nullable Plan plan(Input input, Recognition.Result found, Report report, boolean dryRun)
+  static boolean canCompare(Input input) {
+    return input.isFile()
+        && !input.options().has(Option.UNCHECKED, Option.TEXT, Option.CLOUDEVENTS);
+  }
+
+  /** Returns the plan; null if the input needs no comparison with the stream. */
+  @Nullable Plan plan(Input input, Recognition.Result found, int maxTotals, boolean dryRun)
       throws IOException {
     LoadOptions options = input.options();
     Resumption resumption = found.resumption();
-    // A plan needs a file that can be read again and has columns. A dry run and --missing always
-    // get one, for the totals and the missing rows.
-    if (!input.isFile()
-        || options.has(Option.UNCHECKED, Option.TEXT, Option.CLOUDEVENTS)
+    // A dry run and --missing always get one, for the totals and the missing rows.
+    if (!canCompare(input)
         || !(dryRun || options.has(Option.MISSING) || mayOverlap(input, found))) {
       return null;
     }
@@ -53,64 +58,36 @@ final class Planner {
       return null;
     }
     long loaded = found.copied() > 0 ? found.copied() : resumption.start().lines();
-    CurrentFiles files = new CurrentFiles(bookmarks, resumption.superseding);
-    Plan plan = new Plan(target, input, resumption, loaded, files, report);
+    CurrentFiles files = new CurrentFiles(bookmarks, resumption.superseding, options.hasIds());
+    Plan plan = new Plan(target, input, resumption, loaded, files, recent.get(), maxTotals);
     plan.compare(stored, rehearsals, dryRun);
-    // If a new file brings back rows that a later file has voided, it may be an old file that was
-    // loaded with other options. That question comes before the plan's own.
-    Problem question =
-        loaded == 0 && plan.bringsRowsBack()
-            ? new EarlierReadings(target, bookmarks, input).loadWithOtherOptions()
-            : null;
-    question = question == null ? plan.decide(recent.get()) : question;
-    if (question != null) {
-      report.problem(question);
-      if (!dryRun) {
-        throw LoadException.refusal(question);
-      }
-    }
-    if (plan.voidsRows() && !dryRun) {
-      new Supersession(target, bookmarks, input).requireCorrector();
+    // Two loads that each rely on the other could never be undone.
+    if (loaded > 0 && plan.reliesOnOthers() && files.isReliedOn(resumption.source())) {
+      resumption.beginLoad(loaded + 1);
     }
     return plan;
   }
 
-  /**
-   * Whether the file may share rows with other files. A new file always may. A file that was loaded
-   * before meets nothing new, unless other files have its rows or its time.
-   */
+  /** Whether the file may share rows with other files, or its rows need more than a look-up. */
   private boolean mayOverlap(Input input, Recognition.Result found) throws IOException {
     Resumption resumption = found.resumption();
     long loaded = resumption.start().lines();
     LoadOptions options = input.options();
-    if ("separate".equals(options.text(Option.OVERLAP))) {
-      return false;
-    }
-    if (loaded == 0
-        || options.supersedes()
-        || (options.replaces() && resumption.history().successor() != null)) {
+    if (options.supersedes() || options.replaces() || (loaded == 0 && options.hasIds())) {
       return true;
     }
-    if (options.has(Option.GROWING, Option.SOURCE)) {
-      return false;
+    if ("separate".equals(options.text(Option.OVERLAP))
+        || (options.has(Option.GROWING, Option.SOURCE) && !options.has(Option.OVERLAP))) {
+      return options.has(Option.REMOVED_ROWS) && loaded == 0;
     }
-    // The file is undisturbed if it never skipped a row for another file's sake, no other file
-    // shares its time, and, unless it has ids, nothing in the stream was corrected or erased.
-    boolean undisturbed =
-        resumption.history().live().allMatch(load -> load.skipped.size() == 0)
-            && recent.get().isAlone(resumption.source(), input)
-            && (options.hasIds() || target.isUntouched());
-    boolean meetsOthers = !undisturbed || recent.get().hasMetOthers(resumption.source());
     // The node compares bytes, and so takes a row for changed if only the order of its columns
     // differs from a corrected entry. The plan compares cells, so even a file that has not grown
     // needs one here.
-    if (options.hasIds() && (meetsOthers || options.replaces()) && !target.isUntouched()) {
+    if (loaded == 0 || (options.hasIds() && !target.isUntouched())) {
       return true;
     }
-    return meetsOthers && found.copied() == 0 && hasMoreLinesThan(loaded, input);
-  }
-
-  private static boolean hasMoreLinesThan(long lines, Input input) throws IOException {
-    return Bookmark.readWhile(input, read -> read.lines() <= lines).lines() > lines;
+    return found.copied() == 0
+        && (options.hasIds() || bookmarks.hasOtherThan(resumption.source()))
+        && Bookmark.readWhile(input, read -> read.lines() <= loaded).lines() > loaded;
   }
 }

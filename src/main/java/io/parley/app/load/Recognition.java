@@ -36,7 +36,7 @@ import java.util.function.Predicate;
  * <p>For example, sales.csv is loaded with 100 rows on Monday. On Tuesday it has 120, and continues
  * its source with row 101, even if it was renamed. A backup with Monday's 100 rows is then a
  * prefix. If row 80 is edited, the file is refused. Next month's sales.csv has other rows, and
- * becomes generation 2. {@link SimilarFiles} words the refusal and the warnings.
+ * becomes generation 2. {@link SimilarFiles} words the refusal.
  */
 final class Recognition {
   /**
@@ -45,6 +45,9 @@ final class Recognition {
    * @param copied the number of its lines if it is only a prefix of its source; else 0
    */
   record Result(Resumption resumption, long copied) {}
+
+  /** So many first lines of two files may be equal by chance. */
+  private static final int FEW_LINES = 3;
 
   private final Target target;
   private final Input input;
@@ -100,8 +103,10 @@ final class Recognition {
       }
     }
     Comparison comparison = compare(candidates);
-    // A superseded source that the file must not continue is dropped, and the others are tried.
-    while (isNewExportOfSuperseded(comparison)) {
+    // A source that the file must not continue is dropped, and the others are tried.
+    while (isNewExportOfSuperseded(comparison)
+        || (options.has(Option.NEW_FILE)
+            && comparison.continued().filter(this::mayBeChance).isPresent())) {
       Stored outgrown = comparison.continued().orElseThrow();
       candidates.remove(outgrown);
       namesake = namesake.filter(one -> !one.source().equals(outgrown.source()));
@@ -111,7 +116,6 @@ final class Recognition {
     Optional<Stored> including = newFile ? Optional.empty() : comparison.including();
     // Case 1. If the file also equals a whole candidate, it is that one, and case 2 applies.
     if (including.isPresent() && !comparison.isUnchanged()) {
-      similar.warnOfOtherFile(including.get(), comparison.lines(), report);
       similar.notePrefix(including.get(), comparison.lines(), report);
       return new Result(
           resumption(including.get().source(), including.get().alias()), comparison.lines());
@@ -124,41 +128,55 @@ final class Recognition {
       comparison.requireComplete();
       comparison
           .possiblyIncluding()
-          .ifPresent(stored -> similar.refuseChanged(stored, "it is shorter", false, report));
+          .ifPresent(stored -> similar.refuseChanged(stored, "it is shorter"));
     }
     if (continued.isPresent()) {
-      return continueSource(continued.get(), report);
+      return continueSource(continued.get(), comparison.isUnchanged(), report);
     }
     // The file may be that of an undone load, whose erased or voided rows must stay out.
     for (Stored undone : candidates) {
       if (undone.bookmark().lines() == 0 && !options.has(Option.NEW_FILE)) {
-        requireNoneComesBack(undone.history(), options);
+        requireNoneComesBack(undone.history(), input);
       }
     }
     return beginSource(generation, namesake, comparison, report);
   }
 
-  private Result continueSource(Stored continued, Report report) {
+  private Result continueSource(Stored continued, boolean unchanged, Report report) {
     String alias = continued.alias();
-    boolean hadOtherName = !alias.replaceFirst("#[0-9]+$", "").equals(source(stream, name, 1));
-    if (hadOtherName) {
-      String text = "begins with the lines of source \"%s\", and continues it".formatted(alias);
-      // Only rows without ids, in a file with a new path, may be equal by chance. Only then is the
-      // note also kept as a warning.
-      if (options.hasIds() || continued.history().path().equals(input.path())) {
-        report.listener.note(text);
-      } else if (!"separate".equals(options.text(Option.OVERLAP))) {
-        report.note(text);
-      } else {
-        // The option cannot prevent this, because a job may give it for a file that has grown.
-        report.note(
-            text
-                + ", although you gave --overlap separate. If its first rows are other events too, undo this load, and give the file a --source of its own");
-      }
+    String answer = options.text(Option.OVERLAP);
+    boolean answered = "same".equals(answer) || options.has(Option.MISSING, Option.SUPERSEDE);
+    if (mayBeChance(continued) && !answered && (!unchanged || answer != null)) {
+      throw LoadException.refusal(
+          Problem.question(
+                  "overlap-unclear",
+                  "",
+                  "the file begins with the %s of %s. Are these the same events? Nothing was appended"
+                      .formatted(
+                          Plural.rows(continued.bookmark().lines()), continued.history().path()),
+                  "If they are, add --overlap same. If they only look the same, add --new-file")
+              .or("They are the same events, and count once", Option.OVERLAP, "same")
+              .or("They are other events, and count too", Option.NEW_FILE, true));
     }
-    similar.warnOfOtherFile(continued, continued.bookmark().lines(), report);
-    requireNoneComesBack(continued.history(), options);
+    if (!alias.replaceFirst("#[0-9]+$", "").equals(source(stream, name, 1))) {
+      report.listener.note(
+          "begins with the lines of source \"%s\", and continues it".formatted(alias));
+    }
+    requireNoneComesBack(continued.history(), input);
     return new Result(resumption(continued.source(), alias), 0);
+  }
+
+  /**
+   * Whether the file may begin with this one's rows although it is another till's. It is not if it
+   * has that file's path, to which the rotation of a log may have added something.
+   */
+  private boolean mayBeChance(Stored earlier) {
+    return !options.hasIds()
+        && !options.has(Option.TEXT, Option.GROWING)
+        && !input.path().startsWith(earlier.history().path())
+        && (earlier.bookmark().lines() <= FEW_LINES
+            || options.has(Option.NEW_FILE)
+            || "separate".equals(options.text(Option.OVERLAP)));
   }
 
   /** Gives a new file its source, unless it looks like its namesake after an edit. */
@@ -168,10 +186,9 @@ final class Recognition {
     String alias = source(stream, name, generation);
     if (namesake.isPresent() && comparison.lines() > 0) {
       Stored earlier = namesake.get();
-      boolean longer = comparison.lines() > earlier.bookmark().lines();
       comparison
           .changeOf(earlier.bookmark())
-          .ifPresent(change -> similar.refuseChanged(earlier, change, longer, report));
+          .ifPresent(change -> similar.refuseChanged(earlier, change));
       if (!similar.sharesIds(earlier) && !supersedes) {
         // This is no warning, because the plan reports the rows that the two files share.
         report.listener.note(
@@ -184,10 +201,17 @@ final class Recognition {
     // freeGeneration), it stays the source, so that Resumption meets them and refuses the file.
     String source =
         options.hasIds() || hasEntries(generation) ? alias : names.unused(fingerprints.keySet());
-    if (!options.hasIds() && names.dependsOnFileName() && target.hasLostEntries()) {
-      String text =
-          "headquarters has entries that this site has lost in a restore, and this file is known there by its name. If it was loaded under another name before the restore, its rows count twice there. In that case, undo this load, and load the file under its old name";
-      report.warning(Problem.of(text).coded("name-after-restore", text));
+    if (!options.hasIds()
+        && !options.has(Option.FORCE)
+        && names.dependsOnFileName()
+        && target.hasLostEntries()) {
+      throw LoadException.refusal(
+          Problem.question(
+                  "name-after-restore",
+                  "",
+                  "headquarters has entries that this site has lost in a restore, and knows this file by its name. If it had another name before the restore, give it that name, or its rows count twice there. Nothing was appended",
+                  "If it has its old name, or is new, add --force")
+              .or("It has its old name, or is new", Option.FORCE, true));
     }
     return new Result(resumption(source, alias), 0);
   }
@@ -225,18 +249,29 @@ final class Recognition {
   }
 
   /** Without the same ids, nothing tells which rows of a file were erased or voided before. */
-  static void requireNoneComesBack(History history, LoadOptions options) {
-    if (history.removed() > 0 && !history.sharesIds(options) && !options.restores()) {
-      throw mayComeBack(
-          Plural.entries(history.removed()) + " of the undone load of " + history.path());
+  static void requireNoneComesBack(History history, Input input) {
+    if (history.removed() > 0 && !history.sharesIds(input.options())) {
+      requireAnswer(
+          Plural.entries(history.removed()) + " of the undone load of " + history.path(), input);
     }
   }
 
-  static LoadException mayComeBack(String entries) {
-    return LoadException.refusal(
-        Problem.of(
-                entries
-                    + " had been erased or voided, and this file may bring them back. Nothing was appended. Delete the rows that must stay out from the file, and add --removed-rows restore")
+  /** Only a {@link Plan} can leave out the rows that these entries may have been. */
+  static void requireAnswer(String entries, Input input) {
+    boolean maySkip = Planner.canCompare(input) && input.format().isTable();
+    if (input.options().restores() || (maySkip && input.options().has(Option.REMOVED_ROWS))) {
+      return;
+    }
+    Problem question =
+        Problem.question(
+            "rows-erased",
+            "",
+            entries
+                + " had been erased or voided, and this file may bring them back. Nothing was appended",
+            (maySkip ? "To leave them out, add --removed-rows skip. " : "")
+                + "If the file has no row that must stay out, add --removed-rows restore");
+    throw LoadException.refusal(
+        (maySkip ? question.or("Leave such rows out", Option.REMOVED_ROWS, "skip") : question)
             .or("Store all rows of this file", Option.REMOVED_ROWS, "restore"));
   }
 

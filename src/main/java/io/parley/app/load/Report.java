@@ -46,7 +46,7 @@ public final class Report {
 
   /** Problems that differ only in their line and value. */
   private static final class Alike {
-    final Problem first;
+    Problem first;
     long count;
 
     Alike(Problem first) {
@@ -61,6 +61,12 @@ public final class Report {
   }
 
   final Listener listener;
+
+  /** Whether the user does not get to see it. */
+  boolean isTrial;
+
+  /** For how many columns it tells the totals. */
+  int maxTotals = 3;
 
   /** How many entries of earlier files it voids. */
   long superseded;
@@ -92,15 +98,18 @@ public final class Report {
    */
   private boolean compared = true;
 
-  /** See {@link #hasMetOthers}. */
-  private boolean metOthers;
-
   private @Nullable String source;
   private @Nullable String load;
   private @Nullable String lastPlace;
 
   public Report(Listener listener) {
     this.listener = listener;
+  }
+
+  static Report trial() {
+    Report trial = new Report(Listener.NONE);
+    trial.isTrial = true;
+    return trial;
   }
 
   void begin(Input input, boolean dryRun) {
@@ -135,9 +144,6 @@ public final class Report {
    * Counts a row, and reports what the user must know about it. Returns the standing under which it
    * was counted, which tells the effect: a voided row that is restored counts as new, for example.
    *
-   * <p>A row gets at most one of three messages. The first two concern a row whose entry has been
-   * corrected since it was loaded, and the third one a row whose entry was voided or erased.
-   *
    * @param corrects whether the row is stored as a correction
    */
   Standing count(Row row, boolean corrects) {
@@ -149,38 +155,26 @@ public final class Report {
           default -> row.standing;
         };
     counts.merge(counted, 1L, Long::sum);
-    if (!row.warning.isEmpty() && !row.wasAppended()) {
-      warning(Problem.at(row.line.place(), row.warning));
-    }
-    metOthers |=
-        options.hasIds()
-            && !row.wasAppended()
-            && (counted == Standing.KNOWN || counted == Standing.CHANGED);
     // A person has corrected the entry, and the row still equals what was loaded before that.
     if (row.unchangedSinceLoad) {
       warning(
           Problem.at(
               row.line.place(),
               "its entry has been corrected since. The correction stays, because the exporter has not changed this row"));
-    } else if (row.standing == Standing.CORRECTED
-        && (row.correctedByHand || !(corrects && row.wasAppended()))) {
-      // One case needs no warning: a file is loaded again with --replace, and the correction that
-      // its row replaces is not known to be a person's. The user has asked for just that.
+    } else if (row.correctedByHand && corrects) {
       warning(
           Problem.at(
               row.line.place(),
-              corrects
-                  ? "somebody had corrected its entry, and this row takes the place of that correction. The exporter seems to have changed the row too, so check which is right"
-                  : "its entry has been corrected since, and stays so"
-                      + (options.hasIds() ? ". To put this row in its place, add --replace" : "")));
-    } else if (counted.isRemoved() && !options.has(Option.REMOVED_ROWS)) {
-      Problem problem =
+              "somebody had corrected its entry, and this row takes the place of that correction, because the exporter has changed the row too"));
+    } else if (row.standing == Standing.CORRECTED && !corrects) {
+      warning(
           Problem.at(
-                  row.line.place(),
-                  "its entry was %s, so the row is left out. To store such rows again, add --removed-rows restore; to accept that they stay out, --removed-rows skip"
-                      .formatted(counted == Standing.ERASED ? "erased" : "voided"))
-              .or("Leave such rows out", Option.REMOVED_ROWS, "skip")
-              .or("Store them again", Option.REMOVED_ROWS, "restore");
+              row.line.place(),
+              "its entry has been corrected since, and stays so"
+                  + (options.hasIds() ? ". To put this row in its place, add --replace" : "")));
+    } else if (counted.isRemoved()
+        && !(row.doubt.isEmpty() ? options.has(Option.REMOVED_ROWS) : options.skipsUnclearRows())) {
+      Problem problem = row.removed();
       // A script that repeats a finished load must not begin to fail because of an erasure.
       if (row.wasAppended()) {
         warning(problem);
@@ -196,11 +190,6 @@ public final class Report {
     missingRows = examples;
   }
 
-  /** Whether a row has found an entry that another load had stored under its id. */
-  boolean hasMetOthers() {
-    return metOthers;
-  }
-
   void known(long count) {
     counts.merge(Standing.KNOWN, count, Long::sum);
   }
@@ -212,18 +201,6 @@ public final class Report {
   void warning(Problem warning) {
     if (add(warnings, warning)) {
       listener.warning(warning);
-    }
-  }
-
-  /**
-   * Replaces an earlier warning of the same kind with a fuller one, without telling the listener
-   * again. If there was none, this is an ordinary warning.
-   */
-  void revise(Problem warning) {
-    if (warnings.remove(warning.kind()) == null) {
-      warning(warning);
-    } else {
-      var _ = add(warnings, warning);
     }
   }
 
@@ -244,6 +221,8 @@ public final class Report {
     if (alike == null && all.size() < MAX_KINDS) {
       alike = new Alike(problem);
       all.put(problem.kind(), alike);
+    } else if (alike != null && alike.count < Problem.MAX_ROWS) {
+      alike.first = alike.first.showing(problem.rows());
     }
     return alike != null && ++alike.count == 1;
   }
@@ -271,10 +250,25 @@ public final class Report {
     return !problems.isEmpty();
   }
 
-  void requireNoProblems() {
+  List<Problem> problems() {
+    return problems.values().stream().map(alike -> alike.first).toList();
+  }
+
+  /** Lists the problem, or puts it in the place of the one of its kind. */
+  void restate(Problem problem) {
+    Alike alike = problems.get(problem.kind());
+    if (alike == null) {
+      problem(problem);
+    } else {
+      alike.first = problem;
+    }
+  }
+
+  /** Takes over the problems of a trial, and refuses the load if it then has any. */
+  void requireNoProblemsWith(Report trial) {
+    problems.putAll(trial.problems);
     if (hasProblems()) {
-      String first = problems.values().iterator().next().first.message();
-      throw LoadException.refusal(Problem.of(first + ". Nothing was voided"));
+      throw LoadException.refusal(problems().getFirst());
     }
   }
 
@@ -298,7 +292,7 @@ public final class Report {
         "columns",
         columns.json(),
         "problems",
-        Questions.grouped(problems.values().stream().map(alike -> alike.first).toList()).stream()
+        Questions.grouped(problems()).stream()
             .map(problem -> Objects.requireNonNull(problems.get(problem.kind())).json(problem))
             .toList(),
         "warnings",
@@ -324,7 +318,7 @@ public final class Report {
         "totals",
         totals,
         "proposedIds",
-        dryRun && !hasProblems() ? proposedIds : null,
+        problems().stream().allMatch(problem -> problem.code() != null) ? proposedIds : null,
         "compared",
         compared,
         "source",

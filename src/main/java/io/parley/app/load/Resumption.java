@@ -222,9 +222,10 @@ final class Resumption {
     }
   }
 
-  /** Begins a load at the last appended line, which is sent once more now that it is whole. */
-  void repeatsLastLine() {
-    load = newLoad(start.lines());
+  /** Begins a load at this row, and does not continue an interrupted one. */
+  void beginLoad(long firstRow) {
+    load = newLoad(firstRow);
+    written = load.json();
   }
 
   /**
@@ -241,7 +242,7 @@ final class Resumption {
                   source,
                   read.lines() < start.lines()
                       ? "it is shorter"
-                      : "a line, a key or an option such as --text or --id-field differs",
+                      : "a line differs, or an option such as --text or --id-field, which the stream may have added",
                   history.sharesIds(input.options())
                       ? ". If it corrects those entries, add --replace"
                       : ""));

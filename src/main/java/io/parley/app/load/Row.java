@@ -7,6 +7,7 @@ import io.parley.app.load.option.Problem;
 import io.parley.app.load.read.Line;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -34,8 +35,16 @@ final class Row {
   /** Why the node would refuse to correct its entry. */
   String obstacle = "";
 
-  /** Why a view will not count it although the log takes it. */
-  String warning = "";
+  /** Why it is left out, unless that is because its own entry was erased or voided. */
+  String doubt = "";
+
+  /** Whether a view would not count it under its id, although the log would take it. */
+  boolean uncountable;
+
+  /** The values of its entry, if they are known to differ. */
+  Map<?, ?> stored = Map.of();
+
+  boolean hasOtherTime;
 
   /** Whether an entry that was never corrected has its id and other content. */
   boolean differsFromOriginal;
@@ -51,9 +60,6 @@ final class Row {
    * corrected again.
    */
   boolean settled;
-
-  /** An equal event without an id, which is voided when the row replaces its own entry. */
-  StoredRows.@Nullable Event twin;
 
   /** See {@link SkippedRows#providers}; null unless it is {@link #skip skipped}. */
   @Nullable Map<String, Long> providers;
@@ -88,25 +94,44 @@ final class Row {
           "the stream has the id %s with other content. That entry cannot be replaced: %s"
               .formatted(JsonText.shown(String.valueOf(line.id())), obstacle));
     }
-    String text =
-        "the stream has the id %s with other content. If this row corrects that entry, add --replace"
-            .formatted(JsonText.shown(String.valueOf(line.id())));
-    // Rows may share a numbered id, so this may also be another event.
-    boolean mayBeNew = options.numbersIds();
     Problem problem =
-        Problem.at(
+        Problem.question(
+                "rows-changed",
                 line.place(),
-                text + (mayBeNew ? ". If it is another event, add --unmatched-rows add" : ""))
-            .or("Replace the entries of changed rows", Option.REPLACE, true);
-    return mayBeNew ? problem.or("Such rows are new", Option.UNMATCHED_ROWS, "add") : problem;
+                "the stream has the id %s with other content%s"
+                    .formatted(
+                        JsonText.shown(String.valueOf(line.id())),
+                        correctedByHand ? ", which somebody has corrected" : ""),
+                "If this row corrects that entry, add --replace. If it is another event, add --unmatched-rows add")
+            .or("Replace the entries of changed rows", Option.REPLACE, true)
+            .showing(List.of(RowSet.shown(line, stored)));
+    // Rows may share a numbered id, and a till may number its receipts from 1 again each year.
+    return options.numbersIds() || hasOtherTime
+        ? problem.or("They are other events with the same ids", Option.UNMATCHED_ROWS, "add")
+        : problem;
   }
 
-  /** The warning for a row that is stored beside an old entry with its id. */
-  Problem reused() {
-    return Problem.at(
-        line.place(),
-        "an old entry has the id %s with other content, and this row is stored beside it. If the row corrects that entry, first void the new entry and then replace the old one, both with parley correct --entry. Next time, add --replace"
-            .formatted(JsonText.shown(String.valueOf(line.id()))));
+  /** Why it is left out, if its entry was erased or voided, or may have been. */
+  Problem removed() {
+    String cause = standing == Standing.ERASED ? "erased" : "voided";
+    // A job that always skips removed rows must not lose a row that only may be one.
+    String skip = doubt.isEmpty() ? "skip" : "skip-all";
+    Problem problem =
+        Problem.question(
+                uncountable ? "rows-uncountable" : "rows-" + cause,
+                line.place(),
+                doubt.isEmpty() ? "its entry was " + cause : doubt,
+                "To leave such rows out, add --removed-rows %s. To store them, ".formatted(skip)
+                    + (uncountable
+                        ? "name other columns with --id-field, or give --id-field ''"
+                        : "add --removed-rows restore"))
+            .or("Leave such rows out", Option.REMOVED_ROWS, skip)
+            .showing(List.of(RowSet.shown(line, Map.of())));
+    return uncountable
+        ? problem.or(
+            "Load the file without these ids",
+            JsonText.object("idField", "", "rowIds", false, "replace", false))
+        : problem.or("Store them again", Option.REMOVED_ROWS, "restore");
   }
 
   /** Whether an earlier run has appended this line. */

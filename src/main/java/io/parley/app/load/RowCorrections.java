@@ -47,7 +47,6 @@ final class RowCorrections {
   private final Target target;
   private final LoadOptions options;
   private final String reason;
-  private final String twinReason;
 
   /** The answer of a node that cannot correct, or does not let this user ask. */
   private Target.@Nullable Failure unavailable;
@@ -56,7 +55,6 @@ final class RowCorrections {
     this.target = target;
     this.options = input.options();
     this.reason = reason(LOADED + input.fileName(), options.text(Option.REASON));
-    this.twinReason = reason(SUPERSEDED + input.fileName(), options.text(Option.REASON));
   }
 
   /**
@@ -159,7 +157,6 @@ final class RowCorrections {
     String was = answer.getString("was", "");
     String lastReason = answer.getString("reason", "");
     row.obstacle = answer.getString("detail", "");
-    row.warning = answer.getString("warning", "");
     // An expired entry can be neither kept nor voided, so it is not recorded as the row's.
     row.entry = was.equals("expired") ? row.entry : JsonText.member(answer, "corrects");
     if (was.equals("erased")) {
@@ -172,6 +169,11 @@ final class RowCorrections {
       row.standing = Standing.NEW;
     } else if (outcome.equals("replaced") || (outcome.equals("refused") && stopsIfRefused(was))) {
       setStandingOfDiffering(row, answer, was, lastReason);
+    }
+    if (answer.containsKey("warning") && row.needsAppending()) {
+      row.standing = Standing.VOIDED;
+      row.doubt = answer.getString("warning");
+      row.uncountable = true;
     }
   }
 
@@ -195,8 +197,8 @@ final class RowCorrections {
    * <ul>
    *   <li>b.csv has replaced that with 12, and a.csv is loaded again. Its row is out of date, and
    *       {@code CORRECTED}.
-   *   <li>A person has replaced it with 12. A differing row of any file is then {@code CORRECTED}.
-   *   <li>No person has replaced it last, and a new file has 15. That row is {@code CHANGED}.
+   *   <li>A person has replaced it with 12. A row that still has 10 is then {@code CORRECTED}.
+   *   <li>A new file has 15. That row is {@code CHANGED}.
    * </ul>
    */
   private void setStandingOfDiffering(Row row, JsonObject answer, String was, String lastReason) {
@@ -204,6 +206,9 @@ final class RowCorrections {
       row.standing = Standing.CORRECTED;
       row.correctedByHand = !lastReason.isEmpty() && !lastReason.startsWith(LOADED);
       row.unchangedSinceLoad = row.correctedByHand && equalsLastLoaded(answer);
+      if (answer.containsKey("versions") && !row.unchangedSinceLoad && !row.wasAppended()) {
+        row.standing = Standing.CHANGED;
+      }
     } else if (!row.wasAppended() && (options.replaces() || !options.has(Option.CLOUDEVENTS))) {
       // One CloudEvent can be written in many ways, which only the append sees through. So it is
       // left to the append, unless it is to replace its entry.
@@ -242,19 +247,13 @@ final class RowCorrections {
   boolean applies(Row row) {
     return switch (row.standing) {
       case CHANGED, CORRECTED -> options.replaces() && !row.unchangedSinceLoad;
-      case VOIDED, ERASED -> options.restores();
+      case VOIDED, ERASED -> options.restores() && !row.uncountable;
       case UNDONE -> true;
       default -> false;
     };
   }
 
-  /**
-   * Replaces the event of each row with the row, and returns a result for each.
-   *
-   * <p>The same request voids each {@link Row#twin}. If a.csv has order 7 with the amount 10, and
-   * b.csv has added it without an id and with 12, then replacing the 10 with 12 would count the
-   * order twice. The entry of b.csv is the twin.
-   */
+  /** Replaces the event of each row with the row, and returns a result for each. */
   List<JsonObject> post(List<Row> rows, boolean dryRun) {
     StringBuilder lines = new StringBuilder();
     for (Row row : rows) {
@@ -266,14 +265,6 @@ final class RowCorrections {
                   reason,
                   key == null ? "null" : JsonText.quote(key),
                   row.line.payload()));
-    }
-    // The voids of the twins come last, so that the first results still line up with the rows.
-    for (Row row : rows) {
-      if (row.twin != null) {
-        EntrySet twin = new EntrySet();
-        twin.add(row.twin.current());
-        twin.forEachEvent(event -> lines.append(Voids.line(event, twinReason)));
-      }
     }
     return JsonText.objects(
         target.retrying(() -> target.corrections(lines.toString(), dryRun)), "items");

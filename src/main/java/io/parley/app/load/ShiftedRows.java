@@ -3,10 +3,12 @@ package io.parley.app.load;
 import io.parley.app.load.read.HashTable;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
- * Warns of rows that may bring an erased or voided row back. Rows that share an id are numbered by
- * position, so a removed row gets another number if the exporter adds, drops or moves a neighbour.
+ * Keeps out the rows that may bring an erased or voided row back. Rows that share an id are
+ * numbered by position, so a removed row gets another number if the exporter adds, drops or moves a
+ * neighbour.
  *
  * <p>The lower numbers of an id come earlier in the input. The higher ones may come in a later
  * batch or not at all, so the node is asked about them, once for each id with a replaced row.
@@ -25,7 +27,7 @@ final class ShiftedRows {
   }
 
   /** Takes the batches in the input's order, once their rows have been looked up. */
-  void warn(List<Row> batch) {
+  void keepOut(List<Row> batch) {
     // A row that an earlier run has read from this very input has not moved.
     List<Row> rows = batch.stream().filter(row -> !row.wasAppended()).toList();
     noteRemoved(rows);
@@ -41,8 +43,9 @@ final class ShiftedRows {
     for (Row row : rows) {
       if ((row.needsAppending() || corrections.applies(row))
           && removed.get(NumberedId.of(row.line).hash()) != 0) {
-        row.warning =
-            "it shares its id with an erased or voided row. If their order has changed, it is that row, and must be removed again";
+        row.skip(Standing.ERASED, Map.of());
+        row.doubt =
+            "it shares its id with an erased or voided row, and is that row if their order has changed";
       }
     }
   }

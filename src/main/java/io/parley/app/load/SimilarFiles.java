@@ -7,12 +7,10 @@ import io.parley.app.load.option.LoadOptions;
 import io.parley.app.load.option.Option;
 import io.parley.app.load.option.Problem;
 import io.parley.app.load.read.Input;
-import jakarta.json.JsonObject;
-import java.util.regex.Pattern;
 
 /**
- * Warns of a file that resembles an earlier one, or refuses it if its rows would count twice.
- * {@link Recognition} finds the earlier file.
+ * Refuses a file that resembles an earlier one if its rows would count twice. {@link Recognition}
+ * finds the earlier file.
  */
 final class SimilarFiles {
   private final Target target;
@@ -36,20 +34,21 @@ final class SimilarFiles {
    * rows from counting twice.
    *
    * @param difference why the file does not continue the earlier one, in words for the message
-   * @param longer whether the file has more lines than the earlier one
    */
-  void refuseChanged(Stored similar, String difference, boolean longer, Report report) {
-    boolean shared = sharesIds(similar);
-    // A changed row gets another id from its content, and so would count beside the old one.
-    boolean idChanges =
-        difference.equals(Comparison.LINE_DIFFERS)
-            && History.idRule(options).equals(History.ROW_IDS);
-    // With --overlap or --missing, the Plan sorts out the changed rows. That does not help if only
-    // an option differs, because the Plan cannot rewrite the stored rows.
-    boolean answered =
-        options.has(Option.OVERLAP, Option.MISSING)
-            && !difference.equals(Comparison.OPTION_DIFFERS);
-    if (newFile || answered || (shared && !idChanges)) {
+  void refuseChanged(Stored similar, String difference) {
+    boolean sameRows = difference.equals(Comparison.OPTION_DIFFERS);
+    // The Plan sorts out changed rows, but cannot give the stored ones another option. It need not
+    // do so for the stream's columns, which hold for the stored rows too.
+    boolean planned =
+        sameRows
+            ? Planner.canCompare(input)
+                && !options.has(Option.GROWING, Option.KEY)
+                && (options.inherits(Option.KEY_FIELD)
+                    || options.inherits(Option.ID_FIELD)
+                    || options.has(Option.REPLACE))
+                && input.format().isTable()
+            : options.has(Option.OVERLAP, Option.MISSING);
+    if (newFile || planned || sharesIds(similar)) {
       return;
     }
     String start =
@@ -59,15 +58,6 @@ final class SimilarFiles {
         "If it corrects that file, add --supersede %s, or first take that back with --undo"
             .formatted(JsonText.quote(similar.alias()));
     String label = "It replaces the earlier file";
-    // With shared ids, only --row-ids with a changed line comes this far. Its unchanged rows are
-    // known by their ids, and a longer file has new rows to store, so it only gets a warning.
-    if (shared && longer) {
-      report.warning(
-          Problem.of(start + "A changed row counts beside its old entry. " + advice)
-              .or(label, Option.SUPERSEDE, similar.alias()));
-      return;
-    }
-    boolean sameRows = difference.equals(Comparison.OPTION_DIFFERS);
     String way =
         sameRows
             ? "To give its entries the new options, add --reload, or first take it back with --undo"
@@ -75,9 +65,11 @@ final class SimilarFiles {
     boolean canSkipEqualRows = !sameRows && !options.has(Option.TEXT, Option.CLOUDEVENTS);
     String skip = canSkipEqualRows ? ". To add only the rows that are new, add --overlap same" : "";
     Problem question =
-        Problem.of(
-                "%sNothing was appended. %s. If it is another file, add --new-file, which appends all of it%s"
-                    .formatted(start, way, skip))
+        Problem.question(
+                "file-changed",
+                "",
+                start + "Nothing was appended",
+                way + ". If it is another file, add --new-file, which appends all of it" + skip)
             .or(sameRows ? "Replace the earlier load" : label, Option.SUPERSEDE, similar.alias())
             .or("It is another file, and both count", Option.NEW_FILE, true);
     throw new LoadException(
@@ -98,11 +90,12 @@ final class SimilarFiles {
       return;
     }
     if (longer.history().successor() != null) {
-      JsonObject asNewExport = JsonText.object("newFile", true, "overlap", "same");
       report.note(
           text
               + ". That source is superseded, so this file changes nothing, and the rows that it lacks still count. To compare it with the stream as a new export, add --new-file --overlap same",
-          warning -> warning.or("It is a new export", asNewExport, null));
+          warning ->
+              warning.or(
+                  "It is a new export", JsonText.object("newFile", true, "overlap", "same")));
       return;
     }
     report.note(
@@ -112,22 +105,6 @@ final class SimilarFiles {
                 Plural.rows(longer.bookmark().lines() - lines),
                 JsonText.quote(longer.alias())),
         warning -> warning.or("It replaces the earlier file", Option.SUPERSEDE, longer.alias()));
-  }
-
-  /** Files of one name in two folders may be those of two shops, which begin alike by chance. */
-  void warnOfOtherFile(Stored other, long lines, Report report) {
-    String path = other.history().path();
-    // This is the end of the other path, as long as this file's name and one separator.
-    String folderless = path.substring(Math.max(0, path.length() - name.length() - 1));
-    if (!path.equals(input.path())
-        && folderless.matches("[/\\\\]" + Pattern.quote(name))
-        && !options.hasIds()) {
-      report.warning(
-          Problem.of(
-                  "it begins as %s does, so %s of it count as appended. If the two files have different rows that are only equal, give each a --source of its own; --undo takes this load back"
-                      .formatted(path, Plural.rows(lines)))
-              .settledBy(Option.SOURCE));
-    }
   }
 
   /**

@@ -28,7 +28,8 @@ final class StoredRows {
    * @param current the place of the entry that counts for it: its own, or its last correction
    * @param fields empty if it is voided, or is no JSON object
    * @param original what was loaded last before a person replaced or voided it; otherwise empty
-   * @param superseded each version that was loaded, if a later file has voided it; otherwise none
+   * @param withdrawn each version that was loaded, if a load has voided it; otherwise none
+   * @param superseded whether that was done for a later file, and not by an undo
    */
   record Event(
       JsonObject entry,
@@ -36,7 +37,8 @@ final class StoredRows {
       @Nullable String key,
       Map<?, ?> fields,
       Map<?, ?> original,
-      List<Map<?, ?>> superseded) {
+      List<Map<?, ?>> withdrawn,
+      boolean superseded) {
 
     @Nullable String id() {
       return entry.getString("id", null);
@@ -77,7 +79,7 @@ final class StoredRows {
   /** The text of the latest replacement by a load, for events that a person has corrected since. */
   private final Map<String, String> lastLoaded = new HashMap<>();
 
-  /** The rows of all replacements by loads, for events that a later file has voided since. */
+  /** The rows of all replacements by loads, for events that a load has voided since. */
   private final Map<String, List<Map<?, ?>>> versions = new HashMap<>();
 
   /** A hash of the identity and content of each event so far, to recognise duplicates. */
@@ -149,7 +151,7 @@ final class StoredRows {
       Correction later =
           corrections.putIfAbsent(
               event, new Correction(place(entry), key, text, byLoad, supersedes));
-      if (later != null && later.supersedes && byLoad && !text.isEmpty()) {
+      if (later != null && later.byLoad && later.text.isEmpty() && byLoad && !text.isEmpty()) {
         versions.computeIfAbsent(event, _ -> new ArrayList<>()).add(fields(text));
       }
       // "later" is the correction that counts, and this one is older. If a person made the later
@@ -177,12 +179,12 @@ final class StoredRows {
       return null;
     }
     if (last == null) {
-      return new Event(entry, entry, key, fields(json), Map.of(), List.of());
+      return new Event(entry, entry, key, fields(json), Map.of(), List.of(), false);
     }
-    List<Map<?, ?>> superseded =
+    List<Map<?, ?>> withdrawn =
         Objects.requireNonNullElseGet(versions.remove(name(entry)), ArrayList::new);
-    if (last.supersedes) {
-      superseded.add(fields(json));
+    if (last.byLoad && last.text.isEmpty()) {
+      withdrawn.add(fields(json));
     }
     return new Event(
         entry,
@@ -190,7 +192,8 @@ final class StoredRows {
         last.text.isEmpty() ? key : last.key,
         fields(last.text),
         last.byLoad ? Map.of() : fields(loaded == null ? json : loaded),
-        superseded);
+        withdrawn,
+        last.supersedes);
   }
 
   /**

@@ -106,12 +106,13 @@ final class Supersession {
       classifyEntries(file, rehearsed.found, others, report);
       // A reloaded file has exactly the rows that it had, so it is no failed download.
       if (!input.options().has(Option.FORCE) && !predecessors.isReloaded(file)) {
-        new FailedDownload(input, file, bookmarks).requireUnlikely(report);
+        new FailedDownload(input, file).requireUnlikely();
       }
       if (toVoid.size() > 0
           && rehearsed.coverage.hasMovedOnFrom(recent.coverageOf(file.source()))) {
-        report.note(
-            "begins later than %s, and voids the rows before its first day too. If those still count, load a file of only those rows with --removed-rows restore, and give a rolling export ids and --replace instead of --supersede"
+        requireForce(
+            "rows-before",
+            "the file begins later than %s, and would void the rows before its first day too. If those still count, load it as a file that overlaps, and supersede nothing"
                 .formatted(file.history().path()));
       }
     }
@@ -120,6 +121,15 @@ final class Supersession {
     }
     warnOfSharedRows(others, report);
     report.superseded = toVoid.size();
+  }
+
+  private void requireForce(String code, String why) {
+    if (!input.options().has(Option.FORCE)) {
+      throw LoadException.refusal(
+          Problem.question(
+                  code, "", "nothing was changed, because " + why, "To void them, add --force")
+              .or("Void them too", Option.FORCE, true));
+    }
   }
 
   private void warnOfSharedRows(OtherFiles others, Report report) {
@@ -133,8 +143,9 @@ final class Supersession {
     boolean anyHasIds =
         predecessors.all().stream().anyMatch(one -> !"".equals(one.history().ids()));
     if (toVoid.size() > 0 && anyHasIds && !others.uncertain().isEmpty()) {
-      report.note(
-          "may void rows that %s has too, because the record of that file's rows is incomplete. To keep them, load that file again with --removed-rows restore"
+      requireForce(
+          "rows-shared",
+          "it may void rows that %s has too, since the record of that file's rows is incomplete. Load that file again first"
               .formatted(String.join(" or ", others.uncertain())));
     }
   }
@@ -146,8 +157,7 @@ final class Supersession {
   private void classifyEntries(Stored file, EntrySet inNewFile, OtherFiles others, Report report) {
     History history = file.history();
     Voids voids =
-        new Voids(
-            target, reason, true, answer -> classify(answer, history, inNewFile, others, report));
+        new Voids(target, reason, true, answer -> classify(answer, history, inNewFile, others));
     EntrySet entries = new EntrySet();
     entries.addAll(history.rows());
     // Rows without ids are found by their numbers in the source, and others by their places.
@@ -180,22 +190,21 @@ final class Supersession {
    *   <li>The new file has its id, so the load itself deals with it.
    *   <li>A load has voided it already, perhaps an interrupted run of this one.
    *   <li>It is erased, or a person has voided it. It needs no void, but the new file may have its
-   *       row again. Unless an id is sure to keep that out, the user must confirm with {@code
-   *       --removed-rows restore}.
+   *       row again. Unless an id is sure to keep that out, the user must answer with {@code
+   *       --removed-rows}.
    *   <li>Another current file has it, so it is spared.
    *   <li>It is listed for voiding. If the node would not void it, the whole supersession is
    *       refused.
    * </ol>
    */
-  private void classify(
-      JsonObject answer, History file, EntrySet inNewFile, OtherFiles others, Report report) {
+  private void classify(JsonObject answer, History file, EntrySet inNewFile, OtherFiles others) {
     String was = answer.getString("was", "");
     boolean byLoad = RowCorrections.isByALoad(answer);
     boolean removed = was.equals("erased") || (was.equals("voided") && !byLoad);
     // Rows that share an id are numbered by position. If Alice's row was erased as r1 and the new
     // file has her after Bob, she would come back as r1#2. So this test precedes even case 1.
-    if (removed && input.options().numbersIds() && !input.options().restores()) {
-      throw Recognition.mayComeBack("entries of " + file.path());
+    if (removed && input.options().numbersIds()) {
+      Recognition.requireAnswer("entries of " + file.path(), input);
     }
     JsonObject entry = JsonText.member(answer, "corrects");
     if (inNewFile.contains(entry)) {
@@ -208,15 +217,19 @@ final class Supersession {
     if (removed) {
       // A hash of the row does not recognise it once a value has changed.
       boolean known = file.sharesIds(input.options()) && !History.ROW_IDS.equals(file.ids());
-      if (!known && !input.options().restores()) {
-        throw Recognition.mayComeBack("entries of " + file.path());
+      if (!known) {
+        Recognition.requireAnswer("entries of " + file.path(), input);
       }
     } else if (others.keep(entry)) {
       spared.add(entry);
     } else if (answer.getString("outcome", "").equals("voided")) {
       toVoid.add(JsonText.member(answer, "replaces"));
-      if (was.equals("replaced") && !byLoad) {
-        report.note("voids entries of %s that somebody had corrected".formatted(file.path()));
+      // With the same ids, the new file lacks the row. Otherwise it may have its wrong version.
+      if (was.equals("replaced") && !byLoad && !file.sharesIds(input.options())) {
+        requireForce(
+            "rows-corrected",
+            "it would void entries of %s that somebody has corrected. To keep the corrections, load it as a file that overlaps, and supersede nothing"
+                .formatted(file.path()));
       }
     } else {
       String why = answer.getString("detail", "It has expired, or is only in the archive.");

@@ -43,7 +43,6 @@ final class TimeCoverage {
     final String name;
     final @Nullable String clock;
     final LongSummaryStatistics span = new LongSummaryStatistics();
-    boolean hasTimeOfDay;
 
     Column(String name, @Nullable String clock) {
       this.name = name;
@@ -110,11 +109,7 @@ final class TimeCoverage {
           });
     }
     for (Column column : columns) {
-      OptionalLong time = column.seconds(row);
-      if (time.isPresent()) {
-        column.hasTimeOfDay |= time.getAsLong() % DAY != 0;
-        column.span.accept(time.getAsLong());
-      }
+      column.seconds(row).ifPresent(column.span);
     }
   }
 
@@ -145,10 +140,6 @@ final class TimeCoverage {
     return columns.isEmpty();
   }
 
-  boolean hasTimeOfDay() {
-    return !isEmpty() && main().hasTimeOfDay;
-  }
-
   long from() {
     return isEmpty() ? Long.MAX_VALUE : main().span.getMin();
   }
@@ -160,10 +151,6 @@ final class TimeCoverage {
   /** The time of any row with this file's columns. */
   OptionalLong of(Map<?, ?> row) {
     return isEmpty() ? OptionalLong.empty() : main().seconds(row);
-  }
-
-  boolean isTimeColumn(String name) {
-    return !isEmpty() && (name.equals(main().name) || name.equals(main().clock));
   }
 
   /** Returns what {@link RecentFiles} stores of this coverage. */

@@ -15,12 +15,11 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The exact sums of up to three columns, which a load reports for the stream before and after it.
- * The {@link Finder} guesses which columns add up. Amounts in several currencies are not reported.
- * It is immutable.
+ * The exact sums of some columns, which a load reports for the stream before and after it. The
+ * {@link Finder} guesses which columns add up. Amounts in several currencies are not reported. It
+ * is immutable.
  */
 final class Totals {
-  private static final int MAX_COLUMNS = 3;
   private static final Pattern NUMBER =
       Pattern.compile("[-+]?(0|[1-9]\\d{0,17})(\\.\\d{1,30})?([eE][-+]?\\d{1,2})?");
   private static final Pattern DURATION = Pattern.compile("-?\\d{1,9}:[0-5]\\d(:[0-5]\\d)?");
@@ -142,7 +141,7 @@ final class Totals {
      * Returns the best columns, with sums of zero. A column must have mostly numbers, and not only
      * codes. Those named like money come first, and then those with decimals or durations.
      */
-    Totals zero() {
+    Totals zero(int maxColumns) {
       List<Column> best =
           candidates.entrySet().stream()
               .filter(one -> one.getValue().count > one.getValue().others)
@@ -151,7 +150,7 @@ final class Totals {
               .sorted(
                   Comparator.comparing((Map.Entry<Column, Values> one) -> !isMoney(one.getKey()))
                       .thenComparing(one -> !one.getValue().fractions && !one.getKey().duration))
-              .limit(MAX_COLUMNS)
+              .limit(maxColumns)
               .map(Map.Entry::getKey)
               .toList();
       return new Totals(

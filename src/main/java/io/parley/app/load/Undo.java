@@ -117,7 +117,7 @@ final class Undo {
         "replaced",
         load.replaced,
         "overlapping",
-        voided == 0 || isNumbered() ? List.of() : overlapping(others),
+        voided == 0 || isNumbered() ? List.of() : others.uncertain(),
         "kept",
         kept.size(),
         "keptBy",
@@ -145,34 +145,12 @@ final class Undo {
     // because the ids tell which rows are still stored.
     Bookmark now = stored.bookmark();
     Bookmark rewound = isNumbered() ? now.rewoundTo(load.start) : Bookmark.START;
-    // If a.csv has grown and was loaded again, it still has order 3 after its first load is undone.
-    // A kept entry then stays in its record, or undoing b.csv would void it.
-    EntrySet givenUp = continuations().findAny().isPresent() ? met.without(kept) : met;
-    History history = stored.history().without(givenUp);
+    History history = stored.history().without(met);
     String line =
         bookmarks.save(
             new Stored(stored.source(), stored.alias(), rewound, history), !now.marks().isEmpty());
     var _ = target.retrying(() -> target.batch(line));
     target.requireReplicated();
-  }
-
-  /**
-   * The later loads that have continued the file. They have this load's rows too, but added none.
-   */
-  private Stream<Load> continuations() {
-    boolean isFile = !stored.bookmark().marks().isEmpty();
-    return stored.history().live().filter(one -> isFile && one.number > load.number);
-  }
-
-  /**
-   * Returns the files that may have lost rows by this undo: those with an incomplete record, and
-   * those that have continued this one. It matters only if something was voided, and only with ids,
-   * since files share entries through those.
-   */
-  private List<String> overlapping(OtherFiles others) {
-    return Stream.concat(others.uncertain().stream(), continuations().map(one -> one.file))
-        .distinct()
-        .toList();
   }
 
   /**
@@ -210,7 +188,9 @@ final class Undo {
     }
     for (Load later : stored.history().loads()) {
       // Without ids, the source has only one position to go back to, so the latest load goes first.
-      if (isNumbered() && later.number > load.number && !later.undone) {
+      // So it does for a file that has grown, since the later load has this one's rows too.
+      boolean ordered = isNumbered() || !stored.bookmark().marks().isEmpty();
+      if (ordered && later.number > load.number && !later.undone) {
         throw refusal(
             "the load %s continues it; undo that first".formatted(later.name(stored.source())));
       }

@@ -123,21 +123,21 @@ public final class AppendCommand extends NodeCommand {
 
   @Option(
       names = "--force",
-      description = "Supersede even if the file looks like a failed download.")
+      description = "Go on although the load would lose rows, corrections or columns.")
   boolean force;
 
   @Option(
       names = "--unmatched-rows",
       paramLabel = "add|replace",
       description =
-          "For a row that shares its id and equals none of the entries with it (default: stop if that is unclear).")
+          "For a row that equals none of the entries with its id (default: ask if that is unclear).")
   @Nullable String unmatchedRows;
 
   @Option(
       names = "--removed-rows",
-      paramLabel = "skip|restore",
+      paramLabel = "skip|skip-all|restore",
       description =
-          "For rows whose entries were erased or voided (default: leave them out, and fail).")
+          "For rows whose entries were erased or voided (default: ask). skip-all also leaves out those that only may be.")
   @Nullable String removedRows;
 
   @Option(
@@ -151,7 +151,7 @@ public final class AppendCommand extends NodeCommand {
       names = "--missing",
       paramLabel = "keep|void",
       description =
-          "For stored rows that the file lacks in the time that it covers (default: keep them, and warn).")
+          "For stored rows that the file lacks in the time that it covers (default: ask).")
   @Nullable String missing;
 
   @Option(
@@ -350,7 +350,7 @@ public final class AppendCommand extends NodeCommand {
               in,
               regular ? path : null,
               name(path),
-              loader.columns().complete(options),
+              loader.columns().complete(options, regular),
               Limits.NONE,
               reading.writerOf(in, inputPath))) {
 

@@ -72,7 +72,7 @@ final class CsvOptions {
   @Option(
       names = "--hidden-rows",
       paramLabel = "skip|keep",
-      description = "For a workbook's hidden or filtered rows (default: keep them, and warn).")
+      description = "For a workbook's hidden or filtered rows (default: stop, and ask).")
   @Nullable String hiddenRows;
 
   @Option(

@@ -48,6 +48,10 @@ record LoadPrinter(Terminal terminal, String stream, Path path, boolean oneOfMan
   /** Says how far a failed load came, and how to continue it. The caller reports the failure. */
   void printFailure(Exception failure, Input input, Report report) {
     Fields done = NodeTarget.fields(report.json());
+    done.objects("problems").stream()
+        .limit(1)
+        .flatMap(one -> LoadText.details(one).stream())
+        .forEach(terminal::error);
     if (report.lastPlace() != null) {
       terminal.error(
           "Appended %s, up to %s. %s"

@@ -4,6 +4,8 @@ import io.parley.cli.remote.Fields;
 import io.parley.cli.support.Table;
 import io.parley.cli.support.Terminal;
 import io.parley.cli.support.Units;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 
 /** Prints the results of {@code parley append} for people. */
@@ -75,11 +77,7 @@ final class LoadText {
     report.objects("warnings").forEach(warning -> terminal.print("warning: " + counted(warning)));
     for (Fields problem : report.objects("problems")) {
       terminal.print("problem: " + counted(problem));
-      for (Fields choice : problem.objects("choices")) {
-        choice.objects("totals").stream()
-            .limit(1)
-            .forEach(total -> terminal.print("  " + choice.text("label") + ". " + total(total)));
-      }
+      details(problem).forEach(terminal::print);
     }
     terminal.print(
         "Readable rows: %s; %s new, %s known, %s changed"
@@ -99,6 +97,25 @@ final class LoadText {
     if (report.objects("problems").isEmpty()) {
       report.objects("totals").forEach(total -> terminal.print(total(total)));
     }
+  }
+
+  /** The rows that a question is about, and the totals of its answers. */
+  static List<String> details(Fields problem) {
+    List<String> lines = new ArrayList<>();
+    for (Fields row : problem.objects("rows")) {
+      if (row.has("stored")) {
+        lines.add("  stored: " + row.object("stored"));
+      }
+      if (row.has("file")) {
+        lines.add("  line %s: %s".formatted(row.text("line"), row.object("file")));
+      }
+    }
+    for (Fields choice : problem.objects("choices")) {
+      choice
+          .objects("totals")
+          .forEach(one -> lines.add("  " + choice.text("label") + ". " + total(one)));
+    }
+    return lines;
   }
 
   private static String total(Fields total) {

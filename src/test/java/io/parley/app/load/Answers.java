@@ -8,6 +8,7 @@ import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -23,24 +24,34 @@ record Answers(Books books, Export export, boolean repeated) {
         .flatMap(
             question ->
                 JsonText.objects(question, "choices").stream()
-                    .filter(this::isTrue)
+                    .filter(one -> isTrue(one, question))
                     .filter(one -> !given.with(JsonText.member(one, "options")).equals(given))
                     .limit(1))
         .distinct()
         .toList();
   }
 
-  boolean hasOnlyFalseChoices(JsonObject question) {
-    List<JsonObject> choices = JsonText.objects(question, "choices");
-    return !choices.isEmpty() && choices.stream().noneMatch(this::isTrue);
-  }
-
-  private boolean isTrue(JsonObject choice) {
+  private boolean isTrue(JsonObject choice, JsonObject question) {
     return JsonText.member(choice, "options").entrySet().stream()
-        .allMatch(option -> isTrue(option.getKey(), option.getValue()));
+        .allMatch(option -> isTrue(option.getKey(), option.getValue(), question));
   }
 
-  private boolean isTrue(String option, JsonValue value) {
+  /** Whether a person has voided each of the rows that the question shows, or none of them. */
+  private boolean allShownAreVoided(JsonObject question, boolean voided) {
+    List<Integer> sales = List.copyOf(export.rows().keySet());
+    int firstLine = export.name().endsWith(".csv") ? 2 : 1;
+    List<Integer> shown =
+        JsonText.objects(question, "rows").stream()
+            .map(row -> sales.get(row.getInt("line") - firstLine))
+            .toList();
+    Predicate<Integer> isVoided =
+        sale -> !books.where(one -> one.sale() == sale && one.counted() == null).isEmpty();
+    return shown.isEmpty()
+        ? sales.stream().anyMatch(isVoided) == voided
+        : shown.stream().allMatch(sale -> isVoided.test(sale) == voided);
+  }
+
+  private boolean isTrue(String option, JsonValue value, JsonObject question) {
     String text = value instanceof JsonString string ? string.getString() : value.toString();
     boolean shares =
         repeated || !books.where(one -> export.rows().containsKey(one.sale())).isEmpty();
@@ -48,11 +59,12 @@ record Answers(Books books, Export export, boolean repeated) {
       case "overlap" -> text.equals("same") ? books.lookalikes(export).isEmpty() : !shares;
       case "newFile" -> !shares;
       case "missing" ->
-          text.equals("void") ? !repeated && allLack(true) : repeated || allLack(false);
+          books.lookalikes(export).isEmpty()
+              && (text.equals("void") ? !repeated && allLack(true) : repeated || allLack(false));
       case "replace" -> !repeated && !overwritesPerson();
       case "supersede" ->
           !repeated && named(text).filter(this::isReplacedWithItsContinuations).isPresent();
-      case "removedRows" -> text.equals("skip") && books.lookalikes(export).isEmpty();
+      case "removedRows" -> allShownAreVoided(question, text.startsWith("skip"));
       case "idField" -> text.equals("Order ID");
       case "rowIds", "reload" -> true;
       // The other options say how to read a file, and no reading mends a broken one.

@@ -81,8 +81,9 @@ record Attempt(End end, JsonObject report, List<JsonObject> messages) {
     Report report = new Report(Report.Listener.NONE);
     List<JsonObject> messages = new ArrayList<>();
     End end = End.FINISHED;
-    try (Input input = Input.open(file, file.getFileName().toString(), options, Limits.NONE)) {
-      Loader loader = new Loader(node, SimulatedNode.STREAM);
+    Loader loader = new Loader(node, SimulatedNode.STREAM);
+    String name = file.getFileName().toString();
+    try (Input input = Input.open(file, name, loader.columns().complete(options), Limits.NONE)) {
       if (dryRun) {
         loader.dryRun(input, report);
       } else {
@@ -98,19 +99,20 @@ record Attempt(End end, JsonObject report, List<JsonObject> messages) {
       throw new UncheckedIOException(e);
     }
     JsonObject json = report.json();
+    // The report has a question with the totals of its answers, which the exception lacks.
+    if (!JsonText.objects(json, "problems").isEmpty()) {
+      messages.removeIf(message -> message.containsKey("code"));
+    }
     messages.addAll(JsonText.objects(json, "problems"));
     messages.addAll(JsonText.objects(json, "warnings"));
     return new Attempt(
         node.reconnect() ? End.CRASHED : end, json, messages.stream().distinct().toList());
   }
 
-  /** Released loads keep the rows before a bad line of JSON, and before a changed row. */
+  /** A load keeps the rows before a bad line of JSON, as a log needs. */
   private boolean stopsAtLine() {
     return end == End.STOPPED
-        && messages
-            .get(0)
-            .getString("message")
-            .matches("line [0-9]+: (got .*want one JSON value|the stream has the id ).*");
+        && messages.get(0).getString("message").matches("line [0-9]+: got .*want one JSON value.*");
   }
 
   private boolean hasProblems() {

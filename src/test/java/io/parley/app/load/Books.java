@@ -21,10 +21,8 @@ final class Books {
    * @param exported its row in the files
    * @param counted the same, or a person's correction, or null after a person's void
    * @param files the numbers of the current files that have it
-   * @param reported whether a load has already warned that it is outdated
    */
-  record Entry(
-      int sale, Sale exported, @Nullable Sale counted, Set<Integer> files, boolean reported) {
+  record Entry(int sale, Sale exported, @Nullable Sale counted, Set<Integer> files) {
     boolean isTouched() {
       return !exported.equals(counted);
     }
@@ -42,17 +40,13 @@ final class Books {
     }
 
     Entry counting(@Nullable Sale other) {
-      return new Entry(sale, exported, other, files, reported);
-    }
-
-    Entry asReported() {
-      return new Entry(sale, exported, counted, files, true);
+      return new Entry(sale, exported, other, files);
     }
 
     Entry inFile(int file, boolean has) {
       Set<Integer> now = new HashSet<>(files);
       var _ = has ? now.add(file) : now.remove(file);
-      return new Entry(sale, exported, counted, now, reported);
+      return new Entry(sale, exported, counted, now);
     }
   }
 
@@ -101,8 +95,7 @@ final class Books {
             (sale, row) -> {
               List<Entry> known = next.where(entry -> entry.sale == sale);
               if (known.stream().noneMatch(entry -> entry.isIn(export))) {
-                next.entries.add(
-                    new Entry(sale, row, known.isEmpty() ? row : null, Set.of(file), false));
+                next.entries.add(new Entry(sale, row, known.isEmpty() ? row : null, Set.of(file)));
               }
             });
     return next;

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.app.load.Attempt.End;
-import io.parley.app.load.option.JsonText;
 import io.parley.app.load.option.LoadException;
 import io.parley.app.load.option.LoadOptions;
 import io.parley.app.load.option.Option;
@@ -23,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LoadCasesTest {
   private static final LoadOptions PLAIN = LoadOptions.NONE;
   private static final LoadOptions IDS = PLAIN.with(Option.ID_FIELD, "Order ID");
+  private static final LoadOptions NO_IDS = PLAIN.with(Option.ID_FIELD, "");
   private static final LoadOptions REPLACE = IDS.with(Option.REPLACE, true);
   private static final String HEADER = "Order ID,Date,Item,Total\n";
   private static final String MOVED = "Order ID,Item,Date,Total\n";
@@ -114,12 +114,10 @@ class LoadCasesTest {
   }
 
   @Test
-  void aLoadWarnsOfMissingRowsBeforeItCanFail() throws IOException {
+  void aLoadAsksAboutMissingRowsBeforeItStoresAny() throws IOException {
     load("a.csv", HEADER + A1 + A2, PLAIN);
-    node.crashAfter(0, true);
-    Attempt attempt = load("b.csv", HEADER + A3 + A1, PLAIN.with(Option.OVERLAP, "same"));
-    assertEquals(End.CRASHED, attempt.end());
-    assertSays("lacks 1 row", attempt);
+    assertSays("lacks 1 row", load("b.csv", HEADER + A3 + A1, PLAIN.with(Option.OVERLAP, "same")));
+    assertTotal("11.00");
   }
 
   @Test
@@ -133,16 +131,20 @@ class LoadCasesTest {
   }
 
   @Test
-  void anUndoNamesTheLaterFileThatContinuedTheLoad() throws IOException {
+  void aLoadThatALaterFileHasContinuedIsUndoneAfterThat() throws IOException {
     Attempt first = load("a.csv", HEADER + A1, IDS);
-    load("b.csv", HEADER + A1 + A2, IDS);
-    assertEquals(List.of("b.csv"), JsonText.texts(undo(first), "overlapping"));
+    Attempt second = load("b.csv", HEADER + A1 + A2, IDS);
+    assertThrows(LoadException.class, () -> undo(first));
+    undo(second);
+    assertTotal("1.00");
+    undo(first);
+    assertTotal("0.00");
   }
 
   @Test
   void anUndoneRowThatCameBackWithoutItsIdCountsOnce() throws IOException {
     undo(load("a.csv", HEADER + A1, IDS));
-    load("b.csv", HEADER + A2 + A1, PLAIN);
+    load("b.csv", HEADER + A2 + A1, NO_IDS);
     for (int run = 0; run < 2; run++) {
       load("c.csv", HEADER + A1 + A2 + A3, IDS);
       assertTotal("111.00");
@@ -243,7 +245,7 @@ class LoadCasesTest {
   void aRowThatHasMovedToAnotherDayIsMissed() throws IOException {
     load("a.csv", HEADER + A2, PLAIN);
     String moved = HEADER + A1 + A2.replace("03-02", "03-03");
-    assertSays("lacks 1 row", load("b.csv", moved, PLAIN));
+    assertSays("the same \"Order ID\"", load("b.csv", moved, PLAIN));
     load("b.csv", moved, PLAIN.with(Option.MISSING, "void"));
     assertTotal("11.00");
   }
@@ -281,15 +283,18 @@ class LoadCasesTest {
   void aVoidedRowThatComesBackChangedIsKnownByItsNumber() throws IOException {
     load("a.csv", HEADER + A2, PLAIN);
     node.correct(node.counted().get(0), null);
-    Attempt attempt = load("b.csv", HEADER + A1 + A2.replace("10.00", "20.00"), PLAIN);
-    assertSays("line 3: somebody has voided an entry with the same \"Order ID\"", attempt);
+    String text = HEADER + A1 + A2.replace("10.00", "20.00");
+    assertSays("line 3: the stream has a row with the same", load("b.csv", text, PLAIN));
+    assertSays("line 3: its entry was voided", load("b.csv", text, REPLACE));
+    load("b.csv", text, REPLACE.with(Option.REMOVED_ROWS, "skip"));
+    assertTotal("1.00");
   }
 
   @Test
   void anExportThatBeginsLikeASupersededOneIsComparedWithItsSuccessor() throws IOException {
     load("a.csv", HEADER + A1, PLAIN);
     load("b.csv", HEADER + A2 + A1, PLAIN.with(Option.SUPERSEDE, "a.csv"));
-    assertSays("already has 2 rows", load("c.csv", HEADER + A1 + A2 + A3, PLAIN));
+    assertSays("new 1 known 2", load("c.csv", HEADER + A1 + A2 + A3, PLAIN));
     load("c.csv", HEADER + A1 + A2 + A3, PLAIN.with(Option.SUPERSEDE, "c.csv"));
     assertTotal("111.00");
   }
@@ -298,8 +303,9 @@ class LoadCasesTest {
   void aReplacedRowTakesThePlaceOfItsCopyWithoutAnId() throws IOException {
     load("a.csv", HEADER + A1, IDS);
     String moved = A1.replace("03-01", "03-05");
-    load("b.csv", HEADER + moved, PLAIN);
-    assertSays("That copy is voided", load("c.csv", HEADER + A2 + moved, REPLACE));
+    load("b.csv", HEADER + moved, NO_IDS);
+    assertSays("lacks 1 row", load("c.csv", HEADER + A2 + moved, REPLACE));
+    load("c.csv", HEADER + A2 + moved, REPLACE.with(Option.MISSING, "void"));
     assertTotal("11.00");
   }
 
@@ -350,27 +356,18 @@ class LoadCasesTest {
     load("a.csv", HEADER + A1 + A2 + A3, PLAIN);
     load("b.csv", HEADER + A3 + A1, PLAIN.with(Option.MISSING, "void"));
     LoadOptions ids = PLAIN.with(Option.ROW_IDS, true);
-    assertSays("with other options", load("copy.csv", HEADER + A1 + A2 + A3, ids));
+    assertSays("its entry was voided", load("copy.csv", HEADER + A1 + A2 + A3, ids));
     assertTotal("101.00");
-    assertSays("now counts again", load("c.csv", HEADER + A2 + A3, PLAIN));
+    assertSays("its entry was voided", load("c.csv", HEADER + A2 + A3, PLAIN));
   }
 
   @Test
   void aSupersededRowIsNotTakenForAnEqualOneOfAnotherTill() throws IOException {
     load("a.csv", HEADER + A1 + A2, PLAIN);
     load("till.csv", HEADER + A2, PLAIN.with(Option.OVERLAP, "separate"));
-    load("b.csv", HEADER + A3 + A2 + A1, PLAIN.with(Option.SUPERSEDE, "a.csv"));
+    LoadOptions options = PLAIN.with(Option.SUPERSEDE, "a.csv").with(Option.MISSING, "keep");
+    load("b.csv", HEADER + A3 + A2 + A1, options);
     assertTotal("121.00");
-  }
-
-  @Test
-  void aKeptRowStaysWithTheLoadThatHasContinuedItsFile() throws IOException {
-    Attempt first = load("a.csv", HEADER + A1, IDS);
-    load("a.csv", HEADER + A1 + A2, IDS);
-    Attempt other = load("b.csv", HEADER + A2 + A1, IDS);
-    undo(first);
-    undo(other);
-    assertTotal("11.00");
   }
 
   @Test
@@ -401,14 +398,30 @@ class LoadCasesTest {
   }
 
   @Test
-  void anotherTillsFileThatBeginsWithAWholeFileIsToldHowToCount() throws IOException {
+  void anotherTillsFileThatBeginsWithAWholeFileIsAskedAbout() throws IOException {
     load("a.csv", HEADER + A1, PLAIN);
-    LoadOptions separate = PLAIN.with(Option.OVERLAP, "separate");
-    Attempt attempt = load("till.csv", HEADER + A1 + A2, separate);
-    assertSays("a --source of its own", attempt);
-    undo(attempt);
-    load("till.csv", HEADER + A1 + A2, separate.with(Option.SOURCE, "till"));
-    assertTotal("12.00");
+    for (LoadOptions options : List.of(PLAIN, PLAIN.with(Option.OVERLAP, "separate"))) {
+      assertSays("--new-file", load("till.csv", HEADER + A1 + A2, options));
+      assertTotal("1.00");
+    }
+    for (int run = 0; run < 2; run++) {
+      load("till.csv", HEADER + A1 + A2, PLAIN.with(Option.NEW_FILE, true));
+      assertTotal("12.00");
+    }
+  }
+
+  @Test
+  void interruptedLoadsThatSkipEachOthersRowsCanBeUndone() throws IOException {
+    String first = HEADER + A1 + A2 + A3;
+    node.crashAfter(0, true);
+    assertEquals(End.CRASHED, load("a.csv", first, PLAIN.with(Option.BATCH, 1)).end());
+    Attempt other = load("b.csv", HEADER + A2 + A1, PLAIN);
+    Attempt rest = load("a.csv", first, PLAIN);
+    assertTotal("111.00");
+    undo(rest);
+    undo(other);
+    new Loader(node, SimulatedNode.STREAM).undo("s:a.csv@1", null, false);
+    assertTotal("0.00");
   }
 
   @Test
@@ -421,7 +434,7 @@ class LoadCasesTest {
     int backup = node.backup();
     for (String amount : List.of("30.00", "20.00", "10.00")) {
       String text = MOVED + "A2,tea,2026-03-02,%s\nA3,tea,2026-03-03,100.00\n".formatted(amount);
-      assertSays("now counts again", load("c.csv", text, PLAIN));
+      assertSays("its entry was voided", load("c.csv", text, NO_IDS));
       node.restore(backup);
     }
   }
@@ -443,11 +456,14 @@ class LoadCasesTest {
       int backup = node.backup();
       String a4 = "A4,2026-03-04,tea,1000.00\n";
       Attempt first = load("a.csv", HEADER + A1 + A2, options);
-      Attempt other = load("b.csv", HEADER + A2 + A3, PLAIN);
-      Attempt grown = load("a.csv", HEADER + A1 + A2 + A3 + a4, options);
+      Attempt other = load("b.csv", HEADER + A2 + A3, NO_IDS.with(Option.OVERLAP, "same"));
+      Attempt grown =
+          load("a.csv", HEADER + A1 + A2 + A3 + a4, options.with(Option.OVERLAP, "same"));
       assertTotal("1111.00");
       assertReliesOn(other, first);
-      assertReliesOn(grown, other);
+      if (!options.hasIds()) {
+        assertReliesOn(grown, other);
+      }
       undo(grown);
       assertTotal("111.00");
       undo(other);

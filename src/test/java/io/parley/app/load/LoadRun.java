@@ -25,16 +25,18 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * One seed of {@link LoadSimulationTest}: a user who loads a shop's exports. The run ends early
- * once a load has rightly warned of a wrong total that the model cannot follow.
+ * once it has needed an excuse that the model cannot follow.
  */
 @NullMarked
 final class LoadRun {
   private static final int STEPS = 10;
-  private static final int MAX_ATTEMPTS = 6;
+  private static final int MAX_ATTEMPTS = 8;
 
   private final List<String> steps = new ArrayList<>();
 
-  /** The loads of repeated or broken files that have skipped rows. The books do not have them. */
+  /**
+   * The loads of repeated or broken files. They may have skipped rows, and are not in the books.
+   */
   private final List<String> skippingRepeats = new ArrayList<>();
 
   /** The broken and repeated files that have a load of their own. The books do not have them. */
@@ -99,10 +101,14 @@ final class LoadRun {
     return exporter.export();
   }
 
-  /** An expert uses the options rightly. Anybody else sometimes forgets the ids. */
+  /** An expert uses the options rightly. Anybody else sometimes forgets or declines the ids. */
   private LoadOptions optionsFor(Export export) {
     if (!expert) {
-      return random.nextInt(15) == 0 ? LoadOptions.NONE : usualIds;
+      return switch (random.nextInt(20)) {
+        case 0 -> LoadOptions.NONE.with(Option.ID_FIELD, exporter.hasIds ? null : "");
+        case 1, 2 -> LoadOptions.NONE;
+        default -> usualIds;
+      };
     }
     Answers answers = new Answers(books, export, false);
     for (Books.File file : books.files) {
@@ -168,66 +174,41 @@ final class LoadRun {
   private void load(Export export, LoadOptions first, boolean repeated) {
     Books expected = repeated ? books.copy() : books.with(export, ++files);
     Answers answers = new Answers(books, export, repeated);
-    boolean plain = isPlain(export, first, repeated);
+    boolean plain = isPlain(export, complete(first), repeated);
     Path path = write(export);
-    List<JsonObject> messages = new ArrayList<>();
-    List<JsonObject> open = new ArrayList<>();
     LoadOptions options = first;
     JsonObject choice = null;
     String name = null;
     boolean stored = false;
-    boolean answered = false;
     boolean crashed = false;
-    boolean unanswerable = false;
-    for (int attempts = 1; ; attempts++) {
+    for (int attempts = 1; !stored; attempts++) {
       Broken.unless(attempts <= MAX_ATTEMPTS, "the questions end");
       lastOptions = options;
       Attempt attempt = Attempt.of(node, path, options, steps::add);
       if (attempt.end() == End.CRASHED) {
         events.accept("crash");
-        attempt.messages().stream().skip(1).forEach(messages::add);
-        attempt.messages().stream().skip(1).forEach(open::add);
         crashed = true;
         continue;
       }
       Broken.unless(
           !plain || attempt.messages().isEmpty(), "a plain load neither stops nor warns", attempt);
-      if (attempt.end() == End.FINISHED) {
-        stored = true;
-        name = attempt.report().getString("load", name);
-        messages.addAll(attempt.messages());
+      stored = attempt.end() == End.FINISHED;
+      if (stored) {
+        name = attempt.report().getString("load", null);
         if (choice != null) {
           Attempt.requireTotal(choice, "after", node.counted(), "a choice tells its total");
         }
-        if (Books.same(expected.counted(), node.counted())) {
-          break;
-        }
-        // Only a true answer has given that option, so the file's first rows are other events too.
-        if (!options.has(Option.SOURCE)
-            && messages.toString().contains("although you gave --overlap separate")) {
-          options = undoForOwnSource(export, options);
-          name = null;
-          choice = null;
-          messages.clear();
-          open.clear();
-          continue;
-        }
+        continue;
       }
-      open.addAll(attempt.messages());
-      List<JsonObject> chosen = answers.to(open, options);
-      unanswerable |= open.stream().anyMatch(answers::hasOnlyFalseChoices);
-      open.clear();
+      List<JsonObject> chosen = answers.to(attempt.messages(), options);
       if (chosen.isEmpty()) {
-        unanswerable |= attempt.end() == End.STOPPED;
         break;
       }
       events.accept("answer");
-      answered = true;
-      choice = chosen.size() == 1 ? chosen.get(0) : null;
-      for (JsonObject one : chosen) {
-        options = options.with(JsonText.member(one, "options"));
-      }
+      choice = chosen.getFirst();
+      options = options.with(JsonText.member(choice, "options"));
     }
+    options = complete(options);
     List<Sale> counted = node.counted();
     if (!stored) {
       events.accept("stop without a true answer");
@@ -242,15 +223,11 @@ final class LoadRun {
           Books.same(books.counted(), counted), "a repeat changes nothing", Sale.total(counted));
       if (name != null) {
         unlisted.add(export);
-      }
-      if (name != null && messages.toString().contains("They are skipped")) {
         skippingRepeats.add(name);
       }
       return;
     }
-    Verdict verdict =
-        new Verdict(books, export, messages, answered && !unanswerable, ids(options), excuses);
-    ended = !verdict.accepts(expected, counted);
+    ended = !new Verdict(books, export, ids(options), excuses).accepts(expected, counted);
     boolean onlyAdded =
         !options.supersedes()
             && Books.minus(books.counted(), counted).isEmpty()
@@ -265,13 +242,8 @@ final class LoadRun {
     }
   }
 
-  /** Follows the advice for a file that begins with another one by chance. */
-  private LoadOptions undoForOwnSource(Export export, LoadOptions options) {
-    steps.add("The user undoes the load of %s.".formatted(export.name()));
-    events.accept("source of its own");
-    var _ = new Loader(node, SimulatedNode.STREAM).undo(export.name(), null, false);
-    Broken.unless(Books.same(books.counted(), node.counted()), "an undo takes the load back");
-    return options.with(Option.SOURCE, "own-" + export.name());
+  private LoadOptions complete(LoadOptions options) {
+    return new Loader(node, SimulatedNode.STREAM).columns().complete(options);
   }
 
   private static String ids(LoadOptions options) {
@@ -321,15 +293,13 @@ final class LoadRun {
     events.accept("broken file");
     if (attempt.end() == End.STOPPED && attempt.report().containsKey("load")) {
       unlisted.add(whole);
-      if (attempt.messages().toString().contains("They are skipped")) {
-        skippingRepeats.add(attempt.report().getString("load"));
-      }
+      skippingRepeats.add(attempt.report().getString("load"));
     }
     List<Sale> counted = node.counted();
     Broken.unless(Books.keeps(books.counted(), counted), "a broken file takes no row away");
     if (!Books.same(books.counted(), counted)) {
-      Broken.unless(
-          Verdict.Cause.BROKEN.isNamedIn(attempt.messages()), "a load warns of a broken file");
+      Broken.unless(attempt.end() == End.STOPPED, "a broken file fails");
+      excuses.accept("a load has failed at a bad line of JSON, and kept the lines before it");
       ended = true;
     } else if (random.nextBoolean()) {
       steps.add("The download is repeated.");
@@ -376,8 +346,7 @@ final class LoadRun {
     } catch (LoadException e) {
       steps.add("It stops: " + e.getMessage());
       boolean needed =
-          skippingRepeats.stream()
-              .anyMatch(one -> String.valueOf(e.getMessage()).endsWith("--undo " + one));
+          skippingRepeats.stream().anyMatch(one -> String.valueOf(e.getMessage()).contains(one));
       Broken.unless(since.size() > 1 || needed, "the latest load can be undone");
       Broken.unless(Books.same(books.counted(), node.counted()), "a refused undo changes nothing");
       return;
@@ -396,20 +365,13 @@ final class LoadRun {
     if (!surplus.isEmpty()
         && keepable.containsAll(surplus)
         && JsonText.number(result, "kept") >= surplus.size()) {
-      excuses.accept(
-          "an undo has kept rows for the load of a broken or repeated file, and said so");
+      excuses.accept("an undo has kept rows for the load of a broken or repeated file");
       ended = true;
       return;
     }
     Broken.unless(surplus.isEmpty(), "an undo voids the rows that no other file has", surplus);
-    if (!deficit.isEmpty()) {
-      Broken.unless(
-          !JsonText.texts(result, "overlapping").isEmpty(),
-          "an undo keeps the rows of other files, or names those files",
-          deficit,
-          result);
-      ended = true;
-    } else if (latest && random.nextBoolean()) {
+    Broken.unless(deficit.isEmpty(), "an undo keeps the rows of other files", deficit, result);
+    if (latest && random.nextBoolean()) {
       load(file.export(), usualIds, false);
     }
   }

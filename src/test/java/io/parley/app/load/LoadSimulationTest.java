@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Loads the exports of a simulated shop into a node in memory, between corrections, undos, crashes
  * and restores. After each load, the rows that count are those of the {@link Books}, or the load
- * has stopped and changed nothing, or it has warned of the right cause.
+ * has changed nothing. No warning makes up for a wrong total.
  */
 @NullMarked
 class LoadSimulationTest {
@@ -28,7 +28,7 @@ class LoadSimulationTest {
   private final Map<String, Integer> reached = new ConcurrentSkipListMap<>();
 
   @Test
-  void theTotalIsRightOrTheLoadSaysWhyNot(TestInfo test, @TempDir Path folder) {
+  void theTotalIsRightOrNothingIsStored(TestInfo test, @TempDir Path folder) {
     Seeds seeds = Seeds.of(test, Math.max(20, Trials.of(200)));
     try {
       seeds.run(

@@ -201,9 +201,12 @@ class ShapesTest extends InputFixture {
   @Test
   void hiddenRowsAreNamedAndCanBeLeftOut() throws IOException {
     Path file = sheet("a;n~x;1~!y;100~!y;200~z;10~!;~!w;400");
-    String all = plain(file, LoadOptions.NONE);
-    assertWarned("3 rows are hidden or filtered out in the sheet (lines 3 to 4, 7)");
-    List<Problem.Choice> choices = warnings.get(0).choices();
+    Problem question =
+        assertThrows(LoadException.class, () -> plain(file, LoadOptions.NONE)).problems().get(0);
+    assertTrue(question.message().contains("3 rows are hidden"), question.message());
+    assertTrue(question.message().contains("(lines 3 to 4, 7)"), question.message());
+    List<Problem.Choice> choices = question.choices();
+    String all = "{a:x,n:1} {a:y,n:100} {a:y,n:200} {a:z,n:10} {a:w,n:400}";
     assertEquals("{a:x,n:1} {a:z,n:10}", plain(file, LoadOptions.of(choices.get(0).options())));
     assertEquals(all, plain(file, LoadOptions.of(choices.get(1).options())));
     assertEquals(List.of(), warnings);

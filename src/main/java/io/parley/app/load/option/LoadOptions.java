@@ -90,10 +90,13 @@ public final class LoadOptions {
 
   /** Adds options that the stream remembers. */
   public LoadOptions inheriting(JsonObject remembered) {
-    return new LoadOptions(with(remembered).values, remembered);
+    JsonObjectBuilder all = JsonText.builder();
+    inherited.forEach(all::add);
+    remembered.forEach(all::add);
+    return new LoadOptions(with(remembered).values, all.build());
   }
 
-  /** Whether the stream has added the option, and not the user. */
+  /** Whether the stream has added the option, or somebody has said that there is no such column. */
   public boolean inherits(Option option) {
     return inherited.containsKey(option.member());
   }
@@ -206,6 +209,11 @@ public final class LoadOptions {
     return "restore".equals(text(REMOVED_ROWS));
   }
 
+  /** Whether rows are also left out that only may have been erased or voided. */
+  public boolean skipsUnclearRows() {
+    return "skip-all".equals(text(REMOVED_ROWS));
+  }
+
   public Charset encoding() {
     String name = text(ENCODING);
     try {
@@ -228,11 +236,6 @@ public final class LoadOptions {
         "--leave-out and the options for dates and numbers cannot be combined with --text or --cloudevents");
     refuse(has(ID_FIELD) && has(TEXT), "give either --id-field or --text");
     refuse(has(KEY_FIELD) && has(TEXT, KEY), "--key-field cannot be combined with --text or --key");
-    String missingKey = text(MISSING_KEY);
-    refuse(
-        missingKey != null && (!has(KEY_FIELD) || missingKey.isBlank()),
-        "--missing-key needs a key, and --key-field");
-    refuse(has(PLAIN_KEYS) && !has(KEY_FIELD), "--plain-keys needs --key-field");
     refuse(has(ELEMENTS) && has(TEXT), "give either --elements or --text");
     refuse(
         has(RECORDS) && has(TEXT, ELEMENTS), "give only one of --records, --elements and --text");
@@ -243,9 +246,6 @@ public final class LoadOptions {
     refuse(
         has(NEW_FILE) && has(SOURCE, UNCHECKED),
         "--new-file cannot be combined with --source or --unchecked");
-    refuse(
-        has(REPLACE) && !hasIds(),
-        "--replace needs --id-field, which tells the entry that a row replaces. If the file was loaded without ids, name it with --supersede, or take it back with --undo");
     refuse(
         supersedes() && has(UNCHECKED),
         "--unchecked cannot be combined with --supersede or --reload");
@@ -259,7 +259,9 @@ public final class LoadOptions {
             .formatted(number(HEADER_LINE, 1)));
     requireEither(SUMMARY_ROWS, "skip", "keep");
     requireEither(Option.HIDDEN_ROWS, "skip", "keep");
-    requireEither(REMOVED_ROWS, "skip", "restore");
+    if (!skipsUnclearRows()) {
+      requireEither(REMOVED_ROWS, "skip", "restore");
+    }
     requireEither(Option.OVERLAP, "same", "separate");
     requireEither(Option.MISSING, "keep", "void");
     refuse(
@@ -270,7 +272,6 @@ public final class LoadOptions {
             && ("separate".equals(text(Option.OVERLAP)) || has(Option.RELOAD)),
         "--missing void cannot be combined with --overlap separate or --reload");
     requireEither(Option.UNMATCHED_ROWS, "add", "replace");
-    refuse(has(Option.FORCE) && !supersedes(), "--force needs --supersede or --reload");
     // This throws for an unknown encoding.
     var _ = encoding();
     try {
@@ -281,6 +282,19 @@ public final class LoadOptions {
       throw new LoadException(String.valueOf(e.getMessage()));
     }
     return this;
+  }
+
+  /** Also refuses options that need a column which neither the user nor the stream has named. */
+  public LoadOptions requireColumns() {
+    String missingKey = text(MISSING_KEY);
+    refuse(
+        missingKey != null && (!has(KEY_FIELD) || missingKey.isBlank()),
+        "--missing-key needs a key, and --key-field");
+    refuse(has(PLAIN_KEYS) && !has(KEY_FIELD), "--plain-keys needs --key-field");
+    refuse(
+        has(REPLACE) && !hasIds(),
+        "--replace needs --id-field, which tells the entry that a row replaces. Without ids, name the earlier file with --supersede, or take it back with --undo");
+    return checked();
   }
 
   private void requireEither(Option option, String one, String other) {

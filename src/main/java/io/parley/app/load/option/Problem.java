@@ -2,8 +2,8 @@ package io.parley.app.load.option;
 
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param option the option that settles it, perhaps with a value that is none of the choices
  * @param code a stable name for programs; null if it has none
  * @param text the message without any option of the command; null if it has no code
+ * @param rows the first rows that it is about, each with the members {@code line}, {@code file} and
+ *     {@code stored}, as far as it has them
  */
 public record Problem(
     long line,
@@ -22,11 +24,13 @@ public record Problem(
     @Nullable Option option,
     List<Choice> choices,
     @Nullable String code,
-    @Nullable String text) {
+    @Nullable String text,
+    List<JsonObject> rows) {
+  public static final int MAX_ROWS = 10;
 
   /**
    * An answer. {@link LoadOptions#with(JsonObject)} applies its options. The totals are those after
-   * a load with it, if they are known.
+   * a load with it, for each column in which the answers differ, if they are known.
    */
   public record Choice(String label, JsonObject options, @Nullable List<JsonObject> totals) {
     Choice(String label, JsonObject options) {
@@ -39,7 +43,13 @@ public record Problem(
   }
 
   public static Problem of(long line, String message) {
-    return new Problem(line, null, message, null, List.of(), null, null);
+    return new Problem(line, null, message, null, List.of(), null, null, List.of());
+  }
+
+  /** The advice names the command's flags, so the {@link #text} goes without it. */
+  public static Problem question(String code, String place, String text, String advice) {
+    String whole = place.isEmpty() ? text : place + ": " + text;
+    return of(numberOf(place), whole + ". " + advice).coded(code, whole);
   }
 
   /** A place is a text such as "line 3". */
@@ -54,29 +64,38 @@ public record Problem(
 
   /** Names the column that it concerns. */
   public Problem in(String name) {
-    return new Problem(line, name, message, option, choices, code, text);
+    return new Problem(line, name, message, option, choices, code, text, rows);
   }
 
   public Problem settledBy(Option answer) {
-    return new Problem(line, column, message, answer, choices, code, text);
+    return new Problem(line, column, message, answer, choices, code, text, rows);
   }
 
   /** Gives it a {@link #code}, and the {@link #text} that goes without the command's options. */
   public Problem coded(String name, String withoutOptions) {
-    return new Problem(line, column, message, option, choices, name, withoutOptions);
+    return new Problem(line, column, message, option, choices, name, withoutOptions, rows);
   }
 
   /** Adds a choice. The first one also gives the problem its option. */
   public Problem or(String label, Option answer, Object value) {
     return settledBy(option == null ? answer : option)
-        .or(label, LoadOptions.NONE.with(answer, value).json(), null);
+        .or(label, LoadOptions.NONE.with(answer, value).json());
   }
 
   /** Adds a choice that may set several options. */
-  public Problem or(String label, JsonObject options, @Nullable List<JsonObject> totals) {
-    List<Choice> all = new ArrayList<>(choices);
-    all.add(new Choice(label, options, totals));
-    return new Problem(line, column, message, option, List.copyOf(all), code, text);
+  public Problem or(String label, JsonObject options) {
+    return offering(
+        Stream.concat(choices.stream(), Stream.of(new Choice(label, options))).toList());
+  }
+
+  public Problem offering(List<Choice> all) {
+    return new Problem(line, column, message, option, all, code, text, rows);
+  }
+
+  /** Adds to its {@link #rows}, up to a limit that leaves room for two kinds of them. */
+  public Problem showing(List<JsonObject> more) {
+    List<JsonObject> all = Stream.concat(rows.stream(), more.stream()).limit(2 * MAX_ROWS).toList();
+    return new Problem(line, column, message, option, choices, code, text, all);
   }
 
   /**
@@ -100,7 +119,8 @@ public record Problem(
       json.add("column", column);
     }
     json.add("message", message);
-    JsonText.object("code", code, "text", text).forEach(json::add);
+    JsonText.object("code", code, "text", text, "rows", rows.isEmpty() ? null : rows)
+        .forEach(json::add);
     if (option != null) {
       json.add("option", option.member());
     }

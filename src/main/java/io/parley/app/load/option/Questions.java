@@ -84,6 +84,6 @@ public final class Questions {
             + ". The answer is for the columns "
             + String.join(", ", columns.stream().map(JsonText::shown).toList());
     return new Problem(
-        leader.line(), leader.column(), message, leader.option(), choices, null, null);
+        leader.line(), leader.column(), message, leader.option(), choices, null, null, List.of());
   }
 }
