@@ -9574,7 +9574,7 @@ components:
           items: {$ref: '#/components/schemas/LoadProblem'}
     LoadTotals:
       type: array
-      description: The sums of the whole stream for up to three columns, best first. Absent if they are not known
+      description: The sums of the whole stream for up to three columns, best first. A choice has the best one, and each in which the choices differ. Absent if they are not known
       items:
         type: object
         properties:
@@ -9593,6 +9593,15 @@ components:
         code: {type: string, description: 'A stable name, such as `overlap-unclear` or `rows-missing`'}
         text: {type: string, description: The message without any option of the command}
         option: {type: string, description: The option that settles it}
+        rows:
+          type: array
+          description: The first rows that a question is about
+          items:
+            type: object
+            properties:
+              line: {type: integer, format: int64}
+              file: {type: object, additionalProperties: {type: string}, description: The row's values in the file}
+              stored: {type: object, additionalProperties: {type: string}, description: Its values in the stream}
         choices:
           type: array
           items:
