@@ -67,7 +67,10 @@ record SampleInvoices(NodeClient node) {
   void assertBillingContinues() {
     assertEquals(1, load("overlapping.csv", BY_HASH, EXTRA).getInt("known"));
     undo("extra.csv");
-    load("late.csv", BY_COLUMN, "8,acme,2020-01-20,pot,1,100.00\n9,acme,2020-02-20,pot,1,100.00\n");
+    load(
+        "late.csv",
+        BY_COLUMN + ",'missing':'keep'",
+        "8,acme,2020-01-20,pot,1,100.00\n9,acme,2020-02-20,pot,1,100.00\n");
     // This takes back the 19.00 of the released replacement. The released correction adds 2.50.
     correct("'op':'void','id':'2'");
     assertBills(JANUARY, 3, "83.50");
