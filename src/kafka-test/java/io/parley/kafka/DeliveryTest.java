@@ -86,8 +86,10 @@ class DeliveryTest {
     return Status.of(settings, 0, List.of(progress), now);
   }
 
-  private boolean aClosingWarns(long periodStartMillis) {
-    byte[] register = status().json(settings).getBytes(UTF_8);
+  private boolean aClosingWaits(long periodStartMillis) {
+    ParleyApi api = new ParleyApi(settings);
+    status().publish(settings, api);
+    byte[] register = api.register("producers/usage", null).orElseThrow().getBytes(UTF_8);
     return ProducerProgress.deadLetters("usage", register, 1000 * periodStartMillis).isPresent();
   }
 
@@ -180,17 +182,23 @@ class DeliveryTest {
       throws IOException {
     use("parley.placeholders=false");
     send(0, "acme", EVENT);
-    assertFalse(aClosingWarns(0));
+    assertFalse(aClosingWaits(0));
     send(1, "acme", "no JSON");
     progress = Progress.parse(progress.movedTo(2, now + 5));
-    assertTrue(aClosingWarns(now));
-    assertFalse(aClosingWarns(now + 1));
+    assertTrue(aClosingWaits(now));
+    assertFalse(aClosingWaits(now + 1));
+
+    assertTrue(status().acceptDeadLetters(settings, new ParleyApi(settings)));
+    assertFalse(aClosingWaits(0));
+    now++;
+    send(2, "acme", "no JSON");
+    assertTrue(aClosingWaits(0));
   }
 
   @Test
   void aCopyAppendsAPlaceholderThatEvenAViewWithoutPathsRejects() {
     send(0, "acme", "no JSON");
-    assertFalse(aClosingWarns(0));
+    assertFalse(aClosingWaits(0));
     byte[] payload = Base64.getDecoder().decode(appended("base64").get(0));
     var entry = new NewEntry("usage", appended("mediaType").get(0), payload, EntryAttributes.NONE);
     var counting = ViewDefinition.parse("{\"streams\":\"usage\"}");
@@ -214,13 +222,13 @@ class DeliveryTest {
     send(1, "0", new Progress(1, Counts.DEAD_LETTER, 0).json(), Progress.HEADER, "");
     assertEquals(1, parley.appended.size());
     assertEquals(0, status().sent());
-    assertFalse(aClosingWarns(0));
+    assertFalse(aClosingWaits(0));
 
     progress = Progress.parse("{\"until\":1,\"counts\":{\"deadLetters\":1},\"sent\":0}");
     send(2, "0", "{\"key\":\"acme\"}");
     long upgraded = now++;
-    assertTrue(aClosingWarns(upgraded));
-    assertFalse(aClosingWarns(now));
+    assertTrue(aClosingWaits(upgraded));
+    assertFalse(aClosingWaits(now));
   }
 
   @Test

@@ -230,7 +230,7 @@ public final class KafkaBenchmark extends KafkaFixture {
 
     private Map<String, Sum> totals() throws Exception {
       Map<String, Sum> sums = new HashMap<>();
-      String csv = get("/views/" + name + "/totals?window=month&by=key", "text/csv");
+      String csv = get("/views/" + name + "/totals?window=month&by=key&partial=true", "text/csv");
       for (String[] row : csv.lines().skip(1).map(line -> line.split(",", -1)).toList()) {
         long cents = new BigDecimal(row[5]).movePointRight(2).longValueExact();
         Sum sum = new Sum(Long.parseLong(row[3]), Long.parseLong(row[4]), cents);

@@ -107,7 +107,7 @@ class KafkaCrashIT extends KafkaFixture {
   private void assertStatements(int number) throws Exception {
     usage.await();
     for (String month : List.of(UsageEvents.JANUARY, UsageEvents.FEBRUARY)) {
-      node.run("parley close $1 $2", usage.name, month);
+      node.run("parley close $1 $2 --partial", usage.name, month);
       String csv = node.run("parley statement $@ --csv --raw 2>err", usage.name, month, number);
       List<List<String>> rows = csv.lines().map(line -> List.of(line.split(","))).toList();
       Map<String, Sum> billed = new TreeMap<>();

@@ -181,8 +181,10 @@ abstract class KafkaFixture {
     }
 
     String totals() throws Exception {
+      // The first call waits for the view, and is refused if there are dead letters.
+      String totals = "parley totals $1 --by key --csv --raw 2>err";
       return node.run(
-          "parley totals $1 --partial --by key --csv --raw 2>err | tail -n +2 | tr -d '\\r'", name);
+          "{ %1$s || %1$s --partial; } | tail -n +2 | tr -d '\\r'".formatted(totals), name);
     }
 
     /** The sum of the offsets that the last stage has committed. */

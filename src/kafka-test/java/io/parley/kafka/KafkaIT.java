@@ -133,7 +133,10 @@ class KafkaIT extends KafkaFixture {
     send("rejected", "{'t':'2026-01-05','n':42}");
     send("rejected", "{'t':'2026-01-05','n':'1,000'}");
     assertEquals("acme,42", one.drain());
-    assertHas("rejected", node.run("parley close $1 2026-01", one.name));
+    for (String command : List.of("totals $1", "close $1 2026-01")) {
+      assertHas("cannot read", node.run("! parley " + command + " 2>&1", one.name));
+    }
+    node.run("parley close $1 2026-01 --partial", one.name);
     assertHas("leaves out 1 entry", node.run("parley statement $1 2026-01", one.name));
   }
 

@@ -41,6 +41,7 @@ public final class Main {
         retry TOPIC     Sends the dead letters that can be read now to one of parley.topics. Each counts once.
         resend TIME     Sends again what Parley got after a time, or all with "earliest", after a restore.
         accept          Lets the program go on after a change that has stopped it.
+                        It also accepts the dead letters that have no placeholder.
       """;
 
   private static final String STRICT = "--strict";
@@ -134,7 +135,10 @@ public final class Main {
         case "resend" -> resend(broker, argument.orElseThrow());
         case "accept" -> {
           Binding binding = new Binding(settings, broker, parley);
-          List<String> changes = binding.renew(true);
+          List<String> changes = new ArrayList<>(binding.renew(true));
+          if (Status.of(settings, broker).acceptDeadLetters(settings, parley)) {
+            changes.add("the totals lack the unmended dead letters that have no placeholder");
+          }
           binding.warnings.forEach(terminal::warn);
           terminal.print(
               changes.isEmpty()

@@ -3,7 +3,6 @@ package io.parley.kafka;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpServer;
-import io.parley.app.statement.ProducerProgress;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -81,7 +80,7 @@ final class Reporter implements AutoCloseable {
         LOG.warning("Held up: " + Stall.reasonFor(stalled));
       }
     }
-    parley.put(ProducerProgress.registerOf(settings.stream), status.json(settings));
+    status.publish(settings, parley);
     if (!stalled.isEmpty()) {
       new Stall(System.currentTimeMillis(), Stall.reasonFor(stalled)).publish(settings, parley);
     }

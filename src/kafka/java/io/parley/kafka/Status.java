@@ -73,8 +73,37 @@ record Status(
         .sum();
   }
 
-  /** The value of the stream's {@link ProducerProgress}. */
-  String json(Settings settings) {
+  /** Writes the stream's {@link ProducerProgress}. */
+  void publish(Settings settings, ParleyApi parley) {
+    parley.put(
+        ProducerProgress.registerOf(settings.stream),
+        json(settings, lacksPlaceholders(settings, parley) ? unaccounted : 0));
+  }
+
+  /**
+   * Lets totals and closings go on without the dead letters so far that have no placeholder, and
+   * returns whether there were any.
+   */
+  boolean acceptDeadLetters(Settings settings, ParleyApi parley) {
+    if (!lacksPlaceholders(settings, parley)) {
+      return false;
+    }
+    parley.put(acceptedRegister(settings), Long.toString(unaccounted));
+    publish(settings, parley);
+    return true;
+  }
+
+  private boolean lacksPlaceholders(Settings settings, ParleyApi parley) {
+    return unaccounted > 0
+        && unaccounted
+            > parley.register(acceptedRegister(settings), null).map(Long::valueOf).orElse(0L);
+  }
+
+  private static String acceptedRegister(Settings settings) {
+    return ProducerProgress.registerOf(settings.stream) + "/accepted-dead-letters";
+  }
+
+  private String json(Settings settings, long lastUnaccounted) {
     Duration usual = (settings.rollsUp() ? settings.flush : Duration.ZERO).plusMinutes(1);
     Instant time = Instant.ofEpochMilli(until);
     return JsonText.object(
@@ -91,7 +120,7 @@ record Status(
             ProducerProgress.DEAD_LETTERS,
             counts.deadLetters(),
             ProducerProgress.UNACCOUNTED,
-            Instant.ofEpochMilli(unaccounted),
+            Instant.ofEpochMilli(lastUnaccounted),
             "sent",
             sent)
         .toString();

@@ -1,6 +1,5 @@
 package io.parley.kafka;
 
-import io.parley.app.statement.ProducerProgress;
 import io.parley.app.view.EventTime;
 import io.parley.app.view.Period;
 import io.parley.cli.support.CommandException;
@@ -73,7 +72,7 @@ record WaitCommand(Terminal terminal, Settings settings, Broker broker, ParleyAp
         status.reach().requireNoOverlap(settings, parley);
         if (status.until() > now.toEpochMilli()) {
           // A closing may follow at once, and must not warn of an older report.
-          parley.put(ProducerProgress.registerOf(settings.stream), status.json(settings));
+          status.publish(settings, parley);
           return status;
         }
         if (seconds % 30 == 0) {
