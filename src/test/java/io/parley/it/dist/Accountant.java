@@ -2,6 +2,7 @@ package io.parley.it.dist;
 
 import static io.parley.it.support.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import jakarta.json.JsonObject;
@@ -129,6 +130,7 @@ final class Accountant {
     for (String view : VIEWS) {
       String path = "/views/" + view + "/totals?window=month&by=key,site";
       JsonObject page = node.api(login, "GET", path, null);
+      assertFalse(page.getBoolean("partial", false), page::toString);
       page.getJsonArray("items").forEach(total -> add(sums, total.asJsonObject()));
     }
     return sums;

@@ -4,7 +4,6 @@ import static io.parley.it.support.Eventually.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.parley.it.openapi.ResponseCheck;
 import io.parley.it.server.Ports;
@@ -118,12 +117,6 @@ final class Office {
             path + " at " + name,
             () -> call(method, "/parley/api/v1" + path, json, all.toArray(String[]::new)),
             response -> response.status() != 503);
-    if (answer.status() == 409 && answer.body().contains("urn:parley:problem:incomplete")) {
-      // Erasures, expiry and lost disks leave doubts, but no till sends an unreadable sale.
-      assertFalse(answer.body().contains("would leave out"), answer.body());
-      return api(
-          login, method, path + (path.contains("?") ? "&" : "?") + "partial=true", json, headers);
-    }
     assertEquals(2, answer.status() / 100, path + " at " + name + ": " + answer.body());
     return answer.json();
   }

@@ -125,6 +125,23 @@ class IncompleteTest extends SalesFixture {
   }
 
   @Test
+  void erasingABilledCustomerBeforeTheExpiryRefusesNothingEvenAtANewNode() {
+    define(DATED);
+    sale("1", "2027-01-05", 5);
+    sale(a, "use.a", "globex", "2", "2027-01-06", 7);
+    a.closeWhole(JANUARY, false);
+    a.node.write(a.node.data.retention().erasingKey("globex", null, "asked", null));
+    expire("use.a");
+    StatementNode b = join("b");
+    pass(Duration.ZERO);
+    sale(b, "use.a", "acme", "3", "2027-01-07", 1);
+    assertTrue(b.closeWhole(JANUARY, false).created());
+    pass(Duration.ofMinutes(2));
+    assertEquals("6", whole("values=n"));
+    assertEquals(wholeTotals(a, "values=n"), wholeTotals(b, "values=n"));
+  }
+
+  @Test
   void anErasureAloneRefusesNothing() {
     define(DATED);
     sale("1", "2027-01-05", 5);

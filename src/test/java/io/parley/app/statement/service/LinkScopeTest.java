@@ -284,6 +284,14 @@ class LinkScopeTest extends SalesFixture {
   }
 
   @Test
+  void aLinkLearnsOfARejectedEntryWhoseKeyIsOnlyInItsPayload() {
+    define("{'streams':'use.*','key':'/who','values':{'n':{'sum':'/n'}}}");
+    a.node.append("use.a", null, null, "{'who':'acme','n':'x'}");
+    assertTrue(acme.text("totals").startsWith("409"));
+    assertFalse(LinkReads.of(a, "bolt", "").json("totals").containsKey("partial"));
+  }
+
+  @Test
   void aLongKeyOpensItsShortenedForm() {
     String key = "k".repeat(600);
     sell("acme", "york", payload(key, JANUARY, 1, "7"));
