@@ -169,6 +169,13 @@ class EraseCustomerTest extends CommandFixture {
   }
 
   @Test
+  void theReasonOfAnotherCustomersCorrectionIsNotPassedOver() throws IOException {
+    load(ORDERS, "--key-field", "Customer", "--id-field", "Order");
+    parley("correct orders --id 1002 --void --reason", "belongs to Ann Lee").expect(0);
+    assertRefused("--mentions --yes", "1 entry of stream orders", "in the reason of a correction");
+  }
+
+  @Test
   void aCustomersNumberTakesNoRowWithThatQuantity() throws IOException {
     load(ORDERS.replace("Ann Lee", "2").replace("Bob Ray", "7"));
     erase("2", "--mentions --yes").expect(6, "set the stream's customer column");

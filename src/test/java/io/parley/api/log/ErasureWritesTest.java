@@ -266,6 +266,14 @@ class ErasureWritesTest {
   }
 
   @Test
+  void anEntryWhoseIdIsTheNameIsAMention() {
+    a.append("s", null, "ann", "1");
+    a.append("s", null, "bob", "2");
+    assertEquals(1, confirmed(ofAnn(erasures), false).getInt("entries"));
+    assertEquals(List.of("2"), payloads(a));
+  }
+
+  @Test
   void anEntryWhoseCopiesCannotBeFoundIsErasedOnlyInPart() {
     Entry first = a.append("s", null, "id", "1");
     limit(new RetentionLimits(1, 0, 0));

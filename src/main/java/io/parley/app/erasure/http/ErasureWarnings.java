@@ -160,6 +160,7 @@ record ErasureWarnings(Assessed erasure, @Nullable KeyRequest request) {
       return "";
     }
     return switch (place.holder()) {
+      case REASONS -> ". To remove it, erase that entry, which takes its whole event";
       case SPELLINGS -> ". If that is the same person, erase that spelling too";
       case UNCLEAR ->
           ". Nothing says whom these entries are about, so first set the stream's customer column (Columns on the page, or parley append %s --remember --key-field COLUMN)"
@@ -178,6 +179,7 @@ record ErasureWarnings(Assessed erasure, @Nullable KeyRequest request) {
     String how =
         switch (place.holder()) {
           case TEXTS -> " within a longer text";
+          case REASONS -> " in the reason of a correction";
           case SPELLINGS -> " in another spelling";
           case UNCLEAR -> " as a number or within a text";
           default -> "";

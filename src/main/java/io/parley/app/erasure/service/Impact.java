@@ -40,10 +40,12 @@ public record Impact(
     STATEMENTS,
     /** Stored summaries without {@code latestIn}, which hold the texts of {@code latest} values. */
     SUMMARIES,
-    /** As an entry's key, or as a whole value in its payload. */
+    /** As an entry's key or id, or as a whole value in its payload. */
     VALUES,
     /** Within a longer text. */
     TEXTS,
+    /** In the reason of a correction, which cannot go without changing its event. */
+    REASONS,
     /** In another spelling, which may be another person's. */
     SPELLINGS,
     /** As a number or within a text, in entries of which nothing says whom they are about. */

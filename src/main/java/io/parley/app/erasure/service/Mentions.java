@@ -102,7 +102,7 @@ final class Mentions {
         switch (place.holder()) {
           case ENTRIES, STATEMENTS, VALUES -> !request.keepsMentions();
           case TEXTS -> request.asksForMentions();
-          case SUMMARIES, SPELLINGS, UNCLEAR -> false;
+          case SUMMARIES, REASONS, SPELLINGS, UNCLEAR -> false;
         };
     if (!(isOwn || wanted)
         || !place.erasable()

@@ -8,6 +8,7 @@ import io.parley.app.erasure.service.Impact.Place;
 import io.parley.app.erasure.service.Name.Match;
 import io.parley.app.statement.Line;
 import io.parley.app.statement.Records;
+import io.parley.app.view.Correction;
 import io.parley.app.view.EntryReader;
 import io.parley.app.view.Measure;
 import io.parley.app.view.Reading;
@@ -15,6 +16,7 @@ import io.parley.app.view.RejectedNames;
 import io.parley.app.view.Texts;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.service.View;
+import io.parley.entry.CorrectionBody;
 import io.parley.entry.FirstWrite;
 import io.parley.json.JsonTree;
 import io.parley.json.Pointer;
@@ -23,6 +25,7 @@ import io.parley.node.retention.ErasureTargets;
 import io.parley.node.state.RegisterService;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryHeader;
+import io.parley.replica.Identity;
 import io.parley.replica.internal.Policies;
 import io.parley.replica.internal.StatementStreams;
 import jakarta.json.JsonArray;
@@ -143,7 +146,8 @@ final class NameFinder {
   Finding in(Entry entry) {
     String stream = entry.stream();
     if (!StatementStreams.includes(stream)) {
-      return inEvent(entry);
+      Finding finding = inEvent(entry);
+      return finding.places().isEmpty() ? besidePayload(entry) : finding;
     }
     String key = Objects.toString(entry.attributes().key(), "");
     if (!key.equals(request.key()) && !name.mayBeIn(new String(entry.payload(), UTF_8))) {
@@ -167,10 +171,31 @@ final class NameFinder {
     return new Finding(false, places);
   }
 
+  /** Searches an entry's id and a correction's reason. A number there is no name. */
+  private Finding besidePayload(Entry entry) {
+    if (name.isNumber()) {
+      return Finding.NONE;
+    }
+    Identity identity = entry.attributes().identity();
+    boolean isId = identity != null && request.key().equals(identity.id());
+    boolean inReason =
+        Correction.in(entry)
+            .flatMap(correction -> CorrectionBody.in(entry))
+            .map(CorrectionBody::reason)
+            .filter(reason -> name.in(reason) != Match.NONE)
+            .isPresent();
+    if (!isId && !inReason) {
+      return Finding.NONE;
+    }
+    Holder holder = inReason ? Holder.REASONS : Holder.VALUES;
+    return new Finding(
+        false, Set.of(new Place(entry.stream(), holder, null, isErasable(entry.stream()))));
+  }
+
   private Finding inEvent(Entry entry) {
     String stream = entry.stream();
     Readers its = readersOf(stream);
-    // A void has no payload to search, and goes with the version that it voids.
+    // A void has no payload to search.
     Optional<Entry> event = EntryReader.event(entry);
     String text = event.map(one -> new String(one.payload(), UTF_8)).orElse("");
     String key = entry.attributes().key();
