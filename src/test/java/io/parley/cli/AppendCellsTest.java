@@ -67,8 +67,7 @@ class AppendCellsTest extends FilesFixture {
   void leftOutColumnsAreNeitherStoredNorAReasonToDoubleRows() throws IOException {
     parley("append s --row-ids --leave-out mail", write("a.csv", "n,mail\n1,a\n2,b\n")).expect(0);
     Path next = write("b.csv", "n,mail\n2,c\n3,d\n");
-    parley("append s --row-ids", next).expect(6, "other columns left out");
-    parley("append s --row-ids --leave-out mail", next).expect(0, "Appended 1");
+    parley("append s --row-ids", next).expect(0, "Appended 1", "skipped 1");
     String json = "{\"n\":\"4,5\",\"mail\":1}\n";
     piped(json, "append s --leave-out mial").expect(2, "mial");
     piped(json, "append s --leave-out mail --decimal-comma n").expect(0);
@@ -81,6 +80,7 @@ class AppendCellsTest extends FilesFixture {
     parley("append s", january).expect(0);
     parley("append s --leave-out mail,x", write("mar.csv", "n,mail,x\n3,c,c\n")).expect(0);
     parley("append s --leave-out mail", january).expect(6, "other columns left out");
-    parley("append s", write("apr.csv", "n,mail\n4,d\n")).expect(0, "left out mail");
+    parley("append s", write("apr.csv", "n,mail\n4,d\n")).expect(0);
+    assertEquals("{\"n\":\"4\"}", payloads().lines().toList().getLast());
   }
 }

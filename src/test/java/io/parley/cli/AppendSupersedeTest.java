@@ -219,9 +219,9 @@ class AppendSupersedeTest extends ExportsFixture {
     parley(append, write("a.csv", "r,who\nr1,alice\nr1,bob\n")).expect(0);
     parley("erase --yes --key alice --reason asked").expect(0);
     Path swapped = write("b.csv", "r,who\nr1,bob\nr1,alice\n");
-    parley(append + " --replace", swapped).expect(6, "--unmatched-rows");
+    parley(append + " --replace", swapped).expect(6, "skip-all");
     parley(append + " --replace --unmatched-rows add", swapped).expect(6, "skip-all");
-    parley(append + " --supersede a.csv", swapped).expect(0, "skipped 1", "left out 1 erased");
+    parley(append + "-all --supersede a.csv", swapped).expect(0, "skipped 1", "left out 1 erased");
     assertFalse(payloads().contains("alice"));
   }
 
@@ -250,7 +250,7 @@ class AppendSupersedeTest extends ExportsFixture {
   @ValueSource(strings = {"eve", "eve bob ann", "ann bob joe eve"})
   void anErasedRowThatGetsAnotherNumberStaysOut(String given) throws IOException {
     String append =
-        "append s --id-field r --row-ids --key-field who --removed-rows skip --replace --unmatched-rows add --batch 1 --header-line 1";
+        "append s --id-field r --row-ids --key-field who --removed-rows skip --replace --unmatched-rows add --missing keep --batch 1 --header-line 1";
     parley(append, write("a.csv", "r,who\nr1,ann\nr1,bob\nr1,eve\nr2,tom\n")).expect(0);
     parley("erase --yes --key eve --reason asked").expect(0);
     parley(append, write("c.csv", "r,who\n" + given.replaceAll("(\\w+) ?", "r1,$1\n")))

@@ -10,7 +10,6 @@ import io.parley.app.load.read.Input;
 import io.parley.app.load.read.Line;
 import io.parley.text.TextFile;
 import jakarta.json.JsonObject;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -41,8 +40,7 @@ final class BatchSender {
   private final @Nullable Resumption resumption;
   private final LoadOptions options;
   private final RowCorrections corrections;
-  private final ShiftedRows shifts;
-  private final RowMatching matching;
+  private final SharedIds sharedIds;
   private final Bookmarks bookmarks;
   private final BatchAppender appender;
   private final Report report;
@@ -82,13 +80,12 @@ final class BatchSender {
       @Nullable Resumption resumption,
       @Nullable HashTable idsOfDryRun,
       @Nullable Plan plan,
-      Report report)
-      throws IOException {
+      Report report) {
     this.target = target;
     this.resumption = resumption;
     this.options = input.options();
     this.corrections = new RowCorrections(target, input);
-    this.shifts = new ShiftedRows(corrections);
+    this.sharedIds = new SharedIds(corrections, options);
     this.bookmarks = new Bookmarks(target, stream);
     this.idsOfDryRun = idsOfDryRun;
     this.report = report;
@@ -101,25 +98,14 @@ final class BatchSender {
         resumption == null
             ? "\"id\":\"" + UUID.randomUUID() + "#"
             : "\"source\":" + JsonText.quote(resumption.source()) + ",\"sourceSequence\":";
-    this.matching = new RowMatching(input, corrections, shifts, this::otherFiles);
-    matching.match();
     if (plan != null) {
       plan.begin();
     }
   }
 
-  private OtherFiles otherFiles() {
-    List<String> own = new ArrayList<>();
-    if (resumption != null) {
-      own.add(resumption.source());
-      own.addAll(resumption.superseding);
-    }
-    return new OtherFiles(target, bookmarks, own);
-  }
-
   /** Takes a line beyond the source's bookmark. */
   void add(Line read, Bookmark end, boolean repeated) {
-    Line line = matching.matched(read);
+    Line line = plan == null ? read : plan.matched(read);
     String identity =
         options.hasIds() ? "" : numbering + end.entries() + (resumption == null ? "\"," : ",");
     String request =
@@ -135,7 +121,7 @@ final class BatchSender {
    * @param sequence the entry's number in the source; 0 if it is not known
    */
   void review(Line read, long sequence, Bookmark stored, boolean repeated) {
-    Line line = matching.matched(read);
+    Line line = plan == null ? read : plan.matched(read);
     // The entry of a skipped row is another file's, even if a withdrawn one has the row's id.
     boolean skipped = line.id() != null && resumption != null && resumption.hasSkipped(sequence);
     String event = skipped ? "" : event(line, sequence);
@@ -185,9 +171,8 @@ final class BatchSender {
     if (plan != null) {
       batch.forEach(plan::review);
     }
-    matching.requireClear(batch);
-    if (options.numbersIds() && !options.restores()) {
-      shifts.keepOut(batch);
+    if (options.numbersIds()) {
+      sharedIds.check(batch);
     }
     for (Row row : batch) {
       // A till may number its receipts from 1 again each year. The look-up still finds last year's

@@ -47,7 +47,7 @@ record Bookmark(
   static final int HEAD = 64;
 
   /** A {@link #fingerprint} depends on no more lines than this. */
-  static final int FINGERPRINT_LINES = 32;
+  private static final int FINGERPRINT_LINES = 32;
 
   private static final int UNKNOWN = -1;
 
@@ -239,6 +239,15 @@ record Bookmark(
       fingerprint.append(marks, at, at + FINGERPRINT_CHARS);
     }
     return fingerprint.toString();
+  }
+
+  static String fingerprintOf(Input input) throws IOException {
+    return readWhile(input, read -> read.lines < FINGERPRINT_LINES).fingerprint();
+  }
+
+  /** Whether one of the inputs with these fingerprints may begin with the other. */
+  static boolean areRelated(String one, String other) {
+    return one.startsWith(other) || other.startsWith(one);
   }
 
   private static boolean isMarked(long line) {

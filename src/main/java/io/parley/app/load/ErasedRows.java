@@ -44,7 +44,6 @@ final class ErasedRows {
   /** A file may also list an entry that it has matched by its columns, and that has no id. */
   private boolean hasItsId(Event event, History holder) {
     return options.has(Option.ID_FIELD)
-        && !options.numbersIds()
         && holder.sharesIds(options)
         && (files.allHaveIds() || holder.live().anyMatch(one -> one.added.contains(event.entry())));
   }

@@ -373,9 +373,13 @@ public final class Loader {
   /** Refuses the load before its first write if the plan or any row raises a question. */
   private void requireNoDoubt(Input input, Recognition.Result found, Plan plan, Report report)
       throws IOException {
+    Problem question = plan.question();
+    if (question != null) {
+      report.problem(question);
+    }
     Report trial = Report.trial();
     trial.begin(input, false);
-    if (plan.needsTrial()) {
+    if (question == null && plan.needsTrial() && !input.options().supersedes()) {
       BatchSender sender =
           new BatchSender(target, stream, input, found.resumption(), new HashTable(), plan, trial);
       RecentFiles.Scan unused = new RecentFiles(JsonValue.EMPTY_JSON_OBJECT).new Scan(input, "");
@@ -385,10 +389,6 @@ public final class Loader {
         // The load stores the lines before it, and reports it.
         trial.notCompared();
       }
-    }
-    Problem question = plan.question();
-    if (question != null) {
-      report.problem(question);
     }
     report.requireNoProblemsWith(trial);
     if (plan.voidsRows()) {

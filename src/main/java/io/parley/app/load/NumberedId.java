@@ -9,8 +9,11 @@ import io.parley.app.load.read.Line;
  */
 record NumberedId(String shared, long number) {
   static NumberedId of(Line line) {
-    String id = String.valueOf(line.id());
-    String shared = id.replaceFirst("#[0-9]+\\z", "");
+    return of(String.valueOf(line.id()));
+  }
+
+  static NumberedId of(String id) {
+    String shared = id.replaceFirst("#[0-9]{1,18}\\z", "");
     return new NumberedId(
         shared, shared.equals(id) ? 1 : Long.parseLong(id.substring(shared.length() + 1)));
   }
@@ -24,17 +27,20 @@ record NumberedId(String shared, long number) {
     return new NumberedId(shared, other);
   }
 
+  String text() {
+    // A shared id that itself ends like "#2" gets a "#1", or its end would be read as the number.
+    return number == 1 && !shared.matches("(?s).*#[0-9]+") ? shared : shared + "#" + number;
+  }
+
   /**
    * Returns the line with this id. {@link Line#hashed} stays as it is, so that the file still
    * matches its bookmark.
    */
   Line on(Line line) {
-    // A shared id that itself ends like "#2" gets a "#1", or its end would be read as the number.
-    boolean bare = number == 1 && !shared.matches("(?s).*#[0-9]+");
     return new Line(
         line.place(),
         line.text(),
-        bare ? shared : shared + "#" + number,
+        text(),
         line.key(),
         line.payload(),
         line.value(),

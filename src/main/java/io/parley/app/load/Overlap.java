@@ -60,6 +60,7 @@ final class Overlap {
   final LongSummaryStatistics equalTime = new LongSummaryStatistics();
 
   final Partners partners;
+  final RowMatching matching;
   final MissingRows missing;
 
   /** The earliest time of any event that the node still has. */
@@ -123,6 +124,7 @@ final class Overlap {
     this.predecessors = options.supersedes() ? from.superseding : List.of();
     this.before = file.zero;
     this.partners = new Partners(file, options);
+    this.matching = new RowMatching(file, options, partners);
     this.erased = new ErasedRows(options, files, recent, loaded > 0 ? source : "");
     this.missing = new MissingRows(file, file.rows() <= loaded ? from.history() : History.NONE);
   }
@@ -152,7 +154,7 @@ final class Overlap {
       if (file.comparesAll) {
         var _ = take(own, file.hash(row));
       }
-    } else if (!partners.matchById(event)) {
+    } else if (!matching.take(event) && !partners.matchById(event)) {
       if (matchesByColumns(event)) {
         partners.matchByColumns(event);
       } else {
@@ -194,7 +196,13 @@ final class Overlap {
    * has corrected go first. If two equal sales are stored and the file has one, the corrected sale
    * thus takes the row, and {@code --missing void} voids the other, which loses nobody's work.
    */
-  void matchWaiting() {
+  void matchWaiting() throws IOException {
+    matching.match(this::isLeaving);
+    for (Event event : partners.unclaimed()) {
+      if (file.isRelated(event, event.fields()) && !isLeaving(event)) {
+        files.of(event).ifPresent(holder -> missing.add(event, holder));
+      }
+    }
     deferred.sort(Comparator.comparing(event -> event.original().isEmpty()));
     deferred.forEach(event -> match(event, null));
     deferred.clear();
@@ -278,15 +286,6 @@ final class Overlap {
     return Math.max(own.get(hash), inherited.get(hash));
   }
 
-  /** Counts the events as missing that have a row's id, and that no row has claimed. */
-  void missUnclaimed() {
-    for (Event event : partners.unclaimed()) {
-      if (file.isRelated(event, event.fields()) && !isLeaving(event)) {
-        files.of(event).ifPresent(holder -> missing.add(event, holder));
-      }
-    }
-  }
-
   /** Sorts the new rows, after the last event. */
   void classify() throws IOException {
     boolean apart =
@@ -303,7 +302,7 @@ final class Overlap {
 
   private void classify(Line line, long row) {
     boolean isNew = row > loaded;
-    if (partners.has(line)) {
+    if (partners.has(matching.matched(line))) {
       sharesRows |= isNew;
       return;
     }
@@ -338,10 +337,7 @@ final class Overlap {
     } else if (old != null && !isVoidedAsMissing(old)) {
       changed.add(row, line, old.asLoaded());
     } else if (voidedPlaces.get(file.isIdentified() ? file.number(cells) : time) != 0
-        || (old == null
-            && withdrawn.get(hash) == 0
-            && !partners.hasEqual(hash)
-            && erased.mayBeAt(time, inTime))) {
+        || (old == null && withdrawn.get(hash) == 0 && erased.mayBeAt(time, inTime))) {
       suspects.add(row, line, Map.of());
     } else if (inTime) {
       inserted.add(row, line, Map.of());

@@ -8,7 +8,6 @@ import io.parley.app.load.read.Line;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +25,9 @@ final class Partners {
 
   /** Whether a partner has another key than the {@code --key} of this load. */
   boolean hasOtherKey;
+
+  /** Further events with a row's id or number, for which the file has no row. */
+  final List<Event> surplus = new ArrayList<>();
 
   private final FileRows file;
   private final LoadOptions options;
@@ -45,13 +47,6 @@ final class Partners {
   /** The partners that lack the id, by their {@link FileRows#number}. */
   private final Map<Long, Event> byColumns = new HashMap<>();
 
-  /** Further events with the number of a partner, which make its row count twice. */
-  private final List<Event> surplus = new ArrayList<>();
-
-  /** The events with a {@link NumberedId} that equal no row. A changed row may yet claim one. */
-  private final Map<String, Event> unclaimed = new LinkedHashMap<>();
-
-  private final HashTable equalRows = new HashTable();
   private boolean empty = true;
 
   Partners(FileRows file, LoadOptions options) {
@@ -59,36 +54,27 @@ final class Partners {
     this.options = options;
   }
 
-  /**
-   * Returns whether a row has the event's id. {@link RowMatching} may give a row any of the
-   * numbered ids, so it then takes every event that has an id.
-   */
+  /** Returns whether a row has the event's id. */
   boolean matchById(Event event) {
     String id = event.id();
-    boolean renumbers = options.matchesByContent();
     long row = id == null ? 0 : file.rowWith(HashTable.hash(id));
-    long number = file.number(event.asLoaded());
-    // A row with a placeholder has no number, and is matched by its content whatever its id is.
-    if (id == null || (row == 0 && (!renumbers || number == 0))) {
-      return false;
+    if (row != 0) {
+      add(event, row);
     }
-    long hash = file.hash(event.asLoaded());
-    boolean same = renumbers ? equalRows.get(hash) < file.count(hash) : hash == row;
-    if (!renumbers) {
-      rows.put(row, rows.get(row) + 1);
-    } else if (same) {
-      equalRows.put(hash, equalRows.get(hash) + 1);
-    } else if (!event.fields().isEmpty() && file.covers(event.asLoaded())) {
-      unclaimed.put(id, event);
-    }
-    if ((!same || !event.original().isEmpty()) && (row != 0 || file.rowWith(number) != 0)) {
+    return row != 0;
+  }
+
+  /** Makes an event with an id the partner of a row with this hash. */
+  void add(Event event, long row) {
+    String id = String.valueOf(event.id());
+    if (file.hash(event.asLoaded()) != row || !event.original().isEmpty()) {
       differing.put(id, event);
       note(event);
     }
-    numbers.put(number, 1);
+    rows.put(row, rows.get(row) + 1);
+    numbers.put(file.number(event.asLoaded()), 1);
     cells.put(HashTable.hash(id), FileRows.cells(event.key(), event.asLoaded()));
     empty = false;
-    return true;
   }
 
   private void note(Event event) {
@@ -135,11 +121,6 @@ final class Partners {
     return rows.get(hash);
   }
 
-  /** Whether an event with a numbered id equals the rows with this hash. */
-  boolean hasEqual(long hash) {
-    return equalRows.get(hash) != 0;
-  }
-
   boolean has(Line line) {
     return cellsOf(line) != 0 || withoutId(line) != null;
   }
@@ -165,7 +146,7 @@ final class Partners {
   boolean hasSameValues(Line line) {
     Event partner = of(line);
     return partner == null
-        ? cellsOf(line) != 0 && !options.matchesByContent()
+        ? cellsOf(line) != 0
         : file.hash(partner.asLoaded()) == file.hash(line.fields());
   }
 
@@ -176,15 +157,9 @@ final class Partners {
         == (partner == null ? cellsOf(line) : FileRows.cells(partner.key(), partner.asLoaded()));
   }
 
-  /** Records that a row of the file is stored under this id. */
-  void claim(@Nullable String id) {
-    unclaimed.remove(id);
-  }
-
-  /** Returns the events that count and are left over after the file's last row. */
+  /** Returns the events that count and are left over after the last event. */
   Collection<Event> unclaimed() {
-    List<Event> all = new ArrayList<>(unclaimed.values());
-    all.addAll(surplus);
+    List<Event> all = new ArrayList<>(surplus);
     byColumns.forEach(
         (number, event) -> {
           if (numbers.get(number) != 0) {

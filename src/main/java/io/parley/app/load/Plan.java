@@ -181,11 +181,11 @@ final class Plan {
     return !separate && !overlap.equal.isEmpty();
   }
 
-  /** Returns the question that stops the load, after a pass if it {@link #needsTrial}; or null. */
+  /** Returns the question that stops the load; or null. */
   @Nullable Problem question() {
-    overlap.missUnclaimed();
     Doubts doubts = new Doubts(file, overlap, options, gap);
-    Problem question = doubts.ofLosses(voidsRows());
+    Problem question = overlap.matching.question;
+    question = question == null ? doubts.ofLosses(voidsRows()) : question;
     // A file that has nothing new changes nothing, so nobody is asked about it again.
     if (question == null && !separate && (file.rows() > loaded || options.has(Option.SUPERSEDE))) {
       question = doubts.ofRows(lacksRows());
@@ -231,9 +231,15 @@ final class Plan {
     }
   }
 
+  /** The line with the id of the entry that it stands for. */
+  Line matched(Line line) {
+    return overlap.matching.matched(line);
+  }
+
   /** Skips a new row that the stream has or had, or names the entry that a row stands for. */
   void apply(Row row) {
     int number = row.wasAppended() ? 0 : (int) Math.min(row.end.lines(), Integer.MAX_VALUE);
+    row.matched = overlap.partners.has(row.line);
     Event partner = overlap.partners.withoutId(row.line);
     if (partner != null) {
       row.entry = StoredRows.place(partner.entry());
@@ -281,7 +287,6 @@ final class Plan {
 
   /** Adds a row to the totals, once the node has told what becomes of it. */
   void count(Row row, Standing counted) {
-    overlap.partners.claim(row.line.id());
     if (counted == Standing.NEW || (counted == Standing.CHANGED && !row.stored.isEmpty())) {
       after = after.plus(row.line.fields());
     }

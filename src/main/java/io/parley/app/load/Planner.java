@@ -73,7 +73,10 @@ final class Planner {
     Resumption resumption = found.resumption();
     long loaded = resumption.start().lines();
     LoadOptions options = input.options();
-    if (options.supersedes() || options.replaces() || (loaded == 0 && options.hasIds())) {
+    if (options.supersedes()
+        || options.replaces()
+        || options.matchesByContent()
+        || (loaded == 0 && options.hasIds())) {
       return true;
     }
     if ("separate".equals(options.text(Option.OVERLAP))

@@ -280,11 +280,8 @@ final class Recognition {
    * all.
    */
   private Comparison compare(Set<Stored> candidates) throws IOException {
-    String own =
-        Bookmark.readWhile(input, read -> read.lines() < Bookmark.FINGERPRINT_LINES).fingerprint();
-    addFiles(
-        candidates,
-        other -> other.filter(text -> text.startsWith(own) || own.startsWith(text)).isPresent());
+    String own = Bookmark.fingerprintOf(input);
+    addFiles(candidates, other -> other.filter(text -> Bookmark.areRelated(text, own)).isPresent());
     Comparison listed = new Comparison(input, candidates);
     // The search can end if the file equals a source, or continues one of HEAD lines or more. If
     // that source's bookmark is bare, a longer bare one may fit too.

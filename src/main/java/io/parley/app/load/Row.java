@@ -46,6 +46,9 @@ final class Row {
 
   boolean hasOtherTime;
 
+  /** Whether a {@link Plan} has seen its entry. */
+  boolean matched;
+
   /** Whether an entry that was never corrected has its id and other content. */
   boolean differsFromOriginal;
 
