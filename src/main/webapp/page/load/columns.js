@@ -19,7 +19,7 @@ const CUSTOMERS = [
 
 /** @type {Record<string, {label: string, example: string, help: string, with: string[]}>} `with` lists the options that belong to the same answer. */
 export const QUESTIONS = {
-  idField: {label: 'ID columns', example: 'receipt,line', help: 'What identifies a row, so that a corrected export replaces it. Join several with commas.', with: ['rowIds']},
+  idField: {label: 'ID columns', example: 'receipt,line', help: 'What identifies a row, so that a corrected export replaces it. Join several with commas.', with: ['rowIds', 'replace']},
   keyField: {label: 'Customer column', example: 'customer', help: 'Whom a row is about. Statements and erasures go by it.', with: ['missingKey', 'plainKeys']},
 };
 
@@ -36,12 +36,9 @@ export const replacing = answers => ({...Object.fromEntries(Object.keys(answers)
 /** @type {(options: Options) => string[]} The questions that these options leave without a column. */
 const unanswered = ({idField, rowIds, keyField, key}) => [...(idField || rowIds ? [] : ['idField']), ...(keyField || key ? [] : ['keyField'])];
 
-/** @type {(options: Options, remembered: Options) => Options} The node would fill in what the user has cleared, unless it gets an empty name. */
-export const withNone = (options, remembered) => ({...Object.fromEntries(unanswered(options).flatMap(name => (unanswered(remembered).includes(name) ? [] : [[name, '']]))), ...options});
-
 /** @type {(report: Report, options: Options, remembered: Options) => Options} Answers to the questions that are still open. */
 export function proposedColumns({columns, proposedIds}, options, remembered) {
-  const open = unanswered(options).filter(name => !(name in remembered));
+  const open = unanswered(options).filter(name => !(name in remembered) && !(name in options));
   const customer = CUSTOMERS.flatMap(pattern => columns.filter(one => pattern.test(wordsOf(one)) && ['text', 'number', 'mixed'].includes(one.kind)))[0];
   return {
     ...(open.includes('idField') && proposedIds && {idField: proposedIds.idField, rowIds: proposedIds.rowIds}),

@@ -52,7 +52,7 @@ const GROUPS = {
   'Earlier files': {
     overlap: {label: 'Rows that the stream already has', values: {same: 'Count them once', separate: 'Count them again'}},
     missing: {label: 'Rows missing from this file', values: {keep: 'Keep them', void: 'Void them'}},
-    removedRows: {label: 'Erased or voided rows', values: {skip: 'Skip them', restore: 'Store them again'}},
+    removedRows: {label: 'Erased or voided rows', values: {skip: 'Skip them', 'skip-all': 'Skip all that may be such rows', restore: 'Store them again'}},
     replace: {label: 'Replace changed rows'},
     unmatchedRows: {label: 'Unmatched rows with a shared ID', values: {add: 'They are new', replace: 'They replace entries'}},
     supersede: {label: 'Replaces the load', example: 'sales.csv'},
@@ -74,14 +74,15 @@ export function optionText(name, value) {
   return value === true ? label : `${label}: ${values?.[String(value)] ?? [value].flat().join(', ')}`;
 }
 
-/** @type {(options: Options, patch: Options) => Options} Applies the patch: a list in it is added to the present list, and an empty value removes its option. */
+/** @type {(options: Options, patch: Options) => Options} Applies the patch: a list in it is added to the present list, and an empty value removes its option. An empty column stays, or the node would use the stream's. */
 export function patched(options, patch) {
   const all = {...options};
   for (const [name, value] of Object.entries(patch)) {
     const present = all[name];
     all[name] = Array.isArray(value) && Array.isArray(present) ? [...new Set([...present, ...value])] : value;
   }
-  return Object.fromEntries(Object.entries(all).filter(([, value]) => value));
+  const saysNone = (/** @type {string} */ name) => name in QUESTIONS && all[name] === '' && !all.text && !all.cloudevents && !(name === 'keyField' && all.key);
+  return Object.fromEntries(Object.entries(all).filter(([name, value]) => value || saysNone(name)));
 }
 
 /** @type {(options: Options, name: string, column: string) => Options} Takes a column out of a list, whose items may be like `a,b=d.M.y`. */

@@ -68,7 +68,7 @@ export function planPanel(report, stream, notes, load) {
   const isDecided = report.problems.length === 0;
   const {advice, canLoad} = verdictOf(report, stream);
   const summary = el('div', {}, el('strong', {}, !isDecided && report.rows === 0 ? 'No row can be read yet' : countsOf(report)), hint(advice));
-  const details = [totalsOf(report.totals, isDecided), ...notes, missingRows(report)].filter(Boolean);
+  const details = [totalsOf(report.totals, isDecided), ...notes, isDecided && missingRows(report)].filter(Boolean);
   return el(
     'div',
     {class: 'panel', 'data-key': '/plan'},

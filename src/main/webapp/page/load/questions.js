@@ -20,12 +20,6 @@ import {totalAfter} from './totals.js';
 /** @param {Problem} problem */
 export const isQuestion = ({choices, option = ''}) => choices.length > 0 || option in OPTIONS;
 
-/**
- * Whether the warning only says that the stream has some of the rows already.
- * @param {Problem} warning
- */
-const isKnown = ({code}) => code === 'overlap-known';
-
 /** @param {Problem} warning */
 const isOnFirstLine = ({message}) => message.includes(': only the first line of a record gets it');
 
@@ -36,7 +30,7 @@ const newNameIn = ({message}) => /is a member of both a record and a line\..* is
  * Whether the warning only explains how the file was read, and does not point to a wrong total.
  * @param {Problem} warning
  */
-export const isRemark = warning => isKnown(warning) || isOnFirstLine(warning) || Boolean(newNameIn(warning));
+export const isRemark = warning => isOnFirstLine(warning) || Boolean(newNameIn(warning));
 
 /** @param {Choice} choice */
 const corrects = ({options}) => Boolean(options.replace || options.supersede || options.reload) || options.missing === 'void';
@@ -114,7 +108,6 @@ export function notes({problems, warnings}, context) {
     return [note('info', 'Question', question, context, problems.length > 1 && hint(`${count(problems.length - 1, 'more problem')} may remain after this answer.`))];
   }
   return [
-    ...warnings.filter(isKnown).map(({message, text = message}) => hint(context.words.of({message: text}))),
     ...problems.map(one => note('bad', 'Cannot be loaded', one, context)),
     ...warnings.filter(one => !isRemark(one)).map(one => note('warning', 'Worth a look', one, context)),
     ...linesNote(warnings, context),

@@ -8,7 +8,7 @@ import {count, number, size} from '../text.js';
 import {button, field, heading, hint, input, keyed, notice, toolbar} from '../ui.js';
 import {messageOf} from '../view.js';
 import {addressOf} from '../views/views/query.js';
-import {loadsOf, proposedColumns, rememberNone, replacing, withNone} from './columns.js';
+import {loadsOf, proposedColumns, rememberNone, replacing} from './columns.js';
 import {onFile} from './drop.js';
 import {historyPanel} from './history.js';
 import {optionsPanel, patched} from './options.js';
@@ -89,7 +89,7 @@ export function loadScreen(view, stream) {
     // Without the right to see the loads, the dry run says which right is missing.
     const known = await loadsOf(requireStreamName(stream), signal);
     [loads, remembered] = [known.items, known.columns];
-    return patched({...known.options, ...replacing(remembered)}, {});
+    return Object.fromEntries(Object.entries({...known.options, ...replacing(remembered)}).filter(([, value]) => value));
   }
 
   /**
@@ -97,7 +97,7 @@ export function loadScreen(view, stream) {
    * @type {(signal: AbortSignal) => Promise<void>}
    */
   async function dryRun(signal) {
-    const report = upload && (await sendFile(stream, upload, {options: withNone(options, remembered), dryRun: true, alike: !isNamed && !alike, signal, onProgress}));
+    const report = upload && (await sendFile(stream, upload, {options, dryRun: true, alike: !isNamed && !alike, signal, onProgress}));
     if (report?.alike?.length) {
       alike = report.alike.includes(stream) ? [stream] : report.alike;
       if (alike.length === 1 && alike[0] !== stream) {
@@ -105,7 +105,8 @@ export function loadScreen(view, stream) {
         return openStream(signal);
       }
     }
-    if (mayPropose && report?.problems.length === 0) {
+    // A problem without a code is a fault in the file, whose columns may not be known yet.
+    if (mayPropose && report?.problems.every(one => one.code)) {
       const answers = proposedColumns(report, options, remembered);
       [mayPropose, proposed] = [false, Object.keys(answers)];
       if (proposed.length > 0) {
@@ -161,7 +162,7 @@ export function loadScreen(view, stream) {
     run('Loading', async signal => {
       try {
         // The node finishes a load even if this screen is left, so the request is not aborted.
-        const report = await sendFile(stream, file, {options: withNone(options, remembered), dryRun: false, onProgress});
+        const report = await sendFile(stream, file, {options, dryRun: false, onProgress});
         await rememberNone(stream, options, remembered);
         const {items} = await get('views', {signal}).catch(() => ({items: []}));
         const reading = items.filter((/** @type {{definition: {streams?: string[]}}} */ one) => one.definition.streams?.some(pattern => matches(pattern, stream)));

@@ -73,10 +73,6 @@ final class IdColumns {
           "idField", String.join(",", columns), "rowIds", numbered, "replace", true);
     }
 
-    boolean vague() {
-      return false;
-    }
-
     /**
      * Whether each stored row that counts has such an id, and shares it only if they are numbered.
      */
@@ -133,10 +129,6 @@ final class IdColumns {
   /** Whether the name suggests a column whose values stay the same in the next export. */
   static boolean isStable(String name) {
     return !UNSTABLE.matcher(words(name)).find();
-  }
-
-  @Nullable Proposal propose(Set<String> rewritten, @Nullable String keyField) {
-    return propose(keyField);
   }
 
   /** Returns the proposal; null if the rows have no number of their own. */

@@ -77,8 +77,7 @@ class LoadPageTest {
     String voiding =
         counts
             + """
-            ,'superseded':1,'warnings':[{'count':1,'choices':[],'code':'overlap-known',
-              'message':'they count once. Or add --overlap separate','text':'they count once'}],
+            ,'superseded':1,
              'totals':[{'column':'Duration','before':'26100','after':'23400','unit':'seconds'},
                        {'column':'Сумма','before':'1870','after':'1833.6'}]
             """;
@@ -90,7 +89,6 @@ class LoadPageTest {
     page.seeMatch(PLAN + " .notice.info", ".*This file lacks 1 row of hours-1.csv.\\s+Keep it.*");
     page.seeMatch(
         ".load-answers", "Keep it\\s+Duration: 7.25 hours.*Void it\\s+Duration: 6.50 hours.*");
-    page.seeMatch(keyed("Missing rows"), ".*Client\\s+Rate\\s+hours-1.csv\\s+Birch\\s+10.50.*");
     assertFalse(page.find(LOAD_BUTTON).isEnabled());
     page.emulatePhone();
     assertTrue(page.fitsPhone());
@@ -98,7 +96,7 @@ class LoadPageTest {
 
     page.press("Void it");
     page.see(PLAN, "Ready to load into hours. This voids 1 entry");
-    page.see(PLAN, "They count once.");
+    page.seeMatch(keyed("Missing rows"), ".*hours-1.csv\\s+Birch\\s+10.50.*");
     page.see(PLAN, "7.25 before → 6.50 hours after");
     page.seeMatch(PLAN, ".*Сумма.*1,870.00 before → 1,833.60 after.*");
     page.see(keyed("Options"), "Rows missing from this file: Void them");

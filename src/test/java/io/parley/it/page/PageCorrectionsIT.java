@@ -130,7 +130,7 @@ class PageCorrectionsIT extends ApiTest {
   }
 
   @Test
-  void aFileIsLoadedAgainWithTheKeyThatWasForgotten() throws IOException {
+  void aCustomerColumnThatWasForgottenIsSetLater() throws IOException {
     String tips = Files.readString(Path.of("src/test/resources/exports/small/tips.csv"));
     page.logIn(server);
     page.browser().executeScript(DROP, "tips.csv", tips);
@@ -142,13 +142,17 @@ class PageCorrectionsIT extends ApiTest {
     page.see("Loaded into tips");
     page.browser().executeScript(DROP, "tips.csv", tips);
     page.see("There is nothing to add");
-    page.find("[name=keyField]").sendKeys("Customer\t");
-    page.see("it has the same rows, and a key or an option differs");
-    page.press("Replace the earlier load");
-    page.see("This voids 4 entries");
-    page.press("Load");
-    page.see("Voided 4 entries");
-    page.see(keyed("Loads"), "Superseded");
+
+    page.browser().get(server.url() + "/parley/#streams?stream=tips");
+    page.press("Columns");
+    page.fill("dialog", "Customer column", "Custmer");
+    page.press("dialog", "Save");
+    page.see("dialog output", "want one of the stream's");
+    page.fill("dialog", "Customer column", "Customer");
+    page.press("dialog", "Save");
+    page.see("body", "Saved.");
+    page.press("Propose a view");
+    page.find("label" + keyed("Customer") + " [name=customer]:checked");
   }
 
   @Test
@@ -162,11 +166,11 @@ class PageCorrectionsIT extends ApiTest {
     page.browser()
         .executeScript(DROP, "hours-2.csv", Files.readString(exports.resolve("hours-2.csv")));
     page.see(keyed("/verdict"), "3 rows: 1 new, 2 known");
-    page.see(keyed("Missing rows"), "Birch");
-    page.see(keyed("/plan"), "7.25 before → 8.25 hours after");
-    page.seeMatch(".load-answers", "Keep.*8.25 hours.*Void.*7.50 hours.*");
+    page.see(keyed("Rows in question"), "Birch");
+    page.see(keyed("/plan"), "7.25 hours now");
+    page.seeMatch(".load-answers", ".*void.*7.50 hours.*keep.*8.25 hours.*");
     assertFalse(page.text("main").matches("(?s).*(--[a-z]|[0-9a-f]{16}).*"), page.text("main"));
-    page.press("Void the missing rows");
+    page.press("They were: void the rows that it lacks");
     page.see(keyed("/verdict"), "Ready to load into hours. This voids 1 entry");
     page.press("Load");
     page.seeMatch(keyed("/loaded"), ".*1 new, 2 known.*Voided 1 entry.*7.50 hours after.*");

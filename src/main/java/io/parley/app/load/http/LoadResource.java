@@ -107,7 +107,7 @@ public class LoadResource {
     Target target = target(call, stream);
     call.caller().rights().requireAppend(stream);
     byte[] json = RequestBody.json(body, headers);
-    JsonFields.parse(json, COLUMN_FIELDS);
+    var _ = JsonFields.parse(json, COLUMN_FIELDS);
     LoadOptions given = options(new String(json, UTF_8));
     try {
       JsonObject columns = new Loader(target, stream).columns().set(given);
