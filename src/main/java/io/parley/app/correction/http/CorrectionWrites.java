@@ -106,7 +106,6 @@ public final class CorrectionWrites {
             outcomes -> json(outcomes, Map.of()),
             List.of("correct", stream, many, body))
         .commit(key, data)
-        .<Supplier<JsonObjectBuilder>>thenApply(done -> done::get)
         .exceptionally(
             failure -> {
               Throwable cause =
