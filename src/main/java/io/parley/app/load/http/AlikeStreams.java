@@ -81,10 +81,11 @@ final class AlikeStreams {
             JsonText.objects(target.entries(null), "items").stream()
                 .filter(entry -> !entry.containsKey("correction"))
                 .limit(SAMPLED)
-                .map(entry -> entry.get("json"))
                 .flatMap(
-                    json ->
-                        json instanceof JsonObject row ? row.keySet().stream() : Stream.empty()),
+                    entry ->
+                        entry.get("json") instanceof JsonObject row
+                            ? row.keySet().stream()
+                            : Stream.empty()),
             leftOut);
     double shared = own.stream().filter(stored::contains).count();
     return shared == 0 ? 0 : shared / (own.size() + stored.size() - shared);
