@@ -12,8 +12,12 @@ import io.parley.text.TextFile;
 import jakarta.json.JsonObject;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * rows.
  */
 final class BatchSender {
+  private static final Pattern HASHED_ID = Pattern.compile("(.*)/[0-9a-f]{24}");
+
   /** A batch is sent once its rows have this many characters, even if it has few lines. */
   private static final int MAX_CHARS = 512 << 10;
 
@@ -167,6 +173,7 @@ final class BatchSender {
           batch.stream()
               .filter(row -> !row.event.isEmpty() && row.standing != Standing.REPEATED)
               .toList());
+      findUnhashed(batch);
     }
     if (plan != null) {
       batch.forEach(plan::review);
@@ -207,6 +214,28 @@ final class BatchSender {
       }
       target.requireReplicated();
     }
+  }
+
+  /**
+   * A row with a placeholder for its id may be stored under an id without the row's hash. No plan
+   * finds it there if the input is a pipe or is growing.
+   */
+  private void findUnhashed(List<Row> batch) {
+    Map<Row, Row> questions = new LinkedHashMap<>();
+    for (Row row : options.has(Option.ID_FIELD) ? batch : List.<Row>of()) {
+      Matcher id = HASHED_ID.matcher(String.valueOf(row.line.id()));
+      if (row.standing == Standing.NEW && id.matches()) {
+        questions.put(row, Row.question(new NumberedId(id.group(1), 1).on(row.line)));
+      }
+    }
+    corrections.lookUp(List.copyOf(questions.values()));
+    questions.forEach(
+        (row, stored) -> {
+          if (stored.standing == Standing.KNOWN) {
+            row.standing = Standing.KNOWN;
+            row.entry = stored.entry;
+          }
+        });
   }
 
   /** Whether the row differs from the entry with its id, and may not or cannot replace it. */
