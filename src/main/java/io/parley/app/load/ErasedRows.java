@@ -58,8 +58,8 @@ final class ErasedRows {
     return times.stream()
         .anyMatch(
             one ->
-                one.containsKey("from") && time != Long.MIN_VALUE
-                    ? time >= JsonText.number(one, "from") && time <= JsonText.number(one, "to")
-                    : amongStored || recent.covers(time, time, source));
+                (one.containsKey("from") && time != Long.MIN_VALUE)
+                    ? (time >= JsonText.number(one, "from") && time <= JsonText.number(one, "to"))
+                    : (amongStored || recent.covers(time, time, source)));
   }
 }

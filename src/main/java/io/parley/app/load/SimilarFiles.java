@@ -16,7 +16,6 @@ final class SimilarFiles {
   private final Target target;
   private final Input input;
   private final LoadOptions options;
-  private final String name;
 
   /** Whether the user has said that the file is a new one, or supersedes another. */
   private final boolean newFile;
@@ -25,7 +24,6 @@ final class SimilarFiles {
     this.target = target;
     this.input = input;
     this.options = input.options();
-    this.name = input.fileName();
     this.newFile = newFile;
   }
 

@@ -434,7 +434,7 @@ class LoadCasesTest {
     int backup = node.backup();
     for (String amount : List.of("30.00", "20.00", "10.00")) {
       String text = MOVED + "A2,tea,2026-03-02,%s\nA3,tea,2026-03-03,100.00\n".formatted(amount);
-      assertSays("its entry was voided", load("c.csv", text, NO_IDS));
+      assertSays("its entry was voided", load("c.csv", text, NO_IDS.with(Option.OVERLAP, "same")));
       node.restore(backup);
     }
   }
