@@ -48,6 +48,24 @@ class PlaceholdersTest extends ExportsFixture {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"--replace", "--growing"})
+  void aStoredRowWhoseIdHasNoHashCountsOnce(String option) throws IOException {
+    defineView("Date", "Amount");
+    String append = "append s %s --id-field".formatted(option);
+    parley(append, "Order number,Type", write("a.csv", ORDERS)).expect(0);
+    cluster.batch(
+        """
+        {"op":"append","stream":"s","id":"--/Fee","json":\
+        {"Date":"2026-03-04","Type":"Fee","Order number":"--","Amount":"-1"}}""");
+    String same = ORDERS + "2026-03-04,Fee,--,-1\n";
+    parley(append, "Order number,Type", write("a.csv", same)).expect(0);
+    piped(same, "append s --csv --id-field", "Order number,Type").expect(0);
+    assertEquals("5 for 16.0", totals());
+    parley(append, "Order number,Type", write("b.csv", same + "2026-03-06,Fee,--,-4\n")).expect(0);
+    assertEquals("6 for 12.0", totals());
+  }
+
+  @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       textBlock =
