@@ -336,8 +336,9 @@ final class Overlap {
       voided.set(Math.toIntExact(row));
     } else if (old != null && !isVoidedAsMissing(old)) {
       changed.add(row, line, old.asLoaded());
-    } else if (voidedPlaces.get(file.isIdentified() ? file.number(cells) : time) != 0
-        || (old == null && withdrawn.get(hash) == 0 && erased.mayBeAt(time, inTime))) {
+    } else if (withdrawn.get(hash) == 0
+        && (voidedPlaces.get(file.isIdentified() ? file.number(cells) : time) != 0
+            || (old == null && erased.mayBeAt(time, inTime)))) {
       suspects.add(row, line, Map.of());
     } else if (inTime) {
       inserted.add(row, line, Map.of());

@@ -214,9 +214,9 @@ final class Supersession {
     if (was.equals("voided") && byLoad) {
       return;
     }
+    // A hash of the row does not recognise it once a value has changed, or a member has moved.
+    boolean known = file.sharesIds(input.options()) && !History.ROW_IDS.equals(file.ids());
     if (removed) {
-      // A hash of the row does not recognise it once a value has changed.
-      boolean known = file.sharesIds(input.options()) && !History.ROW_IDS.equals(file.ids());
       if (!known) {
         Recognition.requireAnswer("entries of " + file.path(), input);
       }
@@ -225,7 +225,7 @@ final class Supersession {
     } else if (answer.getString("outcome", "").equals("voided")) {
       toVoid.add(JsonText.member(answer, "replaces"));
       // With the same ids, the new file lacks the row. Otherwise it may have its wrong version.
-      if (was.equals("replaced") && !byLoad && !file.sharesIds(input.options())) {
+      if (was.equals("replaced") && !byLoad && !known) {
         requireForce(
             "rows-corrected",
             "it would void entries of %s that somebody has corrected. To keep the corrections, load it as a file that overlaps, and supersede nothing"

@@ -36,8 +36,8 @@ record Answers(Books books, Export export, boolean repeated) {
         .allMatch(option -> isTrue(option.getKey(), option.getValue(), question));
   }
 
-  /** Whether a person has voided each of the rows that the question shows, or none of them. */
-  private boolean allShownAreVoided(JsonObject question, boolean voided) {
+  /** Whether a person has voided each row that the question shows, or else no row of the file. */
+  private boolean areVoided(JsonObject question, boolean voided) {
     List<Integer> sales = List.copyOf(export.rows().keySet());
     int firstLine = export.name().endsWith(".csv") ? 2 : 1;
     List<Integer> shown =
@@ -46,9 +46,9 @@ record Answers(Books books, Export export, boolean repeated) {
             .toList();
     Predicate<Integer> isVoided =
         sale -> !books.where(one -> one.sale() == sale && one.counted() == null).isEmpty();
-    return shown.isEmpty()
+    return (shown.isEmpty() || !voided)
         ? sales.stream().anyMatch(isVoided) == voided
-        : shown.stream().allMatch(sale -> isVoided.test(sale) == voided);
+        : shown.stream().allMatch(isVoided);
   }
 
   private boolean isTrue(String option, JsonValue value, JsonObject question) {
@@ -64,7 +64,7 @@ record Answers(Books books, Export export, boolean repeated) {
       case "replace" -> !repeated && !overwritesPerson();
       case "supersede" ->
           !repeated && named(text).filter(this::isReplacedWithItsContinuations).isPresent();
-      case "removedRows" -> allShownAreVoided(question, text.startsWith("skip"));
+      case "removedRows" -> areVoided(question, text.startsWith("skip"));
       case "idField" -> text.equals("Order ID");
       case "rowIds", "reload" -> true;
       // The other options say how to read a file, and no reading mends a broken one.

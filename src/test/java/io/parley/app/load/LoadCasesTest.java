@@ -440,6 +440,17 @@ class LoadCasesTest {
   }
 
   @Test
+  void aSupersessionAsksBeforeItVoidsACorrectionThatNoIdKeeps() throws IOException {
+    LoadOptions ids = PLAIN.with(Option.ROW_IDS, true);
+    load("a.jsonl", "{\"Date\":\"2026-03-01\",\"Total\":1}\n", ids);
+    Sale sale = node.counted().get(0);
+    node.correct(sale, sale.costing(500));
+    String moved = "{\"Total\":1,\"Date\":\"2026-03-01\"}\n";
+    assertSays("has corrected", load("b.jsonl", moved, ids.with(Option.SUPERSEDE, "a.jsonl")));
+    assertTotal("5.00");
+  }
+
+  @Test
   void aRefusedUndoNamesTheLoadToUndoFirst() throws IOException {
     Attempt first = load("a.csv", HEADER + A1 + A2, PLAIN);
     Attempt second = load("b.csv", HEADER + A2 + A3, PLAIN);
