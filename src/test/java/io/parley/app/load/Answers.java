@@ -55,9 +55,11 @@ record Answers(Books books, Export export, boolean repeated) {
     String text = value instanceof JsonString string ? string.getString() : value.toString();
     boolean shares =
         repeated || !books.where(one -> export.rows().containsKey(one.sale())).isEmpty();
+    // That answer also keeps the rows that the file lacks.
+    boolean separate = !shares && allLack(false);
     return switch (option) {
-      case "overlap" -> text.equals("same") ? books.lookalikes(export).isEmpty() : !shares;
-      case "newFile" -> !shares;
+      case "overlap" -> text.equals("same") ? books.lookalikes(export).isEmpty() : separate;
+      case "newFile" -> separate;
       case "missing" ->
           books.lookalikes(export).isEmpty()
               && (text.equals("void") ? !repeated && allLack(true) : repeated || allLack(false));

@@ -22,7 +22,7 @@ final class Exporter {
   private static final List<String> ITEMS = List.of("tea", "soap", "comb", "towel");
 
   /** The numbers from here on are those of a second till, which has its own exports. */
-  static final int OTHER_TILL = 1000;
+  private static final int OTHER_TILL = 1000;
 
   final boolean hasIds;
   private final boolean json;

@@ -72,9 +72,6 @@ record Verdict(Books before, Export export, String ids, Consumer<String> excuses
           ? "a row without a number has moved, and its old time lies outside the file's"
           : "the shop has changed a row that lies outside the file's time";
     }
-    if (export.name().contains("till-") && entry.sale() < Exporter.OTHER_TILL) {
-      return "the shop has changed a row, and the file is another till's";
-    }
     if (unchanged
         && before.files.stream().anyMatch(one -> one.export().text().startsWith(export.text()))) {
       return "the file equals a loaded one, or its beginning, so nothing was stored";
