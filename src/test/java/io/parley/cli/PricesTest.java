@@ -295,7 +295,8 @@ class PricesTest extends CommandFixture {
     cluster.advance(Duration.ofDays(8));
     Path changed =
         file("id,t,n\na,2020-01-05,1\nb,2020-01-05,10\nc,2020-01-05,200\nkept,2020-01-05,6\n");
-    parley(load, changed).expect(0, "as voided", "3 rows", "line 5: a statement has billed");
+    parley(load, changed, "--dry-run").expect(2, "2 more", "line 5: a statement has billed");
+    parley(load, changed).expect(6, "as voided");
   }
 
   @Test
@@ -308,9 +309,9 @@ class PricesTest extends CommandFixture {
     parley("close bill 2020-01").expect(0);
     parley("streams set s --retention 1s --yes").expect(0);
     cluster.advance(Duration.ofHours(1));
-    parley(load, rows, "--dry-run").expect(0, "as voided", "2 more");
+    parley(load, rows, "--dry-run").expect(2, "as voided", "2 more");
     cluster.advance(Duration.ofDays(8));
-    parley(load, rows).expect(0, "Appended 3", "as voided", "another id");
+    parley(load, rows).expect(6, "as voided", "another id");
     assertEquals(List.of(), rows("search bill"));
     assertNoWarning(piped("id,t,n\nd,2020-01-05,1\n", load));
   }
