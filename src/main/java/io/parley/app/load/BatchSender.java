@@ -15,6 +15,7 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -118,6 +119,7 @@ final class BatchSender {
         events ? TextFile.trim(line.text()) : appendPrefix + identity + line.members() + "}\n";
     Standing standing = options.hasIds() ? Standing.UNCERTAIN : Standing.NEW;
     Row row = new Row(line, event(line, 0), request, end, repeated ? Standing.REPEATED : standing);
+    row.renumbered = !Objects.equals(line.id(), read.id());
     queue(row);
   }
 

@@ -49,6 +49,9 @@ final class Row {
   /** Whether a {@link Plan} has seen its entry. */
   boolean matched;
 
+  /** Whether {@link RowMatching} has given it another number than that of its position. */
+  boolean renumbered;
+
   /** Whether an entry that was never corrected has its id and other content. */
   boolean differsFromOriginal;
 

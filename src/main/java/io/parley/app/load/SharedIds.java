@@ -14,6 +14,9 @@ import java.util.Map;
  * position, so a row gets another number if the exporter adds, drops or moves a neighbour.
  */
 final class SharedIds {
+  private static final String DOUBT =
+      "it shares its id with an erased or voided row, and is that row if their order has changed";
+
   private final RowCorrections corrections;
   private final LoadOptions options;
 
@@ -30,6 +33,10 @@ final class SharedIds {
 
   /** Keeps out the rows that may be removed ones, and refuses to replace an entry by its number. */
   void check(List<Row> batch) {
+    // A plan cannot see an erased entry's number, and so may have given it to any new row.
+    batch.stream()
+        .filter(row -> row.renumbered && row.standing == Standing.ERASED)
+        .forEach(row -> row.doubt = DOUBT);
     List<Row> rows =
         batch.stream()
             .filter(
@@ -59,8 +66,7 @@ final class SharedIds {
           && !options.restores()
           && row.standing != Standing.UNDONE) {
         row.skip(Standing.ERASED, Map.of());
-        row.doubt =
-            "it shares its id with an erased or voided row, and is that row if their order has changed";
+        row.doubt = DOUBT;
       }
     }
   }
