@@ -276,7 +276,8 @@ class AppendCorrectionsTest extends ExportsFixture {
     correct("'op':'void','id':'1'");
     correct("'id':'2','json':{'Date':'2026-03-02','Total':'7.00'}");
     Path next = write("b.csv", HEADER + rows(0, 2));
-    parley("append s", IDS, next).expect(6, "line 3: its entry was voided");
+    parley("append s", IDS, next).expect(6, "lacks 1 row");
+    parley("append s --missing keep", IDS, next).expect(6, "line 3: its entry was voided");
     assertEquals("2 for 8.00", totals());
     parley("append s --removed-rows skip --missing keep", IDS, next)
         .expect(0, "Appended 1 entry", "line 4: its entry has been corrected");
