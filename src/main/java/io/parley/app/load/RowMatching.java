@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -114,7 +115,7 @@ final class RowMatching {
       if (slot == null) {
         unmatched.add(line);
       } else {
-        move(line, slot, leftover.remove(slot));
+        move(line, slot, Objects.requireNonNull(leftover.remove(slot)));
       }
     }
     boolean inPlace = unmatched.size() == group.rows.size() && unmatched.size() >= leftover.size();
