@@ -104,7 +104,9 @@ final class FileRows {
     proposal = said ? null : candidates.propose(options.text(Option.KEY_FIELD));
     if (proposal != null) {
       idColumns = proposal.columns();
-      forEach((line, row) -> ids.put(number(line.fields()), hash(line.fields())));
+      forEach(
+          (line, row) ->
+              ids.put(/* hash= */ number(line.fields()), /* number= */ hash(line.fields())));
     }
   }
 
