@@ -95,7 +95,7 @@ final class Overlap {
   private final HashTable voidedByHand = new HashTable();
   private final HashTable told = new HashTable();
 
-  /** The hashes of the rows that a load has voided: 1 by an undo, and 2 for a later file. */
+  /** The hashes of the rows that a load has voided: 2 if they are to stay out, and otherwise 1. */
   private final HashTable withdrawn = new HashTable();
 
   /** The numbers, or else the times, of the rows that a person has voided and the file lacks. */
@@ -142,12 +142,15 @@ final class Overlap {
       removed++;
       erased.see(event);
     } else if (row.isEmpty()) {
+      // A row that moves between two files comes back by its id, if its entry has one.
+      boolean staysOut =
+          event.superseded() && (event.id() == null || !options.has(Option.ID_FIELD));
       for (Map<?, ?> version : event.withdrawn()) {
         earliest = Math.min(earliest, file.time.of(version).orElse(earliest));
         long hash = file.hash(version);
         if (file.count(hash) > 0) {
           hasWithdrawn = true;
-          withdrawn.put(hash, Math.max(withdrawn.get(hash), event.superseded() ? 2 : 1));
+          withdrawn.put(hash, Math.max(withdrawn.get(hash), staysOut ? 2 : 1));
         }
       }
     } else if (loaded > 0 && source.equals(event.entry().getString("source", ""))) {
@@ -323,12 +326,7 @@ final class Overlap {
     long time = file.time.of(cells).orElse(Long.MIN_VALUE);
     boolean inTime =
         time == Long.MIN_VALUE || (time >= storedTime.getMin() && time <= storedTime.getMax());
-    // A row that moves between two files comes back by its id, and so does a superseding file's.
-    boolean returns =
-        nth == 1
-            && withdrawn.get(hash) == 2
-            && !options.has(Option.ID_FIELD)
-            && !options.supersedes();
+    boolean returns = nth == 1 && withdrawn.get(hash) == 2 && !options.supersedes();
     Event old = sameNumber.get(file.number(cells));
     if (taken && nth <= counting.get(hash)) {
       equal.add(row, line, cells);

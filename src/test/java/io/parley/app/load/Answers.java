@@ -66,7 +66,8 @@ record Answers(Books books, Export export, boolean repeated) {
       case "replace" -> !repeated && !overwritesPerson();
       case "supersede" ->
           !repeated && named(text).filter(this::isReplacedWithItsContinuations).isPresent();
-      case "removedRows" -> areVoided(question, text.startsWith("skip"));
+      case "removedRows" ->
+          repeated ? text.equals("skip") : areVoided(question, text.startsWith("skip"));
       case "idField" -> text.equals("Order ID");
       case "rowIds", "reload" -> true;
       // The other options say how to read a file, and no reading mends a broken one.

@@ -451,6 +451,14 @@ class LoadCasesTest {
   }
 
   @Test
+  void anOldFileBringsNoVoidedRowBackOnceTheStreamHasIds() throws IOException {
+    load("a.csv", HEADER + A1 + A2 + A3, PLAIN);
+    load("b.csv", HEADER + A3 + A1, IDS.with(Option.MISSING, "void"));
+    assertSays("its entry was voided", load("copy.csv", HEADER + A1 + A2 + A3, PLAIN));
+    assertTotal("101.00");
+  }
+
+  @Test
   void aRefusedUndoNamesTheLoadToUndoFirst() throws IOException {
     Attempt first = load("a.csv", HEADER + A1 + A2, PLAIN);
     Attempt second = load("b.csv", HEADER + A2 + A3, PLAIN);
