@@ -45,7 +45,9 @@ record ContinuedPrograms(Server server, SavedFiles saved) {
     String stream = SamplePrograms.STREAM;
     String added = "{\"name\":\"Eve\"}\n";
     Files.writeString(saved.appended(), added, StandardOpenOption.APPEND);
-    parley("append", stream, saved.appended(), "--key-field", "name").expect(0, "skipped 3");
+    // The file was recorded under another path, and three rows may be equal by chance.
+    parley("append", stream, saved.appended(), "--key-field", "name", "--overlap", "same")
+        .expect(0, "skipped 3");
     assertEquals(SamplePrograms.LINES + added, parley("tail", stream, "--raw").expect(0).out());
     assertEquals(
         added, parley("tail", stream, "--raw", "--cursor-file", saved.cursor()).expect(0).out());
