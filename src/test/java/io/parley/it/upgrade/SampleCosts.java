@@ -75,6 +75,8 @@ record SampleCosts(NodeClient node) {
     String options =
         "{'keyField':'customer'"
             + (stream.equals(WITH_IDS) ? ",'idField':'id'" : "")
+            // The third file begins later than the second, whose first row it is meant to void.
+            + (superseded.equals("second.csv") ? ",'force':true" : "")
             + (superseded.isEmpty() ? "}" : ",'supersede':'" + superseded + "'}");
     return Calls.load(
         node, stream, file, options, "id,customer,day,cost\n" + String.join("", rows));
