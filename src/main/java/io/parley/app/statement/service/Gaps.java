@@ -12,6 +12,7 @@ import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.index.Counts;
 import io.parley.app.view.index.ViewReader;
 import io.parley.app.view.query.Selection;
+import io.parley.app.view.service.SiteReports;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.RegisterCell;
 import io.parley.replica.StreamPattern;
@@ -39,6 +40,13 @@ final class Gaps {
     return new Omissions(counts.rejected(), counts.conflicts(), Set.of())
         .with(
             Doubt.DEAD_LETTERS, hasDeadLetters(parts, view, selection.streams(), selection.from()));
+  }
+
+  /** Whether a selected site has lost entries that may be of the selected times. */
+  static boolean lostAtSite(Statements.Parts parts, ViewDefinition view, Selection selection) {
+    return parts.sites().shortfalls(view).stream()
+        .filter(one -> one.cause() == SiteReports.Cause.LOST && selection.matchesSite(one.site()))
+        .anyMatch(one -> Unseen.mayBelongTo(selection.from(), selection.to(), one, view));
   }
 
   /**

@@ -5,6 +5,7 @@ import io.parley.app.statement.Billing;
 import io.parley.app.statement.Chain;
 import io.parley.app.statement.Statement;
 import io.parley.app.view.Omissions;
+import io.parley.app.view.Omissions.Doubt;
 import io.parley.app.view.Period;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.index.PeriodRows;
@@ -182,7 +183,8 @@ public final class Statements implements BilledPeriods, StatementHolds {
 
   @Override
   public Omissions omissions(View view, ViewReader rows, Selection selection) {
-    return Gaps.ofTotals(parts, view.definition(), rows, selection);
+    return Gaps.ofTotals(parts, view.definition(), rows, selection)
+        .with(Doubt.EXPIRED, Gaps.lostAtSite(parts, view.definition(), selection));
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.parley.app.statement.Summary;
 import io.parley.app.view.Fate;
 import io.parley.app.view.Fates;
 import io.parley.app.view.Period;
+import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.service.Overruns;
 import io.parley.app.view.service.SiteReports;
 import io.parley.app.view.service.SiteReports.Shortfall;
@@ -95,7 +96,7 @@ record Unseen(
     for (Shortfall one : shortfalls) {
       // A statement that had heard from all nodes has accounted for all earlier reports.
       if (one.reported() > allNodesHeard
-          && mayBelongTo(period, one, timeFromPayload)
+          && mayBelongTo(period.start(), period.end(), one, view.definition())
           && (expectsEntries || lastLeftOutNode || leftOut.contains(Missing.name(one.site())))) {
         Fate fate = one.cause() == SiteReports.Cause.LOST ? Fate.LOST : Fate.ERASED;
         // The count is exact only if all the entries certainly belong to this unclosed period.
@@ -143,9 +144,9 @@ record Unseen(
    * concern January. Those recorded in February can if the view reads the time from the payload, or
    * if one may be a correction of an event of January.
    */
-  private static boolean mayBelongTo(Period period, Shortfall entries, boolean timeFromPayload) {
-    return entries.to() >= period.start()
-        && (timeFromPayload || entries.mayCorrect() || entries.from() < period.end());
+  static boolean mayBelongTo(long start, long end, Shortfall entries, ViewDefinition view) {
+    return entries.to() >= start
+        && (view.time() != null || entries.mayCorrect() || entries.from() < end);
   }
 
   /**
