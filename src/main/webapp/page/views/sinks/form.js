@@ -1,6 +1,7 @@
 /** The dialogs that create a sink and change a webhook. */
 
 import {get, path, send} from '../../client.js';
+import {confirming} from '../../confirming.js';
 import {el} from '../../dom.js';
 import {withEdits} from '../../edits.js';
 import {checkbox, field, hint, input, select} from '../../ui.js';
@@ -59,7 +60,7 @@ export function create(view) {
     if (items.some(one => one.name === name)) {
       throw new Error(`A sink named ${name} exists already. Choose another name.`);
     }
-    await send('PUT', path('sinks', name), request);
+    await confirming(view, 'Create anyway', path('sinks', name), to => send('PUT', to, request));
     location.hash = sinkAddress(name);
   });
 }

@@ -1,6 +1,7 @@
 /** The dialogs that create a site and change its rules. */
 
 import {get, path, send} from '../../client.js';
+import {confirming} from '../../confirming.js';
 import {el} from '../../dom.js';
 import {isSame, withEdits} from '../../edits.js';
 import {facts, field, select} from '../../ui.js';
@@ -18,7 +19,7 @@ export function create(view, templates, onChanged) {
     const name = textOf(form, 'name');
     const where = path('sites', name);
     await requireNew('site', name, where);
-    showToken(view, await send('PUT', where, definitionOf(form)).finally(onChanged));
+    showToken(view, await confirming(view, 'Create anyway', where, to => send('PUT', to, definitionOf(form))).finally(onChanged));
   });
 }
 
@@ -33,7 +34,7 @@ export function edit(view, {name, definition, rules}, templates, onChanged) {
     if (stored?.template !== definition?.template && !isSame(before, after)) {
       throw new Error(`Someone has changed the template of ${name} since you began to edit. Cancel, and check its rules.`);
     }
-    await send('PUT', where, withEdits(before, after, stored) ?? after).finally(onChanged);
+    await confirming(view, 'Save anyway', where, to => send('PUT', to, withEdits(before, after, stored) ?? after)).finally(onChanged);
     return `Saved the rules of ${name}.`;
   });
 }

@@ -1,6 +1,7 @@
 /** Rules that many sites share. */
 
 import {get, path, send} from '../../client.js';
+import {confirming} from '../../confirming.js';
 import {el} from '../../dom.js';
 import {withEdits} from '../../edits.js';
 import {table} from '../../table.js';
@@ -60,7 +61,8 @@ function edit(view, {name, definition, sites}, onChanged) {
   view.dialog({title: `Edit ${name}`, verb: 'Save', content}, async (form, initial) => {
     const where = path('site-templates', name);
     const rules = rulesOf(form, definition);
-    await send('PUT', where, withEdits(rulesOf(initial, definition), rules, (await get(where)).definition) ?? rules).finally(onChanged);
+    const edited = withEdits(rulesOf(initial, definition), rules, (await get(where)).definition) ?? rules;
+    await confirming(view, 'Save anyway', where, to => send('PUT', to, edited)).finally(onChanged);
     return `Saved the template ${name}.`;
   });
 }

@@ -188,6 +188,18 @@ class SinksCommandTest extends ScriptedFixture {
   }
 
   @Test
+  void aDefinitionPassesOnTheQuestionOfTheNode() {
+    HttpHandler unknown = json(404, "{'type':'urn:parley:problem:unknown-name'}");
+    HttpHandler question =
+        json(409, "{'type':'urn:parley:problem:confirmation-required','loss':'A hard limit.'}");
+    cluster.next(SINK, unknown, question, unknown, recorded(is("")));
+    String define = "sinks define crm --stream orders --data-source jdbc/dwh --table t";
+    parley(define).expect(6, "A hard limit.", "add --yes");
+    parley(define + " --yes").expect(0, "Created the sink crm");
+    assertEquals("/sinks/crm?confirm=true", requests.getFirst().split(" ", 3)[1]);
+  }
+
+  @Test
   void aRewindTakesAWordOrAnAge() {
     cluster.next(
         SINK + "/rewind", recorded(is("")), recorded(is(",'start':'2027-01-05T00:00:00.5Z'")));

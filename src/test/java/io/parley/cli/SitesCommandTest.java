@@ -75,6 +75,20 @@ class SitesCommandTest extends ScriptedFixture {
   }
 
   @Test
+  void aDefinitionPassesOnTheQuestionOfTheNode() {
+    HttpHandler question =
+        json(409, "{'type':'urn:parley:problem:confirmation-required','loss':'A hard limit.'}");
+    HttpHandler present = json(200, INVITED);
+    for (String kind : List.of("sites", "sites templates")) {
+      String path = (kind.equals("sites") ? "/sites" : "/site-templates") + "/bonn";
+      cluster.next(path, present, question, present, recorded(present));
+      parley(kind + " define bonn --down catalog").expect(6, "A hard limit.", "add --yes");
+      parley(kind + " define bonn --down catalog --yes").expect(0);
+      assertEquals(path + "?confirm=true", requests.getLast().split(" ", 3)[1]);
+    }
+  }
+
+  @Test
   void omissionsAreAProblemAndAFullListOfThemMayLackSome() {
     String site =
         "{'omissions':[%s{'cause':'erased','entries':5}]}"

@@ -1,10 +1,11 @@
 package io.parley.cli.sink;
 
+import io.parley.cli.remote.ConfirmOption;
 import io.parley.cli.remote.DefinitionFile;
 import io.parley.cli.remote.Fields;
+import io.parley.cli.remote.StoredDefinitions;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
-import java.net.http.HttpRequest;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
@@ -33,15 +34,16 @@ final class DefineSink extends OneSink {
   @Nullable Path file;
 
   @Mixin DefinitionOptions options = new DefinitionOptions();
+  @Mixin ConfirmOption confirm = new ConfirmOption();
 
   @Override
   protected Exit run() {
     String path = path();
     String text = definition();
     Optional<Fields> before = api().find(path);
-    HttpRequest.Builder request = api().request("PUT", path, "application/json", text);
-    Fields sink = api().retrying(() -> api().send(request)).body();
-    print(sink, outcome(before, sink) + SinkTables.ifPaused(sink));
+    Fields sink = confirm.send(terminal(), path, to -> StoredDefinitions.put(api(), to, text));
+    print(
+        sink, StoredDefinitions.outcome("sink " + name, before, sink) + SinkTables.ifPaused(sink));
     Fields sent = Fields.parse(text).orElseThrow();
     if (before.isPresent() && (sent.has("start") || sent.has("paused"))) {
       terminal()
@@ -64,14 +66,5 @@ final class DefineSink extends OneSink {
           "give the definition either as a file or as options; a file may have \"start\" and \"paused\"");
     }
     return options.definition().toString();
-  }
-
-  private String outcome(Optional<Fields> before, Fields sink) {
-    if (before.isEmpty()) {
-      return "Created the sink " + name;
-    }
-    return before.get().object("definition").equals(sink.object("definition"))
-        ? "The sink %s is unchanged".formatted(name)
-        : "Replaced the definition of the sink " + name;
   }
 }

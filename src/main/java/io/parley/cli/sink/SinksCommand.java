@@ -5,9 +5,9 @@ import io.parley.cli.group.ParkedCommand;
 import io.parley.cli.remote.ConfirmOption;
 import io.parley.cli.remote.EntryName;
 import io.parley.cli.remote.Fields;
+import io.parley.cli.remote.StoredDefinitions;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
-import io.parley.cli.support.Json;
 import io.parley.cli.support.Units;
 import java.time.Duration;
 import picocli.CommandLine.Command;
@@ -58,13 +58,10 @@ public final class SinksCommand extends SinkList implements ParkedCommand.Owner 
     @Override
     protected Exit run() {
       Fields sink = api().get(path());
-      if (!onlyDefinition) {
-        print(sink, () -> show(sink));
-      } else if (sink.has("definition")) {
-        print(sink.object("definition"), () -> showDefinition(sink));
+      if (onlyDefinition) {
+        print(StoredDefinitions.of(sink), () -> showDefinition(sink));
       } else {
-        throw new CommandException(
-            Exit.REFUSED, "this node cannot read the definition: " + sink.text("problem"));
+        print(sink, () -> show(sink));
       }
       return Exit.OK;
     }
@@ -78,7 +75,7 @@ public final class SinksCommand extends SinkList implements ParkedCommand.Owner 
     }
 
     private void showDefinition(Fields sink) {
-      Json.write(sink.object("definition").json()).lines().forEach(terminal()::json);
+      StoredDefinitions.print(sink.object("definition"), terminal());
     }
   }
 

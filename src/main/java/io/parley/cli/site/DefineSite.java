@@ -1,9 +1,10 @@
 package io.parley.cli.site;
 
+import io.parley.cli.remote.ConfirmOption;
 import io.parley.cli.remote.Fields;
+import io.parley.cli.remote.StoredDefinitions;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
-import java.net.http.HttpRequest;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -39,11 +40,14 @@ final class DefineSite extends TokenCommand {
       description = "Follow the rules of this template, in place of rules of its own.")
   @Nullable String template;
 
+  @Mixin ConfirmOption confirm = new ConfirmOption();
+
   @Override
   protected Exit run() {
     String path = path();
-    HttpRequest.Builder request = api().request("PUT", path, "application/json", definition());
-    Supplier<Fields> put = () -> api().retrying(() -> api().send(request)).body();
+    String json = definition();
+    Supplier<Fields> put =
+        () -> confirm.send(terminal(), path, to -> StoredDefinitions.put(api(), to, json));
     Optional<Fields> before = api().find(path);
     if (before.isEmpty()) {
       issue(put, "Created the site " + name);
@@ -55,7 +59,7 @@ final class DefineSite extends TokenCommand {
       issue(() -> site, "Created the site " + name);
       return Exit.OK;
     }
-    print(site, Definitions.outcome("site " + name, before, site));
+    print(site, StoredDefinitions.outcome("site " + name, before, site));
     if (output.path != null) {
       terminal()
           .error("warning: no token was saved, because the site existed; see parley sites token");

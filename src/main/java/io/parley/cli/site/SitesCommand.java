@@ -1,6 +1,7 @@
 package io.parley.cli.site;
 
 import io.parley.cli.remote.Fields;
+import io.parley.cli.remote.StoredDefinitions;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
 import java.net.http.HttpRequest;
@@ -43,8 +44,8 @@ public final class SitesCommand extends SiteList {
     protected Exit run() {
       Fields site = api().get(path());
       if (onlyDefinition) {
-        Fields definition = Definitions.of(site);
-        print(definition, () -> Definitions.print(definition, terminal()));
+        Fields definition = StoredDefinitions.of(site);
+        print(definition, () -> StoredDefinitions.print(definition, terminal()));
       } else {
         print(site, () -> SiteTables.site(site).print(terminal()));
       }
@@ -101,12 +102,8 @@ public final class SitesCommand extends SiteList {
       }
       Fields body = Fields.of("origin", parts.group(1), "sequence", Long.parseLong(parts.group(2)));
       // Without the key, a retry is refused once the link has passed the entry.
-      HttpRequest.Builder request =
-          api()
-              .request("POST", path() + "/set-aside", "application/json", body.toString())
-              .header("Idempotency-Key", UUID.randomUUID().toString());
       print(
-          api().retrying(() -> api().send(request)).body(),
+          api().postOnce(path() + "/set-aside", body),
           "Set aside the entry %s of the site %s".formatted(entry, name));
       return Exit.OK;
     }

@@ -1,10 +1,11 @@
 package io.parley.cli.site;
 
 import io.parley.cli.remote.Api;
+import io.parley.cli.remote.ConfirmOption;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.remote.NodeCommand;
+import io.parley.cli.remote.StoredDefinitions;
 import io.parley.cli.support.Exit;
-import java.net.http.HttpRequest;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -39,8 +40,8 @@ final class TemplatesCommand extends TemplateList {
   static final class Show extends OneTemplate {
     @Override
     protected Exit run() {
-      Fields definition = Definitions.of(api().get(path()));
-      print(definition, () -> Definitions.print(definition, terminal()));
+      Fields definition = StoredDefinitions.of(api().get(path()));
+      print(definition, () -> StoredDefinitions.print(definition, terminal()));
       return Exit.OK;
     }
   }
@@ -60,15 +61,16 @@ final class TemplatesCommand extends TemplateList {
     @Nullable Path file;
 
     @Mixin RuleOptions rules = new RuleOptions();
+    @Mixin ConfirmOption confirm = new ConfirmOption();
 
     @Override
     protected Exit run() {
       String path = path();
-      HttpRequest.Builder request =
-          api().request("PUT", path, "application/json", rules.definition(file, terminal()));
+      String json = rules.definition(file, terminal());
       Optional<Fields> before = api().find(path);
-      Fields template = api().retrying(() -> api().send(request)).body();
-      print(template, Definitions.outcome("template " + name, before, template));
+      Fields template =
+          confirm.send(terminal(), path, to -> StoredDefinitions.put(api(), to, json));
+      print(template, StoredDefinitions.outcome("template " + name, before, template));
       return Exit.OK;
     }
   }

@@ -131,6 +131,16 @@ class SinkApiIT extends ApiTest {
         SinkTargets.column("select \"payload\" from \"%s\" order by \"sequence\"".formatted(id)));
   }
 
+  @Test
+  void aNewSinkOnAStreamWithAHardLimitMustBeConfirmed() {
+    send("PATCH", "/streams/" + id, "{'hardLimit':{'entries':100}}").is(200);
+    assertRefused(send("PUT", sink, webhook(true)), 409, "confirmation-required", "hard limit");
+    api.get(sink).is(404);
+    send("PUT", sink + "?confirm=true", webhook(true)).is(201);
+    send("PUT", sink, webhook(true)).is(200);
+    send("PATCH", "/streams/" + id, "{'hardLimit':null}").is(200);
+  }
+
   /** A new sender compares the table with the log, which first commits the latest appends. */
   @Test
   void aTableIsTakenOverWhileEntriesArrive() throws IOException {

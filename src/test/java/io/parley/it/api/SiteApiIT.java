@@ -93,6 +93,20 @@ class SiteApiIT extends ApiTest {
     return enrolled(send("PUT", site, RULES).is(201));
   }
 
+  @Test
+  void sendingDownAStreamWithAHardLimitMustBeConfirmed() {
+    send("PATCH", "/streams/" + id, "{'hardLimit':{'entries':100}}").is(200);
+    String down = "{'down':{'streams':['{site}']}}";
+    send("PUT", template, RULES).is(201);
+    String refusal = send("PUT", site, down).is(409).json().getString("type");
+    assertEquals("urn:parley:problem:confirmation-required", refusal);
+    send("PUT", site + "?confirm=true", down).is(201);
+    send("PUT", site, "{'template':'%s'}".formatted(id)).is(200);
+    assertEquals(refusal, send("PUT", template, down).is(409).json().getString("type"));
+    send("PUT", template + "?confirm=true", down).is(200);
+    send("PATCH", "/streams/" + id, "{'hardLimit':null}").is(200);
+  }
+
   /** A request for which headquarters has nothing new, also none of the other tests' erasures. */
   private DownRequest caughtUp(SiteRequests shop) {
     DownRequest.Builder request =

@@ -10,7 +10,6 @@ import io.parley.api.group.GroupResponse;
 import io.parley.api.group.GroupWrites;
 import io.parley.api.http.QueryFlag;
 import io.parley.api.http.RequestBody;
-import io.parley.api.problem.Confirmation;
 import io.parley.api.response.AsyncResponses;
 import io.parley.api.response.DataWrite;
 import io.parley.api.response.DataWrites;
@@ -76,10 +75,11 @@ public class SinkResource {
   @Path("{sink}")
   public void put(
       @PathParam("sink") String sink,
+      @QueryParam("confirm") @Nullable String confirm,
       InputStream body,
       @Context HttpHeaders headers,
       @Context UriInfo uri) {
-    Definitions definitions = new Definitions(type(sink));
+    Definitions definitions = new Definitions(type(sink, confirm));
     writes.respond(
         definitions.put(sink, RequestBody.json(body, headers)),
         uri,
@@ -98,8 +98,11 @@ public class SinkResource {
       @Context HttpHeaders headers,
       @Context UriInfo uri) {
     RequestBody.none(body, headers);
-    SinkType type = new SinkType(sinks.get(), caller(), sink, QueryFlag.confirmation(confirm));
-    writes.respond(new Definitions(type).delete(sink), uri, none -> Response.noContent().build());
+
+    writes.respond(
+        new Definitions(type(sink, confirm)).delete(sink),
+        uri,
+        none -> Response.noContent().build());
   }
 
   @POST
@@ -248,7 +251,11 @@ public class SinkResource {
 
   /** The sinks as the caller may see them: only the named one, or all if the name is null. */
   private SinkType type(@Nullable String only) {
-    return new SinkType(sinks.get(), caller(), only, Confirmation.NONE);
+    return type(only, null);
+  }
+
+  private SinkType type(@Nullable String only, @Nullable String confirm) {
+    return new SinkType(sinks.get(), caller(), only, QueryFlag.confirmation(confirm));
   }
 
   private Caller caller() {

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * caller may not see.
  *
  * @param only the sink that the request is about, so that no other's lag is counted; null for all
- * @param confirmation accepts that erasures will no longer reach the table of a deleted sink
+ * @param confirmation accepts the losses of a definition or a deletion
  */
 record SinkType(Sinks sinks, Caller caller, @Nullable String only, Confirmation confirmation)
     implements DefinitionType {
@@ -55,7 +55,7 @@ record SinkType(Sinks sinks, Caller caller, @Nullable String only, Confirmation 
 
   @Override
   public Write<DefinitionService.Stored> putting(String name, String json) {
-    return sinks.putting(name, json);
+    return confirmation.guard(sinks.putting(name, json), () -> sinks.definitionLosses(name, json));
   }
 
   @Override

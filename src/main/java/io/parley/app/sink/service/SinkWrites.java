@@ -7,6 +7,7 @@ import io.parley.group.Group;
 import io.parley.group.Groups;
 import io.parley.json.DefinitionJson;
 import io.parley.node.error.MergeConflictException;
+import io.parley.node.retention.PolicyService;
 import io.parley.node.state.DefinitionService;
 import io.parley.node.writer.Write;
 import io.parley.replica.GroupCell;
@@ -63,6 +64,19 @@ record SinkWrites(Sinks.Parts parts, Targets targets, Supplier<Map<String, Sink>
           return stored.get(0);
         },
         Sinks.WEIGHT + put.bytes());
+  }
+
+  /** An existing sink has none, because its streams cannot change. */
+  List<String> losses(String name, String json) {
+    if (sinks.get().containsKey(name)) {
+      return List.of();
+    }
+    List<String> patterns = SinkDefinition.Request.parse(json, this::view).definition().patterns();
+    return PolicyService.hardLimitsOn(parts.store(), patterns).stream()
+        .map(
+            "The hard limit of \"%s\" can delete entries before this sink delivers them."
+                ::formatted)
+        .toList();
   }
 
   private ViewDefinition view(String name) {

@@ -96,6 +96,7 @@ public final class Sinks {
   private final Targets targets;
   private final Executor threads;
   private final Checks checks;
+  private final SinkWrites writes;
   private volatile Map<String, Sink> sinks = Map.of();
   private volatile boolean loaded;
   private boolean stopped;
@@ -109,6 +110,7 @@ public final class Sinks {
     this.targets = targets;
     this.threads = threads;
     this.checks = new Checks(parts, targets, threads);
+    this.writes = new SinkWrites(parts, targets, this::refresh);
   }
 
   /** The name of the consumer group that has a sink's cursor, lease and parked entries. */
@@ -198,12 +200,17 @@ public final class Sinks {
 
   /** Validates a definition, and returns the write that creates or changes the sink. */
   public Write<DefinitionService.Stored> putting(String name, String json) {
-    return new SinkWrites(parts, targets, this::refresh).putting(name, json);
+    return writes.putting(name, json);
+  }
+
+  /** The harm that {@link #putting} does, in sentences. */
+  public List<String> definitionLosses(String name, String json) {
+    return writes.losses(name, json);
   }
 
   /** Deletes a sink with its cursor and parked entries. Its table stays. */
   public Write<Definition> deleting(String name) {
-    return new SinkWrites(parts, targets, this::refresh).deleting(name);
+    return writes.deleting(name);
   }
 
   /** The harm that deleting a sink does, in sentences. */

@@ -3,8 +3,10 @@ package io.parley.app.site.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.parley.api.definition.Definitions;
+import io.parley.api.http.QueryFlag;
 import io.parley.api.http.RequestBody;
 import io.parley.api.http.TextBody;
+import io.parley.api.problem.Confirmation;
 import io.parley.api.response.DataWrite;
 import io.parley.api.response.DataWrites;
 import io.parley.api.response.Responses;
@@ -31,6 +33,7 @@ import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
@@ -54,7 +57,7 @@ public class SiteResource {
   @GET
   public Response list() {
     RequestContext.of(current).caller().rights().requireReadEverything("The list of sites");
-    return Responses.json(definitions(null, null).list());
+    return Responses.json(definitions(null).list());
   }
 
   @GET
@@ -68,12 +71,15 @@ public class SiteResource {
   @Path("{site}")
   public void put(
       @PathParam("site") String site,
+      @QueryParam("confirm") @Nullable String confirm,
       InputStream body,
       @Context HttpHeaders headers,
       @Context UriInfo uri) {
     Secret token = sites.get().newToken(site);
+    SiteType type =
+        new SiteType(sites.get(), node.time(), site, token, QueryFlag.confirmation(confirm));
     writes.respond(
-        definitions(site, token).put(site, RequestBody.json(body, headers)),
+        new Definitions(type).put(site, RequestBody.json(body, headers)),
         uri,
         result ->
             Responses.jsonBuilder(Response.Status.OK, withToken(token))
@@ -89,7 +95,7 @@ public class SiteResource {
       @Context HttpHeaders headers,
       @Context UriInfo uri) {
     RequestBody.none(body, headers);
-    writes.respond(definitions(site, null).delete(site), uri, none -> Response.noContent().build());
+    writes.respond(definitions(site).delete(site), uri, none -> Response.noContent().build());
   }
 
   @POST
@@ -182,10 +188,10 @@ public class SiteResource {
   }
 
   private JsonObjectBuilder json(String site) {
-    return definitions(site, null).one(site);
+    return definitions(site).one(site);
   }
 
-  private Definitions definitions(@Nullable String only, @Nullable Secret token) {
-    return new Definitions(new SiteType(sites.get(), node.time(), only, token));
+  private Definitions definitions(@Nullable String only) {
+    return new Definitions(new SiteType(sites.get(), node.time(), only, null, Confirmation.NONE));
   }
 }

@@ -1,6 +1,7 @@
 package io.parley.app.site.http;
 
 import io.parley.api.definition.DefinitionType;
+import io.parley.api.problem.Confirmation;
 import io.parley.app.site.Secret;
 import io.parley.app.site.service.hub.Sites;
 import io.parley.node.state.DefinitionService;
@@ -16,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param only the site that the request is about; null for all
  * @param token enrols the site if {@link #putting} creates it; null for other requests
  */
-record SiteType(Sites sites, long now, @Nullable String only, @Nullable Secret token)
+record SiteType(
+    Sites sites, long now, @Nullable String only, @Nullable Secret token, Confirmation confirmation)
     implements DefinitionType {
 
   @Override
@@ -32,7 +34,9 @@ record SiteType(Sites sites, long now, @Nullable String only, @Nullable Secret t
 
   @Override
   public Write<DefinitionService.Stored> putting(String name, String json) {
-    return sites.putting(Objects.requireNonNull(token), json);
+    return confirmation.guard(
+        sites.putting(Objects.requireNonNull(token), json),
+        () -> sites.definitionLosses(name, json));
   }
 
   @Override

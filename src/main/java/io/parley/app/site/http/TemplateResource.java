@@ -1,7 +1,9 @@
 package io.parley.app.site.http;
 
 import io.parley.api.definition.Definitions;
+import io.parley.api.http.QueryFlag;
 import io.parley.api.http.RequestBody;
+import io.parley.api.problem.Confirmation;
 import io.parley.api.response.DataWrites;
 import io.parley.api.response.Responses;
 import io.parley.api.route.RequestContext;
@@ -16,12 +18,14 @@ import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.io.InputStream;
+import org.jspecify.annotations.Nullable;
 
 /** The routes of site templates, which hold the rules that many sites share. */
 @Path("site-templates")
@@ -49,10 +53,12 @@ public class TemplateResource {
   @Path("{template}")
   public void put(
       @PathParam("template") String template,
+      @QueryParam("confirm") @Nullable String confirm,
       InputStream body,
       @Context HttpHeaders headers,
       @Context UriInfo uri) {
-    Definitions definitions = definitions();
+    Definitions definitions =
+        new Definitions(new TemplateType(sites.get(), QueryFlag.confirmation(confirm)));
     writes.respond(
         definitions.put(template, RequestBody.json(body, headers)),
         uri,
@@ -74,6 +80,6 @@ public class TemplateResource {
   }
 
   private Definitions definitions() {
-    return new Definitions(new TemplateType(sites.get()));
+    return new Definitions(new TemplateType(sites.get(), Confirmation.NONE));
   }
 }

@@ -1,6 +1,7 @@
 package io.parley.app.site.http;
 
 import io.parley.api.definition.DefinitionType;
+import io.parley.api.problem.Confirmation;
 import io.parley.api.text.Json;
 import io.parley.app.site.service.hub.Sites;
 import io.parley.node.state.DefinitionService;
@@ -11,7 +12,7 @@ import jakarta.json.JsonObjectBuilder;
 import java.util.List;
 
 /** Adapts the templates of sites to the routes that all kinds of definitions share. */
-record TemplateType(Sites sites) implements DefinitionType {
+record TemplateType(Sites sites, Confirmation confirmation) implements DefinitionType {
   private record Template(Definition stored, Sites sites) implements Visible {
     @Override
     public JsonObject definition() {
@@ -36,7 +37,8 @@ record TemplateType(Sites sites) implements DefinitionType {
 
   @Override
   public Write<DefinitionService.Stored> putting(String name, String json) {
-    return sites.puttingTemplate(name, json);
+    return confirmation.guard(
+        sites.puttingTemplate(name, json), () -> sites.templateLosses(name, json));
   }
 
   @Override

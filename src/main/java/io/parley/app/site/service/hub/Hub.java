@@ -310,7 +310,7 @@ public final class Hub {
         request -> {
           Wire.requireVersion(request.getVersion());
           OlderEnds.requireRecent(credential.site(), request);
-          holds.note(served(credential), request.getProgress());
+
           return request.getWait()
               ? polls.add(
                   served(credential).rules(),
@@ -357,6 +357,7 @@ public final class Hub {
                 .build(),
             new Sender.Order(
                 site.name(), rules.getDownList(), enrolled, true, Position.NONE, null, bytes));
+    holds.note(site, reading.cursor());
     Optional.ofNullable(reading.page()).ifPresent(response::setPage);
     if (request.hasRegisters() && rules.getRegistersCount() > 0) {
       // A node that lags may lack a register, and the site would take that for a deletion.

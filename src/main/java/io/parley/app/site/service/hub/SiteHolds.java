@@ -1,11 +1,9 @@
 package io.parley.app.site.service.hub;
 
-import io.parley.app.site.Position;
 import io.parley.app.site.Wire;
 import io.parley.app.site.exchange.SharedRecords;
 import io.parley.app.site.proto.Delivered;
 import io.parley.app.site.proto.Deliveries;
-import io.parley.app.site.proto.Progress;
 import io.parley.app.site.proto.SiteAccess;
 import io.parley.app.site.service.transfer.Host;
 import io.parley.crdt.VersionVector;
@@ -35,14 +33,21 @@ record SiteHolds(Sites sites) {
     return "delivered/" + site.name();
   }
 
-  /** Empty unless it is for the site's present rules. */
+  private Optional<Deliveries> recorded(Site site) {
+    return sites.host.records().get(record(site), Deliveries.parser()).latest();
+  }
+
+  /** The streams that a site gets. While its definition has a problem, those that it last got. */
+  private List<String> patterns(Site site) {
+    return site.problem() == null
+        ? site.rules().getDownList()
+        : recorded(site).<List<String>>map(Deliveries::getPatternsList).orElse(List.of());
+  }
+
+  /** Empty unless it is for the site's present streams. */
   private Optional<Delivered> stored(Site site) {
-    return sites
-        .host
-        .records()
-        .get(record(site), Deliveries.parser())
-        .latest()
-        .filter(one -> one.getPatternsList().equals(site.rules().getDownList()))
+    return recorded(site)
+        .filter(one -> one.getPatternsList().equals(patterns(site)))
         .flatMap(one -> one.getAllList().stream().findFirst());
   }
 
@@ -50,12 +55,13 @@ record SiteHolds(Sites sites) {
     return stored.map(one -> Wire.vector(one.getCursorList())).orElse(VersionVector.EMPTY);
   }
 
-  /** Records how far a site has received, without waiting. It moves back after a restore there. */
-  void note(Site site, Progress progress) {
+  /**
+   * Records how far a site has received, without waiting. It moves back after a restore.
+   *
+   * @param cursor must be checked against this node's logs, because a restore reuses versions
+   */
+  void note(Site site, VersionVector cursor) {
     Host host = sites.host;
-    List<String> patterns = site.rules().getDownList();
-    VersionVector cursor =
-        Position.of(progress.getLanesList()).cursor(patterns).minimum(host.state().version());
     Optional<Delivered> before = stored(site);
     boolean recent = before.filter(one -> Math.abs(host.now() - one.getTime()) < PAUSE).isPresent();
     if (cursor.equals(cursorOf(before)) || (recent && cursor.covers(cursorOf(before)))) {
@@ -63,7 +69,7 @@ record SiteHolds(Sites sites) {
     }
     Deliveries next =
         Deliveries.newBuilder()
-            .addAllPatterns(patterns)
+            .addAllPatterns(patterns(site))
             .addAll(Delivered.newBuilder().setTime(host.now()).addAllCursor(Wire.refs(cursor)))
             .build();
     var _ = host.submit(Host.atomic(batch -> SharedRecords.write(batch, record(site), next), 0));
@@ -73,7 +79,7 @@ record SiteHolds(Sites sites) {
   Function<Entry, List<String>> lacking(String stream) {
     Map<String, VersionVector> cursors = new LinkedHashMap<>();
     for (Site site : sites.directory.all()) {
-      if (Patterns.anyCovers(site.rules().getDownList(), stream)) {
+      if (Patterns.anyCovers(patterns(site), stream)) {
         SiteAccess access = sites.credentials.of(site.name());
         if (access.getEnrolled() > 0 && !access.getRevoked()) {
           cursors.put(site.name(), cursorOf(stored(site)));

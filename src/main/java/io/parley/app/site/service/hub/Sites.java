@@ -12,6 +12,7 @@ import io.parley.app.site.proto.EntryName;
 import io.parley.app.site.proto.ErasureMark;
 import io.parley.app.site.proto.Progress;
 import io.parley.app.site.proto.Report;
+import io.parley.app.site.proto.Rules;
 import io.parley.app.site.proto.SiteAccess;
 import io.parley.app.site.proto.SiteKey;
 import io.parley.app.site.service.transfer.Host;
@@ -21,6 +22,7 @@ import io.parley.app.view.service.SiteReports.Shortfall;
 import io.parley.entry.Original;
 import io.parley.node.config.LinkSettings;
 import io.parley.node.error.MergeConflictException;
+import io.parley.node.retention.PolicyService;
 import io.parley.node.state.DefinitionService;
 import io.parley.node.writer.Write;
 import io.parley.replica.EntryRef;
@@ -39,6 +41,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -115,6 +118,30 @@ public final class Sites implements SiteReports {
           return stored;
         },
         put.bytes());
+  }
+
+  /** The harm that {@link #putting} does, in sentences. */
+  public List<String> definitionLosses(String name, String json) {
+    return losses(List.of(name), SiteDefinition.parse(json));
+  }
+
+  /** The harm that {@link #puttingTemplate} does, in sentences. */
+  public List<String> templateLosses(String name, String json) {
+    return losses(using(name), SiteDefinition.parseTemplate(json));
+  }
+
+  /** Names the hard limits on the streams that these sites would begin to get. */
+  private List<String> losses(List<String> names, SiteDefinition next) {
+    Set<String> added = new TreeSet<>();
+    for (String name : names) {
+      Rules before = directory.find(name).map(Site::rules).orElse(Rules.getDefaultInstance());
+      Site.rules(name, next, directory.templates()::get).getDownList().stream()
+          .filter(pattern -> !Patterns.anyCovers(before.getDownList(), pattern))
+          .forEach(added::add);
+    }
+    return PolicyService.hardLimitsOn(host.store(), List.copyOf(added)).stream()
+        .map("The hard limit of \"%s\" can delete entries before the sites get them."::formatted)
+        .toList();
   }
 
   /** Whether a token is the site's current one. */

@@ -300,6 +300,51 @@ class SiteEntriesTest {
   }
 
   @Test
+  void aSiteWhoseTemplateIsMissingStillHoldsRetention() {
+    hq.node.write(hq.sites().puttingTemplate("shop", Company.RULES.replace('\'', '"')));
+    Member shop = company.open("berlin", hq.define("berlin", "{'template':'shop'}"), Duration.ZERO);
+    limit(hq, "catalog", new RetentionLimits(0, 1, 0), RetentionLimits.NONE);
+    hq.node.append("catalog", null, null, "1");
+    company.settle();
+
+    // Only a node that does not know of the site would allow this.
+    hq.node.write(hq.node.views.definitions().deleting(Sites.TEMPLATE, "shop"));
+    hq.node.append("catalog", null, null, "2");
+    hq.node.append("catalog", null, null, "3");
+    company.settle();
+    assertEquals(List.of("2", "3"), hq.payloads("catalog"));
+
+    hq.node.write(hq.sites().puttingTemplate("shop", Company.RULES.replace('\'', '"')));
+    company.settle();
+    assertEquals(List.of("1", "2", "3"), shop.payloads("catalog"));
+  }
+
+  @Test
+  void beginningToSendDownAStreamWithAHardLimitIsALoss() {
+    limit(hq, "catalog.berlin", RetentionLimits.NONE, new RetentionLimits(0, 1, 0));
+    List<String> loss =
+        List.of(
+            "The hard limit of \"catalog.berlin\" can delete entries before the sites get them.");
+    String own = "{\"down\":{\"streams\":[\"catalog.{site}\"]}}";
+    String other = "{\"down\":{\"streams\":[\"news\"]}}";
+    Sites sites = hq.sites();
+    assertEquals(loss, sites.definitionLosses("berlin", own));
+    assertEquals(loss, sites.definitionLosses("paris", own.replace("{site}", "*")));
+    assertEquals(List.of(), sites.definitionLosses("paris", own));
+    assertEquals(List.of(), sites.definitionLosses("berlin", own.replace("down", "up")));
+
+    assertEquals(List.of(), sites.templateLosses("shop", own), "no site uses it");
+    hq.node.write(sites.puttingTemplate("shop", own));
+    assertEquals(loss, sites.definitionLosses("berlin", "{\"template\":\"shop\"}"));
+    hq.define("berlin", "{'template':'shop'}");
+    assertEquals(List.of(), sites.definitionLosses("berlin", own), "it was accepted");
+    assertEquals(List.of(), sites.templateLosses("shop", own));
+
+    hq.node.write(sites.puttingTemplate("shop", other));
+    assertEquals(loss, sites.templateLosses("shop", own));
+  }
+
+  @Test
   void anAbsentSiteIsToldWhatAHardLimitHasTaken() {
     Member shop = company.open("berlin");
     company.run(5);

@@ -1,17 +1,21 @@
-package io.parley.cli.site;
+package io.parley.cli.remote;
 
-import io.parley.cli.remote.Fields;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
 import io.parley.cli.support.Json;
 import io.parley.cli.support.Terminal;
 import java.util.Optional;
 
-/** Shows the stored definition of a site or a template. */
-final class Definitions {
-  private Definitions() {}
+/** Stores and shows the definition of a sink, a site or a template. */
+public final class StoredDefinitions {
+  private StoredDefinitions() {}
 
-  static Fields of(Fields stored) {
+  /** Stores a definition, with retries. */
+  public static Fields put(Api api, String path, String json) {
+    return api.retrying(() -> api.send(api.request("PUT", path, "application/json", json))).body();
+  }
+
+  public static Fields of(Fields stored) {
     if (!stored.has("definition")) {
       throw new CommandException(
           Exit.REFUSED, "this node cannot read the definition: " + stored.text("problem"));
@@ -19,12 +23,12 @@ final class Definitions {
     return stored.object("definition");
   }
 
-  static void print(Fields definition, Terminal terminal) {
+  public static void print(Fields definition, Terminal terminal) {
     Json.write(definition.json()).lines().forEach(terminal::json);
   }
 
   /** Says what a definition changed. {@code what} is a text such as "site berlin". */
-  static String outcome(String what, Optional<Fields> before, Fields after) {
+  public static String outcome(String what, Optional<Fields> before, Fields after) {
     if (before.isEmpty()) {
       return "Created the " + what;
     }
