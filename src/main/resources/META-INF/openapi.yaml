@@ -7732,6 +7732,7 @@ paths:
       description: Needs `parley-admin`, and is audited. The node's settings must allow its URL or data source. Its streams, view and table cannot change.
       parameters:
       - $ref: '#/components/parameters/sink'
+      - $ref: '#/components/parameters/confirm'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
       - $ref: '#/components/parameters/prefer'
@@ -8208,6 +8209,7 @@ paths:
       description: Needs `parley-admin`, and is audited. A new site gets a `token`, which is shown once and never stored. A request that is repeated under an Idempotency-Key gets none.
       parameters:
       - $ref: '#/components/parameters/site'
+      - $ref: '#/components/parameters/confirm'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
       - $ref: '#/components/parameters/prefer'
@@ -8587,6 +8589,7 @@ paths:
       description: Needs `parley-admin`, and is audited. A change applies to all sites that use the template.
       parameters:
       - $ref: '#/components/parameters/template'
+      - $ref: '#/components/parameters/confirm'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
       - $ref: '#/components/parameters/prefer'
@@ -12844,11 +12847,11 @@ components:
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     SinkConflict:
       description: '`merge-conflict`: the streams, view or table would change, the table or the group''s name is taken, an entry cannot be set aside,
-        or the Idempotency-Key was used for another request. `stale-epoch`: the sink was created again during the request. `confirmation-required`: a sink with a table is deleted without `confirm=true`.'
+        or the Idempotency-Key was used for another request. `stale-epoch`: the sink was created again during the request. `confirmation-required`: a sink with a table is deleted, or a new sink reads a stream with a hard limit, without `confirm=true`.'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     SiteConflict:
       description: '`merge-conflict`: this node is part of a site and cannot have sites, the site is not forked or cannot be served, the entry is not the one that is refused, the template is in use,
-        or the Idempotency-Key was used for another request.'
+        or the Idempotency-Key was used for another request. `confirmation-required`: a stream with a hard limit would begin to go down, without `confirm=true`.'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     Incomplete:
       description: '`incomplete`: the result would leave something out, as `omission` says. To accept that, repeat the request with `partial=true`.'
