@@ -40,7 +40,7 @@ public interface BilledPeriods {
    */
   List<ViewRow> lackingCredit(View view, ViewReader rows, List<ViewRow> corrections);
 
-  /** The rejected entries, conflicts and dead letters that the totals of any view would lack. */
+  /** What the totals of a view without periods would lack, apart from what has expired here. */
   Omissions omissions(View view, ViewReader rows, Selection selection);
 
   /** Prepares a query for totals of a view with a period. */
