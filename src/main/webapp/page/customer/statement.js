@@ -30,6 +30,8 @@ import {Part} from './part.js';
 const PROVISIONAL = {label: 'Provisional', tone: 'warning', text: 'This statement is not confirmed yet, and may still be replaced.'};
 /** @type {Mark} */
 const PARTIAL = {label: 'Partial', tone: 'warning', text: 'These figures may lack entries that are no longer stored.'};
+/** @type {Mark} */
+const UNKNOWN_KEY = {label: 'Entries may be left out', tone: 'warning', text: 'The figures of this period may leave out entries whose customer is not known yet.'};
 
 /** @type {(statement: Statement, uncounted?: number) => Mark[]} `uncounted` is the number of entries that the whole period leaves out, because a link does not get it by statement */
 export function marksOf({status, partial}, uncounted = 0) {
@@ -73,6 +75,7 @@ export async function statementPage(portal) {
   /** @type {ReturnType<typeof offered> | undefined} */
   let isOffered;
   let uncounted = 0;
+  let hasUnknownKey = false;
   /** @type {Part | undefined} */
   let omissions;
   const part = new Part(tab, load, draw);
@@ -91,6 +94,7 @@ export async function statementPage(portal) {
   async function loadOmissions(period) {
     const {remarks} = await readSoFar(totalsAddress(period, {values: cheapValue(portal.definition)}), true, tab.signal);
     uncounted = (remarks.omitted?.rejected ?? 0) + (remarks.omitted?.conflicts ?? 0);
+    hasUnknownKey = remarks.omitted?.unknownKey === true;
     return remarks.isEarly;
   }
 
@@ -102,7 +106,7 @@ export async function statementPage(portal) {
   /** @param {Whole} statement */
   function sheet(statement) {
     const {definition, start, end, closed, id, values, number} = statement;
-    const marks = marksOf(statement, uncounted);
+    const marks = [...marksOf(statement, uncounted), ...(hasUnknownKey ? [UNKNOWN_KEY] : [])];
     const about = number > 1 ? 'Late entries and corrections since the period’s previous statement' : pageTitle(view);
     const tools = [csvButton(tab, statement, by), button('Print', () => print()), hasOneKey && verifyButton(portal, statement, {...statement, key: scope.keys[0]}, {class: 'primary'})];
     const details = {From: issuer, For: holderOf(scope), Period: rangeName(start, end, definition), Issued: dayOf(closed, definition.zone), Status: badges(statement, marks), Reference: el('code', {}, id)};

@@ -112,6 +112,7 @@ function caveats({isEarly, isExpired, omitted, includesErased, warnings = []}) {
     isEarly && 'They are still being added up. This page updates by itself.',
     (isExpired || omitted?.expired) && 'Some older entries are no longer stored, and may be missing from them.',
     unread > 0 && `They leave out ${count(unread, 'entry', 'entries')} that could not be counted.`,
+    omitted?.unknownKey && 'They may leave out entries whose customer is not known yet.',
     omitted?.deadLetters && 'Some entries may not have arrived yet.',
     omitted?.mayCountVoided && 'They may count entries that were taken back.',
     includesErased && 'They include billed entries that have since been deleted.',

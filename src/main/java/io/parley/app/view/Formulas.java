@@ -79,7 +79,7 @@ public record Formulas(List<Computed> computed, @Nullable Formula filter) {
   }
 
   /** What decides the value at a path, in a form that can be compared. */
-  Map<String, String> sourceOf(@Nullable Pointer path) {
+  public Map<String, String> sourceOf(@Nullable Pointer path) {
     Map<String, String> texts = new TreeMap<>();
     if (path != null) {
       texts.put("", path.text());

@@ -25,7 +25,7 @@ public final class RejectedNames {
 
   /** The entry needs a body. {@code time} is that of its reading, and selects the definition. */
   public RejectedNames(ViewDefinition view, Entry entry, long time) {
-    this.view = view.earlier().isEmpty() ? view : view.at(view.periodAt(time));
+    this.view = view.at(time);
     this.payload = EntryReader.event(entry).orElse(entry).payload();
     this.values = parse(this.view, payload);
   }

@@ -68,7 +68,7 @@ public record Sighting(long event, int content, int writer, long appended) {
     }
     List<String> all = new ArrayList<>();
     // A later definition's fields and values must not change the hash that a statement has.
-    ViewDefinition its = view.earlier().isEmpty() ? view : view.at(view.periodAt(reading.time()));
+    ViewDefinition its = view.at(reading.time());
     // Each list is preceded by its size, so that texts cannot shift between lists
     // unnoticed.
     for (List<String> texts :

@@ -245,6 +245,11 @@ public record ViewDefinition(
         : Versions.get(this, Versions.indexAt(this, of.name())).with(closed.withoutVersions());
   }
 
+  /** As {@link #at(Period)}, for the time of an event. The view need not have periods. */
+  public ViewDefinition at(long eventTime) {
+    return earlier.isEmpty() ? this : at(periodAt(eventTime));
+  }
+
   /** Whether this is the other definition, or was made from it by changes from later periods on. */
   public boolean continues(ViewDefinition other) {
     return Versions.indexOf(this, other) >= other.earlier.size();

@@ -32,6 +32,7 @@ abstract class QueryCommand extends OneView {
           Map.entry("behind", "lack entries that the view has yet to read"),
           Map.entry("expired", "lack entries that have expired or were lost"),
           Map.entry("deadLetters", "lack a producer's dead letters"),
+          Map.entry("unknownKey", "lack entries whose customer is unknown"),
           Map.entry("mayCountVoided", "count voided events"));
 
   /** How a table shows the items of a result. */

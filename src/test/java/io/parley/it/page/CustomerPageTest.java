@@ -32,7 +32,7 @@ class CustomerPageTest {
         "totals",
         """
         {'items':[{'start':'2020-01-01T00:00:00Z','end':'2020-02-01T00:00:00Z','values':{'plan':'Gold'}}],
-         'partial':true,'omitted':{'rejected':2,'conflicts':1,'expired':true}}
+         'partial':true,'omitted':{'rejected':2,'conflicts':1,'expired':true,'unknownKey':true}}
         """);
   }
 
@@ -45,7 +45,8 @@ class CustomerPageTest {
   void incompleteFiguresSaySoAndOutlastAFailingPart() {
     open("#token=any&period=2020-01");
     page.seeMatch(
-        keyed("/summary"), "January 2020.*may be incomplete.*no longer stored.*3 entries.*Gold.*");
+        keyed("/summary"),
+        "January 2020.*may be incomplete.*no longer stored.*3 entries.*customer is not known.*Gold.*");
     page.see("The entries cannot be shown");
     assertEquals("Plans · Northwind", page.browser().getTitle());
     assertFalse(page.text("main").contains("Statements"));
@@ -76,6 +77,7 @@ class CustomerPageTest {
 
     page.click(keyed("2020-01/1") + " a");
     page.see(keyed("/Entries left out"), "leave out 3 entries that could not be counted");
+    page.see(keyed("/Entries may be left out"), "whose customer is not known yet");
     assertEquals(List.of(), page.accessibilityViolations());
 
     node.responses.remove("totals");

@@ -29,7 +29,7 @@ public final class OmissionsJson {
   }
 
   /** The members of a response. There are none if nothing is omitted. */
-  static JsonObjectBuilder of(Omissions omissions) {
+  public static JsonObjectBuilder of(Omissions omissions) {
     JsonObjectBuilder json = Json.object();
     if (omissions.isEmpty()) {
       return json;
@@ -44,6 +44,7 @@ public final class OmissionsJson {
         case BEHIND -> omitted.add("behind", true);
         case EXPIRED -> omitted.add("expired", true);
         case DEAD_LETTERS -> omitted.add("deadLetters", true);
+        case UNKNOWN_KEY -> omitted.add("unknownKey", true);
         case MAY_COUNT_VOIDED -> omitted.add("mayCountVoided", true);
         case INCLUDES_ERASED -> json.add("includesErased", true);
       }

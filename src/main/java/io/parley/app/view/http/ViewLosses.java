@@ -1,16 +1,14 @@
 package io.parley.app.view.http;
 
+import io.parley.app.view.Measure;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.service.BilledPeriods;
 import io.parley.app.view.service.Views;
+import io.parley.json.Pointer;
 import io.parley.node.token.LinkedViews;
 import io.parley.text.internal.Warning;
-import jakarta.json.JsonObject;
-import jakarta.json.JsonValue;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** The harm that a new definition of a view does, in sentences. It needs a confirmation. */
@@ -44,10 +42,10 @@ record ViewLosses(Views views, BilledPeriods statements, String name) {
     if (before == null) {
       return losses;
     }
-    if (before.json().containsKey("period") && !next.json().containsKey("period")) {
+    if (before.period() != null && next.period() == null) {
       losses.addAll(new ViewDeletion(views, statements, name).unbilledLosses());
     }
-    List<String> shown = newlyShown(before.json(), next.json());
+    List<String> shown = newlyShown(before, next);
     if (!shown.isEmpty()) {
       losses.add(
           "Customer links to this view would also show %s. Keep what customers must not see in a view without links."
@@ -57,29 +55,30 @@ record ViewLosses(Views views, BilledPeriods statements, String name) {
   }
 
   /** A value that is only computed anew, as with a new price, shows nothing more. */
-  private List<String> newlyShown(JsonObject before, JsonObject next) {
-    JsonObject fields = member(before, "fields");
-    return Stream.of(
-            member(next, "values").keySet().stream()
-                .filter(value -> !member(before, "values").containsKey(value))
-                .filter(this::isLinked)
-                .map(value -> "the value " + value),
-            member(next, "fields").entrySet().stream()
-                .filter(field -> !field.getValue().equals(fields.get(field.getKey())))
-                .filter(field -> isLinked(field.getKey()))
-                .map(field -> "the field " + field.getKey()),
-            Stream.of("the entries that the new key selects")
-                .filter(text -> !Objects.equals(before.get("key"), next.get("key")))
-                .filter(text -> LinkedViews.contains(views.definitions(), name)))
-        .flatMap(texts -> texts)
-        .toList();
+  private List<String> newlyShown(ViewDefinition before, ViewDefinition next) {
+    List<String> shown = new ArrayList<>();
+    List<String> values = before.values().stream().map(Measure::name).toList();
+    for (Measure value : next.values()) {
+      if (!values.contains(value.name()) && isLinked(value.name())) {
+        shown.add("the value " + value.name());
+      }
+    }
+    for (ViewDefinition.Field field : next.fields()) {
+      int index = before.fieldIndex(field.name());
+      Pointer path = index < 0 ? null : before.fields().get(index).path();
+      if (!before.formulas().sourceOf(path).equals(next.formulas().sourceOf(field.path()))
+          && isLinked(field.name())) {
+        shown.add("the field " + field.name());
+      }
+    }
+    if (!before.formulas().sourceOf(before.key()).equals(next.formulas().sourceOf(next.key()))
+        && LinkedViews.contains(views.definitions(), name)) {
+      shown.add("the entries that the new key selects");
+    }
+    return shown;
   }
 
   private boolean isLinked(String column) {
     return LinkedViews.shows(views.definitions(), name, column);
-  }
-
-  private static JsonObject member(JsonObject definition, String member) {
-    return definition.getOrDefault(member, JsonValue.EMPTY_JSON_OBJECT).asJsonObject();
   }
 }

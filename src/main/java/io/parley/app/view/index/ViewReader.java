@@ -1,7 +1,9 @@
 package io.parley.app.view.index;
 
 import io.parley.app.view.EventTime;
+import io.parley.app.view.Omissions;
 import io.parley.app.view.Period;
+import io.parley.app.view.Reading;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.ViewLimits;
 import io.parley.app.view.columns.ViewIndex;
@@ -187,6 +189,15 @@ public final class ViewReader {
     return new OmittedEntries(this).count(selection);
   }
 
+  /**
+   * As {@link #omitted}. A slice of keys also learns whether entries of unknown keys are left out.
+   */
+  public Omissions omissions(Selection selection) {
+    Counts counts = omitted(selection);
+    return new Omissions(counts.rejected(), counts.conflicts(), Set.of())
+        .with(Omissions.Doubt.UNKNOWN_KEY, new OmittedEntries(this).hasUnknownKey(selection));
+  }
+
   /** Passes over the rejected entries and the conflicts. Only the slice and streams select them. */
   public void forEachListed(Selection selection, Consumer<ViewRow> action) {
     index.read(
@@ -204,13 +215,17 @@ public final class ViewReader {
         });
   }
 
-  /**
-   * Whether a row is in a slice and not erased. If the view takes the entry's own key, that is
-   * tested, because the reading of a rejected row then has none.
-   */
+  /** Whether a row is in a slice and not erased. */
   boolean isVisible(Slice slice, ViewRow row) {
-    return slice.has(view.key() == null ? row.entryKey() : row.reading().key(), row.site())
-        && !isErased(row);
+    return slice.has(keyOf(row), row.site()) && !isErased(row);
+  }
+
+  /** The view's key of a row. A rejected reading lacks it if its period takes the entry's own. */
+  @Nullable String keyOf(ViewRow row) {
+    Reading reading = row.reading();
+    return reading.rejection() != null && view.at(reading.time()).key() == null
+        ? row.entryKey()
+        : reading.key();
   }
 
   /**

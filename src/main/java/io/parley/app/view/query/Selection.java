@@ -62,6 +62,10 @@ public record Selection(
         streams, EventTime.MIN, EventTime.MAX, null, null, Map.of(), Set.of(), null, null, slice);
   }
 
+  public Selection within(Slice other) {
+    return new Selection(streams, from, to, key, site, fields, missing, filter, words, other);
+  }
+
   Selection startingAt(long time) {
     return new Selection(streams, time, to, key, site, fields, missing, filter, words, slice);
   }
