@@ -7123,7 +7123,7 @@ paths:
             text/csv: {schema: {$ref: '#/components/schemas/Csv'}}
           headers:
             Parley-Omitted:
-              description: 'With CSV, what `omitted` and `includesErased` say in JSON. The words `behind`, `expired`, `dead-letters`, `may-count-voided` and `includes-erased` follow the counts if they apply, and so does `warnings` if the JSON has any. Absent if there is nothing to say'
+              description: 'With CSV, what `omitted` and `includesErased` say in JSON. The words `behind`, `expired`, `dead-letters`, `unknown-key`, `may-count-voided` and `includes-erased` follow the counts if they apply, and so does `warnings` if the JSON has any. Absent if there is nothing to say'
               schema: {type: string, example: 'rejected=1, conflicts=0, expired'}
             Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
             Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
@@ -11640,6 +11640,7 @@ components:
             expired: {type: boolean, description: True if entries of the selection may have expired or been lost}
             behind: {type: boolean, description: 'Present if the view has not read the whole log, or the node is far behind its peers'}
             deadLetters: {type: boolean, description: Present if a producer could not deliver records that may belong to the selection}
+            unknownKey: {type: boolean, description: 'Present for a link if an entry that is left out may be of its keys, as when that entry has no readable key'}
             mayCountVoided: {type: boolean, description: 'Present if a voided event may count, because entries were gone before the view read them'}
         includesErased: {type: boolean, description: 'True if figures from a statement may include entries that were erased. Otherwise absent'}
         warnings: {type: array, items: {type: string}, description: Why the result may not be what was meant}
