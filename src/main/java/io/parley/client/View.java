@@ -49,7 +49,10 @@ public final class View extends ViewQuery {
     return new View(nodes, name, true, shape);
   }
 
-  /** The same view, whose totals, closings and {@link Thresholds#usage} may leave entries out. */
+  /**
+   * The same view, whose totals, unbilled amounts, closings and {@link Thresholds#usage} may leave
+   * entries out.
+   */
   @Override
   public View allowPartial() {
     return new View(nodes, name, confirmed, super.allowPartial().shape);
@@ -183,7 +186,8 @@ public final class View extends ViewQuery {
 
   /** The periods that have entries or statements, the latest first. */
   public Stream<ViewPeriod> periods() {
-    return new ViewPages(nodes, path + "/periods").items(period -> new ViewPeriod(nodes, period));
+    return new ViewPages(nodes, path + "/periods")
+        .items(period -> new ViewPeriod(nodes, period, false));
   }
 
   /**
@@ -198,17 +202,19 @@ public final class View extends ViewQuery {
 
   /** As {@link #period}, without waiting. */
   public CompletableFuture<ViewPeriod> periodAsync(String period) {
-    return RepeatableCall.read(nodes, pathOf(period))
-        .thenApply(found -> new ViewPeriod(nodes, found));
+    return RepeatableCall.read(nodes, accepting(pathOf(period)))
+        .thenApply(found -> new ViewPeriod(nodes, found, shape.allowsPartial()));
   }
 
   /**
    * The lines that a period's next statement would have now.
    *
    * @param by as in {@link ViewStatement#lines}
+   * @throws PartialResultException if they would leave out rejected, conflicting or lost entries,
+   *     unless you {@link #allowPartial}
    */
   public Stream<StatementLine> unbilled(String period, String... by) {
-    return new ViewPages(nodes, StatementLine.splitBy(pathOf(period) + "/unbilled", by))
+    return new ViewPages(nodes, accepting(StatementLine.splitBy(pathOf(period) + "/unbilled", by)))
         .items(StatementLine::new);
   }
 
@@ -247,10 +253,14 @@ public final class View extends ViewQuery {
   }
 
   private CompletableFuture<ViewStatement> close(String query) {
-    String target = shape.allowsPartial() ? Nodes.withParameter(query, "partial", "true") : query;
+
     return PartialResultException.ifIncomplete(
-            RepeatableCall.closePeriod(nodes, MemberCalls.request("POST", target, "")))
+            RepeatableCall.closePeriod(nodes, MemberCalls.request("POST", accepting(query), "")))
         .thenApply(statement -> new ViewStatement(nodes, statement));
+  }
+
+  private String accepting(String query) {
+    return shape.allowsPartial() ? Nodes.withParameter(query, "partial", "true") : query;
   }
 
   private String pathOf(String period) {

@@ -15,10 +15,12 @@ import java.util.Optional;
 public final class ViewPeriod {
   private final Nodes nodes;
   private final JsonObject period;
+  private final boolean allowsPartial;
 
-  ViewPeriod(Nodes nodes, JsonObject period) {
+  ViewPeriod(Nodes nodes, JsonObject period, boolean allowsPartial) {
     this.nodes = nodes;
     this.period = period;
+    this.allowsPartial = allowsPartial;
   }
 
   /**
@@ -73,10 +75,17 @@ public final class ViewPeriod {
   /**
    * The {@link ViewStatement#values} of its next statement. Only {@link View#period} gives them.
    *
+   * @throws PartialResultException if they would leave out rejected, conflicting or lost entries,
+   *     unless you {@link View#allowPartial}
    * @since 1.1.0
    */
   public Map<String, String> unbilledValues() {
-    return ViewValues.present(period.object("unbilledValues"));
+    Optional<String> omission = period.findText("omission");
+    if (omission.isPresent() && !allowsPartial) {
+      throw new PartialResultException(
+          omission.get() + " To accept a partial result, call allowPartial().");
+    }
+    return getUnbilledValues();
   }
 
   /**
@@ -212,7 +221,7 @@ public final class ViewPeriod {
    * @hidden
    */
   public Map<String, String> getUnbilledValues() {
-    return unbilledValues();
+    return ViewValues.present(period.object("unbilledValues"));
   }
 
   /**

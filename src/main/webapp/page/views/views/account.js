@@ -76,7 +76,7 @@ export function needsSupplement({unbilled, rejected, partial, account, statement
 export async function readAccount(view, listed, signal) {
   // A link's periods have no account, but only three of its counts.
   /** @type {Period} */
-  const period = listed.account ? await get(path('views', view, 'periods', listed.period), {signal}) : listed;
+  const period = listed.account ? await get(`${path('views', view, 'periods', listed.period)}?partial=true`, {signal}) : listed;
   const {billed, unbilled, rejected, account = {billed, unbilled, rejected}, warnings = []} = period;
   const texts = warnings.map(text => el('p', {}, `${capitalised(reworded(text))}.`));
   return {period, content: [accountTable(account), texts.length > 0 && notice('warning', el('strong', {}, 'Check this before you bill'), texts)]};

@@ -56,9 +56,9 @@ const closeAsking = (tab, where, accepted) =>
  * What the statement will bill over all keys.
  * @param {Period} period
  */
-function amounts({definition = {}, unbilledValues = {}}) {
+function amounts({definition = {}, unbilledValues = {}, omission}) {
   const names = numericValues(definition).filter(name => typeof unbilledValues[name] === 'string');
-  return el('div', {class: 'tiles'}, names.map(name => tile(labelOf(definition, name), unbilledValues[name], definition.values?.[name] ?? {})));
+  return el('div', {class: 'tiles'}, names.map(name => tile(labelOf(definition, name), unbilledValues[name], definition.values?.[name] ?? {}, false, omission !== undefined)));
 }
 
 /**

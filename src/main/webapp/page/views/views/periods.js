@@ -20,7 +20,7 @@ import {readable, unusualDays, wallTime} from './times.js';
 /** @import {Context, Section} from './detail.js' */
 /** @import {Line} from './lines.js' */
 /** @import {Statement} from './marks.js' */
-/** @typedef {{period: string, start: string, end: string, state: string, partial?: boolean, account?: Account, billed: number, unbilled: number, credits?: number, rejected: number, due?: string, overdue: boolean, missing: string[], statements: Statement[], definition?: Definition, unbilledValues?: Record<string, string | null>, warnings?: string[]}} Period */
+/** @typedef {{period: string, start: string, end: string, state: string, partial?: boolean, account?: Account, billed: number, unbilled: number, credits?: number, rejected: number, due?: string, overdue: boolean, missing: string[], statements: Statement[], definition?: Definition, unbilledValues?: Record<string, string | null>, omission?: string, warnings?: string[]}} Period */
 
 /** @type {Record<string, Tone>} */
 const TONES = {open: 'info', waiting: 'warning', closed: 'good'};
@@ -101,7 +101,7 @@ export function unbilled({tab, query, definition, isReady, draw}) {
     render: () => [
       results.notes(),
       panel(
-        {title: `Unbilled in ${query.get('period')}`, description: 'What the period’s next statement would hold. These figures can still change.', tools: csvTools(tab, query, isReady())},
+        {title: `Unbilled in ${query.get('period')}`, description: 'What the period’s next statement would hold. These figures can still change.', tools: [results.mark(), csvTools(tab, query, isReady())]},
         results.content(table(results.items, {label: 'Unbilled totals', columns: columns()}), 'Nothing is unbilled', 'Every counted entry of this period is in a statement.'),
       ),
     ],

@@ -24,7 +24,7 @@ export const readSoFar = (where, isReady, signal) => read(where, !isReady || whe
 export async function read(where, partial, signal) {
   const page = exact(await (await call('GET', `${where}${partial ? '&partial=true' : ''}`, {signal})).text());
   const {omitted, includesErased, warnings} = page;
-  // Only totals say why they are partial.
+  // Only totals and unbilled lines say why they are partial.
   const isEarly = page.partial === true && (!omitted || omitted.behind === true);
   return {page, remarks: {omitted, includesErased, warnings, isEarly, isExpired: omitted?.expired === true}};
 }

@@ -110,7 +110,7 @@ export class Results {
     }
     try {
       const address = `${route}?${query}`;
-      const {page, remarks} = await (this.#isBilling ? read(address, false, this.#signal) : readSoFar(address, this.#isReady(), this.#signal));
+      const {page, remarks} = await (this.#isBilling ? read(address, route.endsWith('/unbilled'), this.#signal) : readSoFar(address, this.#isReady(), this.#signal));
       this.#remarks.set('page', remarks);
       this.#obstacle = undefined;
       return page;

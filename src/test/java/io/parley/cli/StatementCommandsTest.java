@@ -105,10 +105,16 @@ class StatementCommandsTest extends CommandFixture {
         List.of(
             "totals usage",
             "totals usage --csv",
+            "statement usage 2020-01 --unbilled",
+            "statement usage 2020-01 --unbilled --csv",
             "close usage 2020-01",
             "close usage 2020-01 --force")) {
       parley(command).expect(6, "would leave out 2 entries", "add --partial");
     }
+    assertFalse(dry.expect(0, "would leave out 2 entries", "add --partial").err().contains("7.25"));
+    parley("close usage 2020-01 --dry-run --partial").expect(0, "bills tokens 7.25");
+    parley("statement usage 2020-01 --unbilled --partial").expect(0, "3.25", "result is partial");
+
     parley("totals usage --partial").expect(0, "7.25", "leave out 2 rejected entries");
     parley("totals usage --from 2020-01-07 --partial")
         .expect(0, "these totals leave out 1 rejected entry;");
@@ -332,6 +338,7 @@ class StatementCommandsTest extends CommandFixture {
     parley("statement usage 2020-01 --receipt f").expect(2, "needs --key");
     parley("statement usage 2020-01 --key a --site b --receipt f").expect(2, "--site");
     parley("statement usage 2020-01 --entries").expect(2, "need --receipt");
+    parley("statement usage 2020-01 --partial").expect(2, "needs --unbilled");
     parley("statement usage 2020-01 1 --unbilled").expect(2, "takes no NUMBER");
     parley("statement usage January").expect(2, "want a month");
     cluster.next(

@@ -44,7 +44,7 @@ public final class CloseCommand extends OnePeriod {
   @Override
   void execute() {
     if (dryRun) {
-      Fields status = get(periodPath());
+      Fields status = get(periodPath() + (partial ? "?partial=true" : ""));
       print(status, () -> Accounts.bySite(period, Accounts.ofPeriod(status)).print(terminal()));
       if (StatementTables.isExcluded(status)) {
         terminal().error("note: " + StatementTables.exclusion(period));
@@ -53,6 +53,12 @@ public final class CloseCommand extends OnePeriod {
             StatementTables.values(status.object("unbilledValues"), status.object("definition"));
         if (status.number("unbilled") > 0 && !values.isEmpty()) {
           terminal().error("note: the next statement bills " + values);
+        }
+        if (status.has("omission")) {
+          terminal()
+              .warn(
+                  status.text("omission")
+                      + (partial ? "" : " To accept a partial result, add --partial"));
         }
         warn(status);
       }

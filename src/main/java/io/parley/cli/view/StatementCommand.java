@@ -57,6 +57,11 @@ public final class StatementCommand extends OnePeriod {
   boolean unbilled;
 
   @Option(
+      names = "--partial",
+      description = "With --unbilled: accept lines that leave entries out.")
+  boolean partial;
+
+  @Option(
       names = "--account",
       description = "Print each statement's account, by site, instead of its lines.")
   boolean account;
@@ -132,6 +137,7 @@ public final class StatementCommand extends OnePeriod {
     refuse(
         !csv && (separator != null || output.path != null), "--separator and --output need --csv");
     refuse(!csv && (raw || ids), "--raw and --ids need --csv");
+    refuse(partial && !unbilled, "--partial needs --unbilled");
     refuse(ids && unbilled, "--unbilled takes no --ids");
     refuse(csv && unbilled && key != null, "--unbilled --csv gives all keys, and takes no --key");
     refuse(
@@ -166,6 +172,7 @@ public final class StatementCommand extends OnePeriod {
     query.add("separator", separator);
     query.add("raw", raw ? "true" : null);
     query.add("ids", ids ? "true" : null);
+    query.add("partial", partial ? "true" : null);
     return query;
   }
 
@@ -295,6 +302,9 @@ public final class StatementCommand extends OnePeriod {
       result.json().add("items", items);
     }
     print(result, () -> printLines(result, api().get(path()).object("definition")));
+    if (result.flag("partial")) {
+      terminal().warn("the result is partial");
+    }
   }
 
   private void printLines(Fields result, Fields definition) {

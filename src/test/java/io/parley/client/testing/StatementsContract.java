@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.parley.client.AppendOptions;
 import io.parley.client.Appended;
 import io.parley.client.Codec;
+import io.parley.client.PartialResultException;
 import io.parley.client.PeriodWaitingException;
 import io.parley.client.Receipt;
 import io.parley.client.RefusedException;
@@ -95,6 +96,19 @@ public interface StatementsContract extends ClientContract {
                     .map(ViewStatement::isFinal)
                     .toList()));
     return view(node).period(period).statements().get(0);
+  }
+
+  @Test
+  default void unbilledAmountsThatLeaveAnEntryOutAreRefused() {
+    View view = define(",'period':'month'");
+    use("n1", "2020-01-05", "ada", "x", "5");
+    use("n1", "2020-01-06", "ada", "x", "\"n/a\"");
+
+    assertThrows(PartialResultException.class, () -> view.unbilled("2020-01"));
+    assertEquals(1, view.period("2020-01").rejected());
+    assertThrows(PartialResultException.class, view.period("2020-01")::unbilledValues);
+    assertEquals(List.of("ada 5"), costs(view.allowPartial().unbilled("2020-01")));
+    assertEquals(Map.of("cost", "5"), view.allowPartial().period("2020-01").unbilledValues());
   }
 
   @Test

@@ -93,9 +93,11 @@ class StatementPageTest {
     page.see(".toasts", "Statement 2 of 2027-01 is provisional.");
     assertEquals(4, posts());
 
-    respond("unbilled", "{'items':[" + lines(0, 1) + "]}");
+    respond("unbilled", "{'partial':true,'omitted':{'rejected':1},'items':[" + lines(0, 1) + "]}");
     page.click("a[href*=unbilled]");
     page.seeMatch(keyed("Unbilled in 2027-01") + " tbody", "key-0\\s+2\\s+1.50\\s*");
+    page.see(keyed("Unbilled in 2027-01"), "Partial");
+    assertTrue(node.requests.stream().anyMatch(one -> one.matches(".*/unbilled\\?.*partial=true")));
   }
 
   @Test

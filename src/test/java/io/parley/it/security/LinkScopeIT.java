@@ -291,7 +291,7 @@ class LinkScopeIT extends ApiTest {
   /** Both customers have rejected entries, so their figures are partial. */
   private String path(String route) {
     return route
-        .replaceFirst("/(totals|usage)$", "$0?partial=true")
+        .replaceFirst("/(totals|usage|unbilled)$", "$0?partial=true")
         .replaceFirst("/totals\\?(?!partial)", "$0partial=true&")
         .replace("{period}", "2020-01")
         .replace("{origin}", othersEntry.getString("origin"))

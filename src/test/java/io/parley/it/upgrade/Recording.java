@@ -108,6 +108,9 @@ public record Recording(Instant time, JsonObject responses, JsonObject keyed) {
    * totals may be partial.
    */
   private static Answer repeat(NodeClient node, String path) {
+    if (path.matches("/views/[^/]+/periods/[^/?]+")) {
+      return node.call("GET", path + "?partial=true", null, null);
+    }
     String choices = path.contains("corrections=") ? "" : "&corrections=false";
     return Calls.accepting(
         node, "GET", path.startsWith("/log/feed?") ? path + choices + "&partial=true" : path);

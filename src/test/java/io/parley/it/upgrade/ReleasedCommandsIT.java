@@ -310,7 +310,7 @@ class ReleasedCommandsIT extends ApiTest {
 
   private void statements() {
     removeAbsentMembers();
-    json("statement @ 2020-01 --unbilled");
+    partialJson("statement @ 2020-01 --unbilled");
     run("close @ 2200-01");
     partialJson("close @ 2020-01");
     json("periods @");

@@ -48,7 +48,7 @@ public final class StatementCsv {
     };
   }
 
-  /** Its rows have the status {@code unbilled}, and no number. */
+  /** Its rows have the status {@code unbilled} or {@code unbilled-partial}, and no number. */
   public CsvRequest.Table unbilled(String name) {
     return csv -> {
       Period period = query.named(name);
@@ -69,7 +69,7 @@ public final class StatementCsv {
     do {
       StatementQuery.Page page = pages.apply(after);
       for (Breakdown.Item item : page.items()) {
-        rows.item(status, item);
+        rows.item(page.omissions().isEmpty() ? status : status + "-partial", item);
       }
       for (int i = 0; i < page.erased(); i++) {
         rows.erased();

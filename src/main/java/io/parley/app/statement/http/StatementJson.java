@@ -60,31 +60,6 @@ record StatementJson(Slice slice) {
     return period(view, status).addAll(account(AccountJson.bySite(status.account())));
   }
 
-  /**
-   * What a period's next statement would bill, and what to know before it is made.
-   *
-   * @param notes null for a link, which gets only the warnings about its own figures
-   */
-  static JsonObjectBuilder next(
-      String name, ViewDefinition view, PeriodStatus status, @Nullable ClosingNotes notes) {
-    if (status.state() == PeriodStatus.State.EXCLUDED) {
-      return Json.object();
-    }
-    List<Warning> ofAccount = AccountWarnings.of(name, status);
-    if (notes == null) {
-      return WarningJson.add(Json.object(), ofAccount);
-    }
-    Period period = status.period();
-    ViewDefinition version = view.at(period);
-    return WarningJson.add(
-            Json.object(),
-            Stream.of(notes.warnings(period), notes.supplements(period), ofAccount)
-                .flatMap(List::stream)
-                .toList())
-        .add("definition", version.json())
-        .add("unbilledValues", Records.values(version.values(), notes.unbilledValues(period)));
-  }
-
   static JsonObjectBuilder closed(Statements.Closed closed, ClosingNotes notes) {
     Set<Warning> warnings = new LinkedHashSet<>(notes.warnings(closed.statement()));
     if (!closed.created()) {

@@ -9,8 +9,10 @@ import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
 import io.parley.api.text.Json;
 import io.parley.api.text.Quoted;
+import io.parley.api.text.WarningJson;
 import io.parley.app.statement.Heading;
 import io.parley.app.statement.Line;
+import io.parley.app.statement.Records;
 import io.parley.app.statement.Statement;
 import io.parley.app.statement.Tally;
 import io.parley.app.statement.service.AccountWarnings;
@@ -18,11 +20,13 @@ import io.parley.app.statement.service.Books;
 import io.parley.app.statement.service.ClosingNotes;
 import io.parley.app.statement.service.ClosingRefusedException;
 import io.parley.app.statement.service.Credit;
+import io.parley.app.statement.service.Gaps;
 import io.parley.app.statement.service.IncompleteException;
 import io.parley.app.statement.service.PeriodStatus;
 import io.parley.app.statement.service.StatementReader;
 import io.parley.app.statement.service.Statements;
 import io.parley.app.statement.service.VisibleBooks;
+import io.parley.app.view.Omissions;
 import io.parley.app.view.Period;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.ViewLimits;
@@ -40,6 +44,7 @@ import io.parley.text.internal.Warning;
 import jakarta.json.JsonObjectBuilder;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -71,8 +76,9 @@ public final class StatementQuery {
    * The items of some keys.
    *
    * @param erased the lines among them that are gone
+   * @param omissions what unbilled lines leave out
    */
-  record Page(List<Breakdown.Item> items, int erased, @Nullable String next) {}
+  record Page(List<Breakdown.Item> items, int erased, Omissions omissions, @Nullable String next) {}
 
   private final Statements statements;
   private final EntryFilter rights;
@@ -167,10 +173,37 @@ public final class StatementQuery {
   /** Any period, even one without entries. */
   public Supplier<byte[]> period(String name) {
     PeriodStatus status = read(() -> books().status(named(name)));
-    JsonObjectBuilder next =
-        read(
-            () -> StatementJson.next(view.name(), view.definition(), status, notes().orElse(null)));
+    JsonObjectBuilder next = read(() -> next(status));
     return () -> Json.bytes(json.detailed(view.definition(), status).addAll(next));
+  }
+
+  /**
+   * What a period's next statement would bill, and what to know before it is made. The account must
+   * stay readable, so values that leave something out are null instead of being refused.
+   */
+  private JsonObjectBuilder next(PeriodStatus status) {
+    if (status.state() == PeriodStatus.State.EXCLUDED) {
+      return Json.object();
+    }
+    List<Warning> ofAccount = AccountWarnings.of(view.name(), status);
+    ClosingNotes notes = notes().orElse(null);
+    if (notes == null) {
+      return WarningJson.add(Json.object(), ofAccount);
+    }
+    Period period = status.period();
+    ViewDefinition version = view.definition().at(period);
+    List<@Nullable String> values = notes.unbilledValues(period);
+    Optional<String> omission = Gaps.describe(books().omissions(period), view.name(), period);
+    JsonObjectBuilder next = Json.object().add("definition", version.json());
+    omission.ifPresent(text -> next.add("omission", text));
+    if (omission.isPresent() && !isPartial()) {
+      values = Collections.<@Nullable String>nCopies(values.size(), null);
+    }
+    return WarningJson.add(
+        next.add("unbilledValues", Records.values(version.values(), values)),
+        Stream.of(notes.warnings(period), notes.supplements(period), ofAccount)
+            .flatMap(List::stream)
+            .toList());
   }
 
   /** A link gets none, because they tell of prices and of other customers. */
@@ -215,7 +248,13 @@ public final class StatementQuery {
     Period period = named(name);
     Breakdown breakdown = breakdown(books().definition().at(period));
     Page page = unbilledLines(period, breakdown, parameter("after"), limit(DEFAULT_KEYS));
-    return () -> json(breakdown, period, page, Json.object());
+    JsonObjectBuilder omitted = OmissionsJson.of(page.omissions());
+    return () ->
+        json(
+            breakdown,
+            period,
+            page,
+            page.omissions().isEmpty() ? omitted : omitted.add("partial", true));
   }
 
   private static byte[] json(
@@ -231,7 +270,7 @@ public final class StatementQuery {
     String key = key();
     if (key != null) {
       List<Line> line = read(() -> books().line(statement, key)).stream().toList();
-      return new Page(breakdown.first(line).items(), 0, null);
+      return new Page(breakdown.first(line).items(), 0, Omissions.NONE, null);
     }
     StatementReader.Lines lines = read(() -> books().lines(statement, version, limit));
     Breakdown.Part part =
@@ -243,6 +282,7 @@ public final class StatementQuery {
     return new Page(
         part.items(),
         lines.removed(),
+        Omissions.NONE,
         lines.next().isEmpty()
             ? null
             : Cursor.encode(LINES, statement.id() + " " + lines.next().getAsLong()));
@@ -265,12 +305,17 @@ public final class StatementQuery {
   Page unbilledLines(Period period, Breakdown breakdown, @Nullable String after, int limit) {
     String previous = after == null ? null : cursor(UNBILLED, after, "(?s).*");
     ResultPage<Line> lines = read(() -> books().unbilled(period, previous, limit));
+    Omissions omissions = read(() -> books().omissions(period));
+    if (!isPartial() && !omissions.isEmpty()) {
+      throw OmissionsJson.refusal(Gaps.describe(omissions, view.name(), period).orElseThrow());
+    }
     Breakdown.Part part = breakdown.first(lines.items());
     String last =
         part.lines() < lines.items().size()
             ? Objects.requireNonNullElse(lines.items().get(part.lines() - 1).key(), Tally.NO_KEY)
             : lines.next();
-    return new Page(part.items(), 0, last == null ? null : Cursor.encode(UNBILLED, last));
+    return new Page(
+        part.items(), 0, omissions, last == null ? null : Cursor.encode(UNBILLED, last));
   }
 
   Optional<StatementReader.StoredLine> line(Statement statement, String key) {

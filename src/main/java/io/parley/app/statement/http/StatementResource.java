@@ -71,6 +71,7 @@ public class StatementResource {
 
   @GET
   @Path("{period}")
+  @QueryNames("partial")
   public Response period(
       @PathParam("view") String view,
       @PathParam("period") String period,
@@ -83,7 +84,7 @@ public class StatementResource {
   @Path("{period}/unbilled")
   @Produces({MediaType.APPLICATION_JSON, CsvRequest.MEDIA_TYPE})
   @QueryNames(
-      value = {"site", "limit", "after", "separator", "raw"},
+      value = {"site", "limit", "after", "separator", "raw", "partial"},
       lists = {"by", "missing"})
   public @Nullable Response unbilled(
       @PathParam("view") String view,

@@ -3,8 +3,11 @@ package io.parley.app.statement.service;
 import io.parley.app.statement.Chain;
 import io.parley.app.statement.Line;
 import io.parley.app.statement.Statement;
+import io.parley.app.statement.StatementSlice;
 import io.parley.app.statement.Unbilled;
 import io.parley.app.view.EventTime;
+import io.parley.app.view.Measure;
+import io.parley.app.view.Omissions;
 import io.parley.app.view.Period;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.index.PeriodRows;
@@ -21,6 +24,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -136,15 +140,37 @@ public final class Books implements VisibleBooks {
 
   @Override
   public ResultPage<Line> unbilled(Period period, @Nullable String after, int limit) {
+    return unbilled(period, Slice.ALL, after, limit);
+  }
+
+  ResultPage<Line> unbilled(Period period, Slice slice, @Nullable String after, int limit) {
+    List<Measure> measures = definition().at(period).values();
     return read(
         period.end(),
         rows -> {
-          Unbilled.Pass pass =
-              ledger
-                  .unbilled(rows, chain, period, ledger.view.cursor())
-                  .tally(after, limit, row -> {});
-          return new ResultPage<>(pass.lines().toList(), pass.tally().next());
+          Unbilled.Pass pass = unread(rows, period, slice).tally(after, limit, row -> {});
+          // The rows are already those of the slice. Taking its part still removes the unique
+          // values if the slice names sites. In a supplement, those would depend on what other
+          // sites have billed.
+          Stream<Line> lines =
+              pass.lines().map(one -> StatementSlice.part(one, slice, measures).orElse(one));
+          return new ResultPage<>(lines.toList(), pass.tally().next());
         });
+  }
+
+  Unbilled unread(ViewReader rows, Period period, Slice slice) {
+    return new Unbilled(
+        ledger.history(chain), new PeriodRows(rows), period, ledger.view.cursor(), slice);
+  }
+
+  @Override
+  public Omissions omissions(Period period) {
+    return omissions(period, Slice.ALL);
+  }
+
+  Omissions omissions(Period period, Slice slice) {
+    PeriodStatus status = status(period);
+    return read(period.end(), rows -> Gaps.ofNext(ledger, rows, chain, status, slice));
   }
 
   @Override

@@ -111,7 +111,7 @@ final class Closing implements Unbilled.Observer {
     for (Period period : order.partial() ? List.<Period>of() : periods) {
       PeriodStatus status =
           ledger.reviewer.status(rows, chain, period, parts.time().getAsLong(), List.of());
-      String gaps = Gaps.ofClosing(parts, ledger, rows, chain, status).orElse(null);
+      String gaps = Gaps.ofClosing(ledger, rows, chain, status).orElse(null);
       if (gaps != null) {
         throw new IncompleteException(gaps);
       }

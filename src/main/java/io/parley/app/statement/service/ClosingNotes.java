@@ -178,7 +178,7 @@ public final class ClosingNotes {
   }
 
   private Stream<String> lossesAtSites(Period period, long opened) {
-    return ledger.siteReports().losses(ledger.definition()).stream()
+    return parts.sites().losses(ledger.definition()).stream()
         .filter(loss -> loss.noticed() < opened && mayHaveResent(loss, period, opened))
         .map(
             loss ->
@@ -211,8 +211,8 @@ public final class ClosingNotes {
    */
   private Stream<String> omissions(Period period, long opened) {
     List<String> all =
-        ledger
-            .siteReports()
+        parts
+            .sites()
             .omissions(
                 ledger.definition(),
                 period.start(),
@@ -233,7 +233,7 @@ public final class ClosingNotes {
   }
 
   private Stream<Warning> ofTheMoment(Period period, long opened) {
-    SiteReports sites = ledger.siteReports();
+    SiteReports sites = parts.sites();
     return Stream.of(
             undated(period),
             coded("closing-after-restore", afterRestore(period, opened)),

@@ -248,7 +248,7 @@ final class ClosingWork {
     String earliest = null;
     for (PeriodStatus one : ledger.reviewed.periods()) {
       if (one.due().orElse(Long.MAX_VALUE) <= now && one.missing().isEmpty()) {
-        String gaps = Gaps.ofClosing(parts, ledger, rows, chain, one).orElse(null);
+        String gaps = Gaps.ofClosing(ledger, rows, chain, one).orElse(null);
         if (gaps == null) {
           due.add(one);
         } else {

@@ -12,6 +12,7 @@ import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.index.Counts;
 import io.parley.app.view.index.ViewReader;
 import io.parley.app.view.query.Selection;
+import io.parley.app.view.query.Slice;
 import io.parley.app.view.service.SiteReports;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.RegisterCell;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Finds what totals or a period's next statement would leave out. */
 @NullMarked
-final class Gaps {
+public final class Gaps {
   /**
    * The most streams whose producers are checked. Each costs a query, and a view may read a stream
    * for each customer.
@@ -49,35 +50,47 @@ final class Gaps {
         .anyMatch(one -> Unseen.mayBelongTo(selection.from(), selection.to(), one, view));
   }
 
+  /** Describes {@link #ofNext} for a closing; empty if nothing would be left out. */
+  static Optional<String> ofClosing(
+      Ledger ledger, ViewReader rows, Chain chain, PeriodStatus status) {
+    return describe(
+        ofNext(ledger, rows, chain, status, Slice.ALL), ledger.view.name(), status.period());
+  }
+
   /**
-   * Describes what the period's next statement would leave out. What an earlier one has left out
+   * What the period's next statement would leave out of a slice. What an earlier one has left out
    * was accepted then, and so was an erasure.
    */
-  static Optional<String> ofClosing(
-      Statements.Parts parts, Ledger ledger, ViewReader rows, Chain chain, PeriodStatus status) {
+  static Omissions ofNext(
+      Ledger ledger, ViewReader rows, Chain chain, PeriodStatus status, Slice slice) {
     if (!status.statements().isEmpty() && !status.pending().needsStatement()) {
-      return Optional.empty();
+      return Omissions.NONE;
     }
     Period period = status.period();
     Fates pending = status.pending().total();
-    Counts unread = unread(ledger.definition(), rows, period, chain.cursor(period));
+    Counts unread = unread(ledger.definition(), rows, period, chain.cursor(period), slice);
     long since =
         status.statements().stream()
             .mapToLong(one -> one.summary().place().opened())
             .reduce(period.start(), Math::max);
-    // In the account, a mended entry cancels a new one. The rows lack those that are gone.
-    Omissions omissions =
-        new Omissions(
-                Math.max(unread.rejected(), pending.count(Fate.REJECTED)),
-                Math.max(unread.conflicts(), pending.count(Fate.CONFLICT)),
-                Set.of())
-            .with(Doubt.EXPIRED, pending.mayHave(Fate.LOST))
-            .with(
-                Doubt.DEAD_LETTERS,
-                hasDeadLetters(parts, ledger.definition(), stream -> true, since));
+    // In the account, a mended entry cancels a new one. The rows lack those that are gone, but the
+    // account cannot be divided by key.
+    Fates counted = slice.isAll() ? pending : Fates.NONE;
+    return new Omissions(
+            Math.max(unread.rejected(), counted.count(Fate.REJECTED)),
+            Math.max(unread.conflicts(), counted.count(Fate.CONFLICT)),
+            Set.of())
+        .with(Doubt.EXPIRED, pending.mayHave(Fate.LOST))
+        .with(
+            Doubt.DEAD_LETTERS,
+            hasDeadLetters(ledger.parts, ledger.definition(), stream -> true, since));
+  }
+
+  /** Says what a period's next statement would leave out, if anything. */
+  public static Optional<String> describe(Omissions omissions, String view, Period period) {
     return omissions.isEmpty()
         ? Optional.empty()
-        : Optional.of(omissions.describe("The statement of " + period.name(), ledger.view.name()));
+        : Optional.of(omissions.describe("The statement of " + period.name(), view));
   }
 
   /**
@@ -85,10 +98,10 @@ final class Gaps {
    * without a readable time has that of its append, and may be of any period that had begun then.
    */
   private static Counts unread(
-      ViewDefinition view, ViewReader rows, Period period, VersionVector cursor) {
+      ViewDefinition view, ViewReader rows, Period period, VersionVector cursor, Slice slice) {
     Counts[] counts = {Counts.NONE};
     rows.forEachListed(
-        Selection.ALL,
+        Selection.of(stream -> true, slice),
         row -> {
           long time = row.reading().time();
           if (row.stamp().version() > cursor.get(row.stamp().origin())

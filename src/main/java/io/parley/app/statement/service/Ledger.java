@@ -24,7 +24,6 @@ import io.parley.crdt.VersionVector;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,12 +52,12 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe.
  */
 final class Ledger {
+  final Statements.Parts parts;
   final View view;
   final Views views;
   final SiteSummaries siteSummaries = new SiteSummaries();
   final PeriodReviewer reviewer = new PeriodReviewer(this);
-  private final StatementReader reader;
-  private final Supplier<SiteReports> sites;
+  final StatementReader reader;
   private final Reconciler reconciler;
   private volatile long generation;
 
@@ -68,10 +67,10 @@ final class Ledger {
   /** What keeps the earliest due period from closing by itself, as of that review. */
   volatile @Nullable String gaps;
 
-  Ledger(View view, Views views, StatementReader reader, Supplier<SiteReports> sites) {
-    this.sites = sites;
+  Ledger(Statements.Parts parts, View view, StatementReader reader) {
+    this.parts = parts;
     this.view = view;
-    this.views = views;
+    this.views = parts.views();
     this.reader = reader;
     this.reconciler = new Reconciler(view, reader);
   }
@@ -179,20 +178,16 @@ final class Ledger {
 
   /** The sites that feed the view. */
   List<SiteReports.Sent> sites() {
-    return sites.get().of(definition());
+    return parts.sites().of(definition());
   }
 
   /** The entries of the view's sites that have not reached this cluster. */
   List<Shortfall> shortfalls() {
-    return sites.get().shortfalls(definition());
+    return parts.sites().shortfalls(definition());
   }
 
   boolean awaitsManifest(long asked) {
-    return sites.get().awaitsManifest(definition(), asked);
-  }
-
-  SiteReports siteReports() {
-    return sites.get();
+    return parts.sites().awaitsManifest(definition(), asked);
   }
 
   /**

@@ -48,9 +48,7 @@ final class Ledgers {
       if (view.hasPeriods()) {
         Ledger known = ledgers.get(view.name());
         Ledger ledger =
-            known != null && known.view.equals(view)
-                ? known
-                : new Ledger(view, parts.views(), reader, parts::sites);
+            known != null && known.view.equals(view) ? known : new Ledger(parts, view, reader);
         ledger.reloaded(current);
         next.put(view.name(), ledger);
       }

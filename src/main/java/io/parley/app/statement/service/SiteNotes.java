@@ -63,7 +63,7 @@ final class SiteNotes {
 
   private Optional<Warning> erasures(@Nullable PeriodRows rows, Period period, long opened) {
     ViewDefinition view = ledger.definition();
-    List<SiteReports.Erased> all = ledger.siteReports().erased(view);
+    List<SiteReports.Erased> all = ledger.parts.sites().erased(view);
     if (all.isEmpty()) {
       return Optional.empty();
     }
@@ -96,7 +96,7 @@ final class SiteNotes {
   /** Whether some of these entries may have been erased before the view could read their period. */
   private boolean mayBeUnread(PeriodRows rows, SiteReports.Erased erased) {
     return rows.traces().unreadErased() >= erased.from()
-        || ledger.siteReports().shortfalls(ledger.definition()).stream()
+        || ledger.parts.sites().shortfalls(ledger.definition()).stream()
             .anyMatch(
                 one ->
                     one.site().equals(erased.site())

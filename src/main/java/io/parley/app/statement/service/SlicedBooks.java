@@ -6,16 +6,14 @@ import io.parley.app.statement.Line;
 import io.parley.app.statement.Statement;
 import io.parley.app.statement.StatementSlice;
 import io.parley.app.statement.Summary;
-import io.parley.app.statement.Unbilled;
 import io.parley.app.statement.service.StatementReader.StoredLine;
 import io.parley.app.view.EventTime;
 import io.parley.app.view.Fate;
 import io.parley.app.view.Fates;
-import io.parley.app.view.Measure;
+import io.parley.app.view.Omissions;
 import io.parley.app.view.Period;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.index.PeriodRows;
-import io.parley.app.view.index.ViewReader;
 import io.parley.app.view.index.ViewRow;
 import io.parley.app.view.query.ResultPage;
 import io.parley.app.view.query.Selection;
@@ -159,31 +157,19 @@ final class SlicedBooks implements VisibleBooks {
         period.end(),
         rows -> {
           long[] count = {0};
-          long credits = unread(rows, period).forEach(row -> count[0]++).credits();
+          long credits = books.unread(rows, period, slice).forEach(row -> count[0]++).credits();
           return Fates.of(Fate.UNBILLED, count[0]).plus(Fates.of(Fate.BILLED, -credits));
         });
   }
 
-  private Unbilled unread(ViewReader rows, Period period) {
-    return new Unbilled(
-        ledger.history(books.chain()), new PeriodRows(rows), period, ledger.view.cursor(), slice);
+  @Override
+  public ResultPage<Line> unbilled(Period period, @Nullable String after, int limit) {
+    return books.unbilled(period, slice, after, limit);
   }
 
   @Override
-  public ResultPage<Line> unbilled(Period period, @Nullable String after, int limit) {
-    List<Measure> measures = definition().at(period).values();
-    return books.read(
-        period.end(),
-        rows -> {
-          Unbilled.Pass pass = unread(rows, period).tally(after, limit, row -> {});
-          // The rows are already those of the slice. Taking its part still removes the unique
-          // values
-          // if the slice names sites. In a supplement, those would depend on what other sites have
-          // billed.
-          Stream<Line> lines =
-              pass.lines().map(one -> StatementSlice.part(one, slice, measures).orElse(one));
-          return new ResultPage<>(lines.toList(), pass.tally().next());
-        });
+  public Omissions omissions(Period period) {
+    return books.omissions(period, slice);
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.parley.app.statement.service;
 
 import io.parley.app.statement.Line;
 import io.parley.app.statement.Statement;
+import io.parley.app.view.Omissions;
 import io.parley.app.view.Period;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.index.ViewRow;
@@ -55,6 +56,9 @@ public interface VisibleBooks {
    * @param after the {@link ResultPage#next} of the page before. It is a key, and may be empty
    */
   ResultPage<Line> unbilled(Period period, @Nullable String after, int limit);
+
+  /** What those lines leave out. */
+  Omissions omissions(Period period);
 
   /** The entries of a key that a statement has billed and that still exist, the newest first. */
   void forEachEntry(Statement statement, String key, Consumer<ViewRow> action);

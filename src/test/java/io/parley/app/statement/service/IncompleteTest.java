@@ -9,7 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
 import io.parley.app.view.Correction;
+import io.parley.it.support.JsonText;
 import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
 import io.parley.replica.RetentionLimits;
 import io.parley.replica.internal.IdWindow;
 import jakarta.json.JsonObject;
@@ -43,6 +45,16 @@ class IncompleteTest extends SalesFixture {
         assertThrows(IncompleteException.class, () -> a.closeWhole(period, true)).getMessage();
     assertTrue(String.valueOf(refusal).contains(why), refusal);
     assertEquals(before, statements(period));
+
+    LinkReads all = new LinkReads(a, EntryFilter.ALL, null);
+    for (String preview : List.of("unbilled/", "unbilled.csv/")) {
+      assertTrue(all.text(preview + period).startsWith("409 " + refusal));
+    }
+    assertTrue(
+        JsonText.object(all.text("unbilled/" + period + "?partial=true")).getBoolean("partial"));
+    JsonObject status = JsonText.object(all.text("period/" + period));
+    assertEquals(refusal, status.getString("omission"));
+    assertTrue(status.getJsonObject("unbilledValues").isNull("n"));
   }
 
   private int statements(String period) {
@@ -177,6 +189,23 @@ class IncompleteTest extends SalesFixture {
     assertTrue(a.closeWhole(JANUARY, false).created());
     sale("3", "2027-01-08", "'n/a'");
     assertNotClosed(JANUARY, "1 entry that");
+  }
+
+  @Test
+  void aLinksPreviewIsRefusedOnlyForItsOwnEntries() {
+    define(DATED);
+    sale("1", "2027-01-05", 5);
+    sale("2", "2027-01-06", "'n/a'");
+    sale(a, "use.a", "globex", "3", "2027-01-07", 11);
+    LinkReads acme = LinkReads.of(a, "acme", "");
+    assertTrue(acme.text("unbilled/2027-01").startsWith("409 "));
+    assertEquals("5", acme.items("unbilled/2027-01?partial=true", "values/n"));
+    assertTrue(acme.text("unbilled.csv/2027-01?partial=true").contains(",unbilled-partial,"));
+    assertEquals("11", LinkReads.of(a, "globex", "").items("unbilled/2027-01", "values/n"));
+
+    close(JANUARY);
+    sale("4", "2027-01-08", 2);
+    assertEquals("2", acme.items("unbilled/2027-01", "values/n"));
   }
 
   @Test

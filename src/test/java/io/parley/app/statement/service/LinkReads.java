@@ -34,9 +34,10 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The API's responses to a link, without a server. */
-record LinkReads(StatementNode at, EntryFilter rights, Scope scope) {
+record LinkReads(StatementNode at, EntryFilter rights, @Nullable Scope scope) {
   /** The keys and the sites are separated by spaces. */
   static LinkReads of(StatementNode at, String keys, String sites) {
     return new LinkReads(
