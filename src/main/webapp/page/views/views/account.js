@@ -15,7 +15,7 @@ import {reworded} from './advice.js';
 /** @typedef {typeof COUNTS[number]} Count */
 /** @typedef {Partial<Record<Count, number | null>>} Counts one that is null or absent is unknown */
 /** @typedef {Counts & {sites?: (Counts & {site: string | null})[]}} Account */
-/** @typedef {{omitted?: {rejected: number, conflicts: number, expired: boolean, behind?: boolean, deadLetters?: boolean, mayCountVoided?: boolean}, includesErased?: boolean}} Omissions */
+/** @typedef {{omitted?: {rejected: number, conflicts: number, expired: boolean, behind?: boolean, unknownKey?: boolean, deadLetters?: boolean, mayCountVoided?: boolean}, includesErased?: boolean}} Omissions */
 
 const COUNTS = /** @type {const} */ (['received', 'billed', 'unbilled', 'repeated', 'voided', 'rejected', 'conflicts', 'erased', 'lost']);
 const LOSSES = /** @type {const} */ (['conflicts', 'erased', 'lost']);

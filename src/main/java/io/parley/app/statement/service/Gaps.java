@@ -37,8 +37,7 @@ public final class Gaps {
 
   static Omissions ofTotals(
       Statements.Parts parts, ViewDefinition view, ViewReader rows, Selection selection) {
-    Counts counts = rows.omitted(selection);
-    return new Omissions(counts.rejected(), counts.conflicts(), Set.of())
+    return rows.omissions(selection)
         .with(
             Doubt.DEAD_LETTERS, hasDeadLetters(parts, view, selection.streams(), selection.from()));
   }
