@@ -7464,6 +7464,7 @@ paths:
       parameters:
       - $ref: '#/components/parameters/view'
       - $ref: '#/components/parameters/period'
+      - $ref: '#/components/parameters/acceptsOmissions'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
       responses:
@@ -7500,6 +7501,7 @@ paths:
       - $ref: '#/components/parameters/after'
       - $ref: '#/components/parameters/separator'
       - $ref: '#/components/parameters/raw'
+      - $ref: '#/components/parameters/acceptsOmissions'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
       responses:
@@ -7516,6 +7518,7 @@ paths:
         '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/Incomplete'}
         '415': {$ref: '#/components/responses/UnsupportedMediaType'}
         '421': {$ref: '#/components/responses/Misdirected'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
@@ -11718,6 +11721,7 @@ components:
         statements: {type: array, items: {$ref: '#/components/schemas/Statement'}}
         definition: {$ref: '#/components/schemas/ViewDefinition'}
         unbilledValues: {$ref: '#/components/schemas/StatementValues'}
+        omission: {type: string, description: 'What its next statement would leave out, if anything. The `unbilledValues` are then null, except with `partial=true`'}
         warnings: {type: array, items: {type: string}, description: 'What its account leaves out, and what else to know before its next statement. Like `definition` and `unbilledValues`, they are absent in a list. A link gets only those about its own figures'}
         warningCodes: {type: array, items: {type: string}, description: 'The stable code of each of the `warnings`, in the same order'}
     FormulaDefinition:
@@ -11872,6 +11876,16 @@ components:
         items: {type: array, items: {$ref: '#/components/schemas/StatementItem'}}
         next: {$ref: '#/components/schemas/Next'}
         more: {type: boolean}
+        partial: {type: boolean, description: 'True if the lines leave something out. Only with `partial=true`. In CSV, their status is then `unbilled-partial`'}
+        omitted:
+          type: object
+          description: What the lines of all pages lack, as in totals. Absent unless they are partial
+          required: [rejected, conflicts, expired]
+          properties:
+            rejected: {type: integer, format: int64}
+            conflicts: {type: integer, format: int64}
+            expired: {type: boolean}
+            deadLetters: {type: boolean}
     TotalsFile:
       type: object
       description: A statement file without the view's definition. The opening's receipt has no body
