@@ -1,6 +1,5 @@
 package io.parley.app.view;
 
-import io.parley.app.view.formula.Formula;
 import io.parley.json.Pointer;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,16 +35,7 @@ public final class Admission {
   /** All that decides whether an entry counts, with only the earlier one's fields and values. */
   private static List<Object> deciding(ViewDefinition view, ViewDefinition earlier) {
     Formulas formulas = view.formulas();
-    List<Object> all = new ArrayList<>();
-    all.add(view.rules());
-    for (ViewDefinition.Condition condition : view.where()) {
-      all.add(List.of(formulas.sourceOf(condition.path()), condition.anyOf()));
-    }
-    Formula filter = formulas.filter();
-    if (filter != null) {
-      all.add(filter.text());
-      filter.paths().forEach(path -> all.add(formulas.sourceOf(path)));
-    }
+    List<Object> all = new ArrayList<>(DefinitionChange.selection(view));
     all.add(formulas.sourceOf(view.key()));
     view.fields().stream()
         .limit(earlier.fields().size())

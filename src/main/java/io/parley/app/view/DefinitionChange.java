@@ -59,11 +59,11 @@ public record DefinitionChange(long from, Reach reach) {
   }
 
   /** The parts of a definition that decide whether an entry is skipped, for comparison only. */
-  private static List<?> selection(ViewDefinition view) {
+  static List<?> selection(ViewDefinition view) {
     Formula filter = view.formulas().filter();
     return List.of(
         conditions(view),
-        String.valueOf(filter),
+        Optional.ofNullable(filter),
         Stream.ofNullable(filter)
             .flatMap(one -> one.paths().stream())
             .map(view.formulas()::sourceOf)

@@ -98,7 +98,8 @@ public final class EntryReader {
   private Optional<Reading> readByVersion(Entry entry, Remarks remarks) {
     int latest = versions.size() - 1;
     Optional<Reading> reading = versions.get(latest).readEvent(entry, remarks);
-    long time = reading.map(Reading::time).orElseGet(() -> timeOf(entry));
+    long time =
+        reading.map(Reading::time).orElseGet(() -> remarks.skipped.orElse(FirstWrite.time(entry)));
     int version = Versions.indexAt(view, view.periodAt(time).name());
     return version == latest
         ? reading
@@ -110,16 +111,6 @@ public final class EntryReader {
                     one.rejection() == null
                         ? one.padded(view.fields().size(), view.values().size())
                         : one);
-  }
-
-  /** The event time of a skipped entry, or the time of its append if that cannot be read. */
-  private long timeOf(Entry entry) {
-    Pointer path = view.time();
-    try {
-      return path == null ? FirstWrite.time(entry) : view.readTime(valuesOf(entry).at(path));
-    } catch (UnreadableException e) {
-      return FirstWrite.time(entry);
-    }
   }
 
   /** The entry itself, or the replacement if it is a correction. It is empty for a void. */
@@ -230,7 +221,7 @@ public final class EntryReader {
     }
     return needsJson
         ? EntryValues.of(view, entry.payload(), selection)
-        : new EntryValues(new Payload(null, false), view);
+        : new EntryValues(Payload.empty(false), view);
   }
 
   private Reading read(Entry entry, EntryValues found, long time) throws UnreadableException {

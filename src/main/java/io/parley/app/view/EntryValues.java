@@ -1,9 +1,7 @@
 package io.parley.app.view;
 
 import io.parley.app.view.formula.Scope;
-import io.parley.app.view.payload.Numerals;
 import io.parley.app.view.payload.Payload;
-import io.parley.json.JsonTree;
 import io.parley.json.Pointer;
 import io.parley.json.Selection;
 import io.parley.json.UnreadableException;
@@ -38,11 +36,10 @@ final class EntryValues implements Scope {
   /** Parses the selected parts of a payload by a view's rules. */
   static EntryValues of(ViewDefinition view, byte[] json, Selection selection)
       throws UnreadableException {
-    Numerals numerals = new Numerals(view.rules() >= ViewDefinition.CANONICAL_RULES);
+    boolean lenient = view.rules() != ViewDefinition.STRICT_RULES;
+    boolean canonical = view.rules() >= ViewDefinition.CANONICAL_RULES;
     try {
-      Object tree = JsonTree.parse(Utf8.decode(json), selection, numerals::of);
-      return new EntryValues(
-          new Payload(tree, view.rules() != ViewDefinition.STRICT_RULES, numerals), view);
+      return new EntryValues(Payload.parse(Utf8.decode(json), selection, lenient, canonical), view);
     } catch (EncodingException e) {
       throw new UnreadableException("payload: got bytes that are not UTF-8, want JSON");
     } catch (UnreadableException e) {
@@ -72,7 +69,7 @@ final class EntryValues implements Scope {
 
   @Override
   public Object number(String plain) {
-    return payload.numerals().of(plain);
+    return payload.number(plain);
   }
 
   @Override

@@ -2,13 +2,11 @@ package io.parley.app.view;
 
 import io.parley.app.view.aggregate.Aggregate;
 import io.parley.app.view.aggregate.Average;
-import io.parley.app.view.aggregate.Count;
+import io.parley.app.view.aggregate.Extreme;
 import io.parley.app.view.aggregate.Latest;
-import io.parley.app.view.aggregate.Maximum;
-import io.parley.app.view.aggregate.Minimum;
 import io.parley.app.view.aggregate.NumberAggregate;
+import io.parley.app.view.aggregate.Stateless;
 import io.parley.app.view.aggregate.Sum;
-import io.parley.app.view.aggregate.Unique;
 import io.parley.json.Pointer;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -61,12 +59,11 @@ public record Measure(
     /** A new, empty aggregate of this kind. */
     public Aggregate aggregate() {
       return switch (this) {
-        case COUNT -> new Count();
+        case COUNT -> Stateless.COUNT;
         case SUM -> new Sum();
-        case MIN -> new Minimum();
-        case MAX -> new Maximum();
+        case MIN, MAX -> new Extreme(this == MAX);
         case AVG -> new Average();
-        case UNIQUE -> new Unique();
+        case UNIQUE -> Stateless.UNIQUE;
         case LATEST -> new Latest();
       };
     }

@@ -45,17 +45,10 @@ public final class RejectedNames {
         || !entry.hasBody()) {
       return reading;
     }
-    RejectedNames names = new RejectedNames(view, entry, reading.time());
-    List<String> keys = names.keys();
-    return keys.size() != 1
-        ? reading
-        : new Reading(
-            reading.time(),
-            keys.get(0),
-            reading.fields(),
-            reading.values(),
-            reading.rejection(),
-            reading.texts());
+    List<String> keys = new RejectedNames(view, entry, reading.time()).keys();
+    return keys.size() == 1
+        ? new Reading(reading.time(), keys.getFirst(), List.of(), List.of(), reading.rejection())
+        : reading;
   }
 
   /**

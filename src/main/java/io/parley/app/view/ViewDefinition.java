@@ -199,15 +199,11 @@ public record ViewDefinition(
   }
 
   public ViewDefinition with(ClosedBounds bounds) {
-    return new ViewDefinition(
-        streams, where, time, calendar, key, fields, values, period, grace, since, formulas, texts,
-        rules, earlier, bounds);
+    return copy(fields, values, grace, rules, earlier, bounds);
   }
 
   ViewDefinition withEarlier(List<Versions.Earlier> versions) {
-    return new ViewDefinition(
-        streams, where, time, calendar, key, fields, values, period, grace, since, formulas, texts,
-        rules, versions, closed);
+    return copy(fields, values, grace, rules, versions, closed);
   }
 
   /** The same view with a further field, whatever the limits. It must have only one version. */
@@ -217,22 +213,19 @@ public record ViewDefinition(
 
   /** This definition with other lists of fields and values. */
   ViewDefinition ordered(List<Field> otherFields, List<Measure> otherValues) {
+    return copy(otherFields, otherValues, grace, rules, earlier, closed);
+  }
+
+  private ViewDefinition copy(
+      List<Field> fields,
+      List<Measure> values,
+      @Nullable Duration grace,
+      int rules,
+      List<Versions.Earlier> earlier,
+      ClosedBounds closed) {
     return new ViewDefinition(
-        streams,
-        where,
-        time,
-        calendar,
-        key,
-        otherFields,
-        otherValues,
-        period,
-        grace,
-        since,
-        formulas,
-        texts,
-        rules,
-        earlier,
-        closed);
+        streams, where, time, calendar, key, fields, values, period, grace, since, formulas, texts,
+        rules, earlier, closed);
   }
 
   /**
@@ -256,9 +249,7 @@ public record ViewDefinition(
   }
 
   ViewDefinition withRules(int other) {
-    return new ViewDefinition(
-        streams, where, time, calendar, key, fields, values, period, grace, since, formulas, texts,
-        other, earlier, closed);
+    return copy(fields, values, grace, other, earlier, closed);
   }
 
   /** Reads the time of an event, or a bound of a query. */
@@ -306,9 +297,7 @@ public record ViewDefinition(
   }
 
   public ViewDefinition withGrace(@Nullable Duration other) {
-    return new ViewDefinition(
-        streams, where, time, calendar, key, fields, values, period, other, since, formulas, texts,
-        rules, earlier, closed);
+    return copy(fields, values, other, rules, earlier, closed);
   }
 
   /** Whether both give the same statements, apart from their earlier definitions. */

@@ -47,10 +47,4 @@ public abstract class NumberAggregate implements Aggregate {
   public void restore(String result, @Nullable String parts) {
     number = new BigDecimal(result);
   }
-
-  /** Of equal numbers, such as 1.0 and 1.00, the one with fewer places is the lesser. */
-  static boolean isLess(BigDecimal one, BigDecimal other) {
-    int order = one.compareTo(other);
-    return order == 0 ? one.scale() < other.scale() : order < 0;
-  }
 }

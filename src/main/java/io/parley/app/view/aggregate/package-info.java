@@ -1,4 +1,4 @@
-/** The ways to combine the values of a group of entries, with one class for each. */
+/** The ways to combine the values of a group of entries. */
 @NullMarked
 package io.parley.app.view.aggregate;
 

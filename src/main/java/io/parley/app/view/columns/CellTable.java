@@ -29,10 +29,6 @@ final class CellTable {
     return tuples[number * width + index];
   }
 
-  boolean contains(int[] tuple) {
-    return slots[slotOf(tuple)] != 0;
-  }
-
   /** The tuple's number, or -1. */
   int find(int[] tuple) {
     return slots[slotOf(tuple)] - 1;

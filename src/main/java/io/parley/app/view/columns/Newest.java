@@ -146,6 +146,7 @@ public final class Newest {
         first,
         end,
         range,
+        null,
         (doc, time) -> {
           BigDecimal number =
               codes.advanceExact(doc) ? Columns.number(codes.longValue(), large, doc) : null;

@@ -153,16 +153,8 @@ final class Segment {
    *
    * @param first the least document
    * @param end the document after the last
-   */
-  void forEach(
-      @Nullable DocIdSetIterator docs, int first, int end, TimeRange range, Visitor visitor)
-      throws IOException {
-    forEach(docs, first, end, range, null, visitor);
-  }
-
-  /**
-   * As above, for a visitor that needs only each document's window. It may get any time of that
-   * window, which saves reading the times of most blocks.
+   * @param windows null unless the visitor needs only each document's window. It may then get any
+   *     time of that window, which saves reading the times of most blocks
    */
   void forEach(
       @Nullable DocIdSetIterator docs,

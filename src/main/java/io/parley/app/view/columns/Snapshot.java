@@ -171,6 +171,7 @@ public final class Snapshot {
         0,
         segment.reader.maxDoc(),
         range,
+        null,
         (doc, time) -> {
           if (kinds.advanceExact(doc) && ofKind.test(kinds.longValue())) {
             chunk[count[0]++] = doc;

@@ -9,6 +9,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import org.apache.lucene.util.ArrayUtil;
 import org.jspecify.annotations.Nullable;
 
@@ -19,16 +22,6 @@ import org.jspecify.annotations.Nullable;
  * extent. For one thread.
  */
 public final class Subtotals {
-  /** Takes the subtotals of a page. */
-  public interface Target {
-    void add(Subtotal subtotal);
-
-    /** The windows and keys that can still be on the page. It may shrink as subtotals are added. */
-    Extent extent();
-
-    /** Is told how many more rows were read. */
-    void count(long rows);
-  }
 
   /**
    * The cache key. It has the number of deleted documents, so a deletion makes a result obsolete.
@@ -47,17 +40,26 @@ public final class Subtotals {
   private final Shape shape;
   private final List<Integer> values;
   private final Windows windows;
-  private final Target target;
+  private final Consumer<Subtotal> target;
+  private final Supplier<Extent> extent;
 
   /**
    * @param values the positions of the view's values to compute
+   * @param extent gives the windows and keys that can still be on the page. It may shrink as the
+   *     target gets subtotals
    */
-  public Subtotals(ViewDefinition view, Shape shape, List<Integer> values, Target target) {
+  public Subtotals(
+      ViewDefinition view,
+      Shape shape,
+      List<Integer> values,
+      Consumer<Subtotal> target,
+      Supplier<Extent> extent) {
     this.view = view;
     this.shape = shape;
     this.values = values.stream().filter(this::hasFigure).distinct().sorted().toList();
     this.windows = new Windows(view, shape.window());
     this.target = target;
+    this.extent = extent;
   }
 
   /**
@@ -70,22 +72,24 @@ public final class Subtotals {
     return kind != Measure.Kind.COUNT && kind != Measure.Kind.UNIQUE;
   }
 
-  /** Adds the rows from one time up to before another. */
-  public void add(Snapshot snapshot, long from, long to) throws IOException {
-    TimeRange range = new TimeRange(Math.max(from, target.extent().first()), to);
+  /**
+   * Adds the rows from one time up to before another, and tells how many it reads in each segment.
+   */
+  public void add(Snapshot snapshot, long from, long to, LongConsumer rowsRead) throws IOException {
+    TimeRange range = new TimeRange(Math.max(from, extent.get().first()), to);
     for (Segment segment :
         Snapshot.overlapping(
             snapshot.segments, range, Comparator.comparingLong(one -> one.first))) {
       TimeBlocks times = segment.times();
-      if (times.first < windows.end(target.extent().last())) {
+      if (times.first < windows.end(extent.get().last())) {
         // The bounds are part of the cache key. Clipping them to the segment's own times lets
         // all queries that cover the whole segment share one cached result.
-        add(segment, Math.max(from, times.first), Math.min(to, times.last + 1));
+        add(segment, Math.max(from, times.first), Math.min(to, times.last + 1), rowsRead);
       }
     }
   }
 
-  private void add(Segment segment, long from, long to) throws IOException {
+  private void add(Segment segment, long from, long to, LongConsumer rowsRead) throws IOException {
     Name name =
         new Name(shape, view.fields().size(), values, from, to, segment.reader.numDeletedDocs());
     Known known = segment.budget.sums.get(segment.reader, name, Known.class);
@@ -97,13 +101,13 @@ public final class Subtotals {
       if (known != null) {
         pass.narrow();
       }
-      target.count(pass.scan.run(pass));
+      rowsRead.accept(pass.scan.run(pass));
       all = pass.take();
       long bytes = pass.whole ? all.stream().mapToLong(Subtotal::bytes).sum() : 0;
       boolean kept = pass.whole && segment.budget.sums.isWorthKeeping(bytes);
       segment.budget.sums.put(segment.reader, name, new Known(kept ? all : null), kept ? bytes : 0);
     }
-    all.forEach(target::add);
+    all.forEach(target);
   }
 
   /**
@@ -123,11 +127,15 @@ public final class Subtotals {
 
     Pass(Segment segment, CellScan scan) throws IOException {
       this.scan = scan;
-      List<Accumulator> all = new ArrayList<>();
-      for (int index : values) {
-        Accumulator.of(segment, index, view.values().get(index).kind()).ifPresent(all::add);
+      this.accumulators = new Accumulator[values.size()];
+      for (int i = 0; i < accumulators.length; i++) {
+        int index = values.get(i);
+        Measure.Kind kind = view.values().get(index).kind();
+        accumulators[i] =
+            kind.readsNumbers()
+                ? new NumberAccumulator(segment, index, kind)
+                : new LatestAccumulator(segment, index);
       }
-      this.accumulators = all.toArray(Accumulator[]::new);
     }
 
     @Override
@@ -141,13 +149,13 @@ public final class Subtotals {
 
     @Override
     public void full() throws IOException {
-      take().forEach(target::add);
+      take().forEach(target);
       narrow();
     }
 
     void narrow() throws IOException {
       whole = false;
-      scan.narrow(target.extent());
+      scan.narrow(extent.get());
     }
 
     List<Subtotal> take() throws IOException {

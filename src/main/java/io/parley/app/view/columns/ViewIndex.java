@@ -160,7 +160,7 @@ public final class ViewIndex {
     if (hashes.length == 0) {
       return List.of();
     }
-    if (unseenDeletions || Arrays.stream(hashes).anyMatch(one -> unseen.contains(halves(one)))) {
+    if (unseenDeletions || Arrays.stream(hashes).anyMatch(one -> unseen.find(halves(one)) >= 0)) {
       change(this::refresh);
     }
     return readAsItIs(snapshot -> snapshot.withIdentities(hashes));

@@ -181,9 +181,8 @@ final class Arithmetic {
     Node number = Convert.toDecimal(term);
     Node.Evaluation evaluation =
         scope -> {
-          // This empty payload only lends its lenient way of reading. The array may thus be JSON
-          // within a text, and a single value counts as an array of one.
-          Payload reader = new Payload(null, true);
+          // The array may be JSON within a text, and a single value counts as an array of one.
+          Payload reader = Payload.empty(true);
           Object value = reader.decoded(array.in(scope));
           BigDecimal sum = null;
           for (Object element :

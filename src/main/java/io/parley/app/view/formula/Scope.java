@@ -18,7 +18,7 @@ public interface Scope {
   /**
    * Wraps a number that a formula has computed, given as a decimal without an exponent, as a value
    * of a JSON tree. By default it stays that string; compare {@link
-   * io.parley.app.view.payload.Numerals#of}.
+   * io.parley.app.view.payload.Payload#number(String)}.
    */
   default Object number(String plain) {
     return plain;

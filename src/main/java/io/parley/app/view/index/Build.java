@@ -10,6 +10,7 @@ import io.parley.app.view.rows.Key;
 import io.parley.app.view.rows.Part;
 import io.parley.app.view.trace.Traces;
 import io.parley.crdt.VersionVector;
+import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.Stamp;
 import java.util.Collection;
@@ -157,6 +158,12 @@ final class Build {
   /** Decodes rows, and gives them the fields and values that later definitions have added. */
   List<ViewRow> rows(List<byte[]> contents) {
     return contents.stream().map(content -> Documents.row(content).padded(view)).toList();
+  }
+
+  /** The rows of these entries, as far as the view has any. */
+  List<ViewRow> rowsAt(Collection<EntryRef> entries) {
+    List<Key> names = entries.stream().map(one -> Keys.row(one.origin(), one.version())).toList();
+    return names.isEmpty() ? List.of() : rows(index.read(snapshot -> snapshot.named(names)));
   }
 
   Copies.Copy copyOf(byte[] content) {

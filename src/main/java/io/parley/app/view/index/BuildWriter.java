@@ -210,8 +210,7 @@ final class BuildWriter {
           source.page(filter, ref.origin(), ref.version() - 1, ref.version(), 1, 1)) {
         if (entry.hasBody() && new EntryReader(build.view).read(entry).isEmpty()) {
           var neverBilled = new Trace.Facts(Fate.REJECTED, "", entry.stream(), null);
-          build.tracing.add(
-              new Trace(Trace.Kind.ORIGINAL, ref, neverBilled), PeriodWriter.HALF_OF_ROOM);
+          build.tracing.add(new Trace(Trace.Kind.ORIGINAL, ref, neverBilled), Tracing.HALF_OF_ROOM);
         }
       }
     } catch (ArchiveException _) {

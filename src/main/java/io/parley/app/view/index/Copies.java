@@ -18,9 +18,6 @@ import org.jspecify.annotations.Nullable;
  * status that a statement has <b>pinned</b> overrides that.
  */
 final class Copies {
-  private static final Comparator<Copy> LOG_ORDER =
-      Comparator.<Copy>comparingLong(copy -> copy.row.stamp().timestamp())
-          .thenComparing(copy -> copy.row.stamp().origin());
 
   /** A row while a step changes it. */
   static final class Copy {
@@ -97,7 +94,7 @@ final class Copies {
 
   /** Gives each copy its status. */
   void decide() {
-    copies.sort(LOG_ORDER);
+    copies.sort(Comparator.comparing(copy -> copy.row.stamp(), Revision.LOG_ORDER));
     List<Sighting> earlier = new ArrayList<>(copies.size());
     for (Copy copy : copies) {
       Identified identified = Objects.requireNonNull(copy.row.identified());

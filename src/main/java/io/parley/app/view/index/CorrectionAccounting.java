@@ -86,7 +86,7 @@ final class CorrectionAccounting {
                   build.traces().find(Trace.Kind.CORRECTION, row.ref()).stream()
                       .filter(this::isUnsettledEvent)
                       .filter(any -> !Revision.isLast(row, corrections)))
-          .forEach(kept -> build.tracing.add(superseded(kept), KeptCorrections.ALL_ROOM));
+          .forEach(kept -> build.tracing.add(superseded(kept), Tracing.ALL_ROOM));
     }
     build.share();
   }

@@ -13,7 +13,6 @@ import io.parley.app.view.query.Group;
 import io.parley.app.view.query.Label;
 import io.parley.app.view.query.Selection;
 import io.parley.app.view.query.Shape;
-import io.parley.app.view.query.Subtotal;
 import io.parley.app.view.query.TotalsQuery;
 import io.parley.crdt.InvalidInputException;
 import io.parley.replica.ErasureCell;
@@ -134,25 +133,11 @@ final class GroupScan {
             view,
             shape,
             needed,
-            new Subtotals.Target() {
-              @Override
-              public void add(Subtotal subtotal) {
-                groups.add(subtotal.label(), sums -> sums.add(subtotal));
-              }
-
-              @Override
-              public Extent extent() {
-                return groups.extent();
-              }
-
-              @Override
-              public void count(long rows) {
-                GroupScan.this.count(rows);
-              }
-            });
+            subtotal -> groups.add(subtotal.label(), sums -> sums.add(subtotal)),
+            groups::extent);
     read(
         groups::extent,
-        (from, to) -> subtotals.add(snapshot, from, to),
+        (from, to) -> subtotals.add(snapshot, from, to, this::count),
         period -> {
           long start = startOf(period);
           closed

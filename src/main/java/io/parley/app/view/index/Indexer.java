@@ -89,10 +89,6 @@ public final class Indexer {
     return successor;
   }
 
-  public Step step(VersionVector target) {
-    return step(target, Tolerance.NONE);
-  }
-
   /**
    * Opens the build if necessary, and then adds, removes or replaces a bounded number of rows.
    *

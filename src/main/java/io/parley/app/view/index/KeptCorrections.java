@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Keeps a correction in force after its entry, or the entry that it has voided, is gone.
@@ -54,11 +53,7 @@ final class KeptCorrections {
   /** As the period of {@link #keep}: the trace only keeps the event voided. */
   static final String NO_PERIOD = "";
 
-  /** Lets a trace use all the room of its kind; see {@link Tracing#add}. */
-  static final double ALL_ROOM = 1;
-
   private final Build build;
-  private final CorrectionAccounting accounting;
 
   /** The traces whose corrections have been added to {@link #due}. */
   private Traces seen = Traces.NONE;
@@ -68,7 +63,6 @@ final class KeptCorrections {
 
   KeptCorrections(Build build) {
     this.build = build;
-    this.accounting = new CorrectionAccounting(build);
   }
 
   /**
@@ -94,7 +88,7 @@ final class KeptCorrections {
             Trace.Kind.CORRECTION,
             row.ref(),
             new Trace.Facts(fate, period, row.stream(), row.site(), header.toKey())),
-        ALL_ROOM);
+        Tracing.ALL_ROOM);
   }
 
   /** Makes the kept row from the header that {@link #keep} has stored in a trace. */
@@ -109,7 +103,7 @@ final class KeptCorrections {
       corrected.add(in.fixed());
     }
     String stream = trace.facts().stream();
-    return CorrectionRows.of(
+    return ViewRow.ofCorrection(
         stamp,
         sequence,
         stream,
@@ -125,7 +119,7 @@ final class KeptCorrections {
         ? row
         : tracesOf(row.ref()).stream()
             .map(KeptCorrections::rowOf)
-            .reduce(row, CorrectionRows::completed);
+            .reduce(row, ViewRow::completedBy);
   }
 
   /** Whether this is the row of a kept correction, which no expiry may remove. */
@@ -266,11 +260,6 @@ final class KeptCorrections {
         : other.voidedBy().contains(removed.stamp());
   }
 
-  /** Updates the accounts after these rows were written; see {@link CorrectionAccounting}. */
-  void written(List<ViewRow> rows) {
-    accounting.written(rows);
-  }
-
   /**
    * Saves the period of each gone entry that a correction names, as a trace of the kind {@code
    * ORIGINAL}. Call it before a new final statement of this period drops its traces.
@@ -289,15 +278,14 @@ final class KeptCorrections {
           .forEachRevised(
               chunk ->
                   chunk.stream()
-                      .flatMap(row -> Stream.ofNullable(row.correction()))
-                      .flatMap(correction -> Stream.ofNullable(correction.original()))
+                      .flatMap(row -> row.original().stream())
                       .flatMap(original -> all.find(Trace.Kind.UNSETTLED, original).stream())
                       .filter(trace -> trace.facts().fate() != Fate.VOIDED)
                       .forEach(
                           trace ->
                               build.tracing.add(
                                   new Trace(Trace.Kind.ORIGINAL, trace.ref(), trace.facts()),
-                                  ALL_ROOM)));
+                                  Tracing.ALL_ROOM)));
     }
   }
 

@@ -194,7 +194,7 @@ public final class PeriodRows {
   }
 
   public List<ViewRow> rowsOf(Collection<EntryRef> entries) {
-    return new ViewReader(build).rowsAt(entries);
+    return build.rowsAt(entries);
   }
 
   public PeriodState state() {
@@ -236,17 +236,24 @@ public final class PeriodRows {
             .filter(row -> row.correction() != null)
             .map(ViewRow::event)
             .collect(Collectors.toSet());
-    if (scanned != null && !events.isEmpty()) {
+    if (scanned != null) {
       versions.putAll(withEvents(events));
     }
   }
 
-  /** The rows that have some {@link ViewRow#event}s, by their event. */
+  /**
+   * The rows that have an identity or that corrections concern, among those of some {@link
+   * ViewRow#event}s.
+   */
   public Map<Key, List<ViewRow>> withEvents(Set<Key> events) {
     long[] hashes = events.stream().mapToLong(Keys::bits).toArray();
     List<ViewRow> found = new ArrayList<>();
-    read(snapshot -> found.addAll(build.rows(snapshot.withIdentities(hashes))));
-    return found.stream().collect(Collectors.groupingBy(ViewRow::event));
+    if (!events.isEmpty()) {
+      read(snapshot -> found.addAll(build.rows(snapshot.withIdentities(hashes))));
+    }
+    return found.stream()
+        .filter(row -> events.contains(row.event()))
+        .collect(Collectors.groupingBy(ViewRow::event));
   }
 
   /** The spans of all periods, the earliest first. */
@@ -363,25 +370,14 @@ public final class PeriodRows {
 
   /** For those of these rows that have copies, all rows with the same identity, by identity. */
   public Map<Key, List<ViewRow>> copies(List<ViewRow> some) {
-    return withIdentities(
-        some.stream().filter(ViewRow::copied).flatMap(row -> Stream.ofNullable(row.identity())));
-  }
-
-  Map<Key, List<ViewRow>> withIdentities(Stream<Key> wanted) {
-    Set<Key> identities = wanted.collect(Collectors.toSet());
-    Map<Key, List<ViewRow>> copies = new HashMap<>();
-    if (!identities.isEmpty()) {
-      long[] hashes = identities.stream().mapToLong(Keys::bits).toArray();
-      read(
-          snapshot -> {
-            for (ViewRow copy : build.rows(snapshot.withIdentities(hashes))) {
-              Key identity = copy.identity();
-              if (identity != null && identities.contains(identity)) {
-                copies.computeIfAbsent(identity, first -> new ArrayList<>()).add(copy);
-              }
-            }
-          });
-    }
-    return copies;
+    Set<Key> identities =
+        some.stream()
+            .filter(ViewRow::copied)
+            .flatMap(row -> Stream.ofNullable(row.identity()))
+            .collect(Collectors.toSet());
+    return withEvents(identities).values().stream()
+        .flatMap(List::stream)
+        .filter(row -> row.identity() != null)
+        .collect(Collectors.groupingBy(ViewRow::event));
   }
 }

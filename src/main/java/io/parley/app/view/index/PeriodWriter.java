@@ -41,10 +41,6 @@ import org.jspecify.annotations.Nullable;
  * <b>group</b> of rows that share their stream, site and fields.
  */
 final class PeriodWriter {
-  /** The share of their room up to which traces may be added; see {@link Tracing}. */
-  private static final double ALL_ROOM = 1;
-
-  static final double HALF_OF_ROOM = 0.5;
 
   private final Build build;
   private final ViewDefinition view;
@@ -135,7 +131,7 @@ final class PeriodWriter {
         row.status() == Status.DUPLICATE && standsAlone && row.reading().rejection() == null;
     if (!hidesLine && !view.excludes(periodOf(row)) && (repeatsGoneEntry || mayBeInTotals(row))) {
       Trace.Facts facts = factsWithGroup(row, repeatsGoneEntry ? Fate.REPEATED : Fate.ERASED, time);
-      traced &= build.tracing.add(new Trace(Trace.Kind.ERASED, row.ref(), facts), ALL_ROOM);
+      traced &= build.tracing.add(new Trace(Trace.Kind.ERASED, row.ref(), facts), Tracing.ALL_ROOM);
     }
     if (!traced) {
       build.tracing.erasedUnread(row.stamp(), time);
@@ -150,7 +146,7 @@ final class PeriodWriter {
       // No statement will ever drop this trace, so it must leave room for those of other periods.
       Fate counted = fateInExcludedPeriod(row, fate);
       return build.tracing.add(
-          new Trace(Trace.Kind.UNSETTLED, row.ref(), facts(row, counted)), HALF_OF_ROOM);
+          new Trace(Trace.Kind.UNSETTLED, row.ref(), facts(row, counted)), Tracing.HALF_OF_ROOM);
     }
     if (awaitsStatement(row)) {
       // For example, January has billed a sale, which is then voided and erased. The next statement
@@ -162,13 +158,13 @@ final class PeriodWriter {
       if (row.identity() == null && row.correction() == null) {
         Fate ofOriginal = row.reading().rejection() == null ? Fate.VOIDED : Fate.REJECTED;
         build.tracing.add(
-            new Trace(Trace.Kind.ORIGINAL, row.ref(), facts(row, ofOriginal)), ALL_ROOM);
+            new Trace(Trace.Kind.ORIGINAL, row.ref(), facts(row, ofOriginal)), Tracing.ALL_ROOM);
       }
     }
     // A final statement that has read the row has it in its account already.
     return row.ref().isCoveredBy(settledCursor(row))
         || build.tracing.add(
-            new Trace(Trace.Kind.UNSETTLED, row.ref(), facts(row, fate)), ALL_ROOM);
+            new Trace(Trace.Kind.UNSETTLED, row.ref(), facts(row, fate)), Tracing.ALL_ROOM);
   }
 
   /**
@@ -201,7 +197,7 @@ final class PeriodWriter {
         && row.ref().isCoveredBy(settledCursor(row))) {
       Trace.Facts facts = factsWithGroup(row, Fate.BILLED, time);
       if (sparedGroups.add(facts)) {
-        build.tracing.add(new Trace(Trace.Kind.ERASED, row.ref(), facts), ALL_ROOM);
+        build.tracing.add(new Trace(Trace.Kind.ERASED, row.ref(), facts), Tracing.ALL_ROOM);
       }
     }
   }
@@ -245,7 +241,7 @@ final class PeriodWriter {
               Trace.Kind.CREDIT,
               row.ref(),
               new Trace.Facts(Fate.CONFLICT, period.name(), row.stream(), row.site())),
-          ALL_ROOM);
+          Tracing.ALL_ROOM);
     }
   }
 

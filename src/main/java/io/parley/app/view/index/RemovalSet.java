@@ -66,8 +66,7 @@ public record RemovalSet(Erasures erasures, Expiries expiries) {
       this.stamps = all.stream().map(ErasureCell::stamp).collect(Collectors.toSet());
       this.byName = all.stream().collect(Collectors.groupingBy(ErasureCell::name));
       this.hash = stamps.stream().mapToLong(Erasures::hash).sum();
-      this.narrowed =
-          all.stream().filter(ErasureCell::narrowed).mapToLong(one -> hash(one.stamp())).sum();
+      this.narrowed = hashOf(all.stream().filter(ErasureCell::narrowed).toList());
     }
 
     /** Hashes some erasures in any order. The hash of a union is the sum of its parts' hashes. */

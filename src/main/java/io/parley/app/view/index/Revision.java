@@ -58,7 +58,7 @@ public record Revision(
   public static final String NO_CREDIT =
       "it corrects an entry that a statement may have billed, and that was gone before it could be credited";
 
-  private static final Comparator<Stamp> LOG_ORDER =
+  static final Comparator<Stamp> LOG_ORDER =
       Comparator.comparingLong(Stamp::timestamp).thenComparing(Stamp::origin);
 
   static Key eventOf(Hash subject, String stream) {

@@ -65,14 +65,9 @@ final class RowSearch {
   }
 
   ResultPage<ViewRow> page(
-      Selection selection,
-      Match match,
-      boolean counted,
-      Predicate<ViewRow> wanted,
-      @Nullable String after,
-      int limit) {
+      Selection selection, Match match, boolean counted, @Nullable String after, int limit) {
     return page(
-        selection, query(selection, match, counted, EntryOrder.NEWEST), wanted, after, limit);
+        selection, query(selection, match, counted, EntryOrder.NEWEST), row -> true, after, limit);
   }
 
   ResultPage<ViewRow> page(

@@ -86,8 +86,7 @@ final class RowWriter {
             rows -> {
               List<ViewRow> all = rows.values().stream().map(copy -> copy.row).toList();
               return all.stream()
-                  .flatMap(row -> Stream.ofNullable(row.correction()))
-                  .flatMap(correction -> Stream.ofNullable(correction.original()))
+                  .flatMap(row -> row.original().stream())
                   .filter(ref -> all.stream().noneMatch(row -> row.ref().equals(ref)));
             })
         .distinct()
@@ -102,7 +101,7 @@ final class RowWriter {
       if (known == null) {
         take(Copy.added(row));
       } else {
-        known.row = CorrectionRows.completed(known.row, row);
+        known.row = known.row.completedBy(row);
       }
     }
     revise();
@@ -192,17 +191,10 @@ final class RowWriter {
 
   /** Reads the corrected rows that have no identity by which they could be found. */
   private void loadOriginals(List<ViewRow> added) {
-    List<Key> names =
-        added.stream()
-            .flatMap(row -> Stream.ofNullable(row.correction()))
-            .flatMap(correction -> Stream.ofNullable(correction.original()))
-            .map(entry -> Keys.row(entry.origin(), entry.version()))
-            .toList();
-    if (!names.isEmpty()) {
-      build.rows(build.index.read(snapshot -> snapshot.named(names))).stream()
-          .filter(row -> row.identity() == null && row.revision() == null)
-          .forEach(row -> take(Copy.stored(row, null)));
-    }
+    List<EntryRef> originals = added.stream().flatMap(row -> row.original().stream()).toList();
+    build.rowsAt(originals).stream()
+        .filter(row -> row.identity() == null && row.revision() == null)
+        .forEach(row -> take(Copy.stored(row, null)));
   }
 
   private void take(Copy copy) {
@@ -290,13 +282,10 @@ final class RowWriter {
 
   /** Stores corrections as they were judged. They need no pin, because they have no copies. */
   private void pinCorrections(List<ViewRow> rows) {
-    Map<Key, ViewRow> ruled = new HashMap<>();
-    rows.stream()
-        .filter(row -> row.correction() != null)
-        .forEach(row -> ruled.put(Keys.row(row.stamp()), row));
-    List<Key> names = List.copyOf(ruled.keySet());
-    for (ViewRow stored : build.rows(build.index.read(snapshot -> snapshot.named(names)))) {
-      ViewRow row = Objects.requireNonNull(ruled.get(Keys.row(stored.stamp())));
+    Map<EntryRef, ViewRow> ruled = new HashMap<>();
+    rows.stream().filter(row -> row.correction() != null).forEach(row -> ruled.put(row.ref(), row));
+    for (ViewRow stored : build.rowsAt(ruled.keySet())) {
+      ViewRow row = Objects.requireNonNull(ruled.get(stored.ref()));
       // It may have been erased, voided or read again since it was judged.
       if (row.hasEvent() == stored.hasEvent()
           && (!row.hasEvent() || row.reading().equals(stored.reading()))
@@ -365,7 +354,7 @@ final class RowWriter {
           periods.finish();
         });
     if (build.hasCorrections) {
-      build.kept.written(touched.stream().map(copy -> copy.row).toList());
+      new CorrectionAccounting(build).written(touched.stream().map(copy -> copy.row).toList());
     }
 
     for (Copy copy : touched) {

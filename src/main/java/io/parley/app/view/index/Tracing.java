@@ -49,6 +49,11 @@ import java.util.stream.Stream;
  * </ol>
  */
 final class Tracing {
+  /** The shares of their room up to which traces may be added. */
+  static final double ALL_ROOM = 1;
+
+  static final double HALF_OF_ROOM = 0.5;
+
   /** The name under which the traces are replicated; see {@link #spaceOf}. */
   final String space;
 

@@ -16,15 +16,7 @@ import java.util.function.Consumer;
 public final class Verdicts {
 
   /** A moment in the life of one build at this node. */
-  public static final class Bookmark {
-    private final StatusChanges changes;
-    private final long position;
-
-    private Bookmark(StatusChanges changes) {
-      this.changes = changes;
-      this.position = changes.end();
-    }
-  }
+  public record Bookmark(StatusChanges changes, long position) {}
 
   private final Build build;
 
@@ -82,7 +74,7 @@ public final class Verdicts {
 
   /** Marks the present for {@link #changesSince}. Take it before a read, to miss no change. */
   public Bookmark bookmark() {
-    return new Bookmark(build.statusChanges);
+    return new Bookmark(build.statusChanges, build.statusChanges.end());
   }
 
   /**

@@ -18,7 +18,6 @@ import io.parley.app.view.query.Total;
 import io.parley.app.view.query.TotalsQuery;
 import io.parley.app.view.rows.Key;
 import io.parley.crdt.InvalidInputException;
-import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.Stamp;
@@ -30,7 +29,6 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -157,28 +155,25 @@ public final class ViewReader {
 
   /** The rejected entries and the conflicts, newest first. Only streams and times select them. */
   public ResultPage<ViewRow> rejected(Selection selection, @Nullable String after, int limit) {
-    return new RowSearch(this)
-        .page(selection, Match.of(List.of(Keys.LISTED)), false, row -> true, after, limit);
+    return new RowSearch(this).page(selection, Match.of(List.of(Keys.LISTED)), false, after, limit);
   }
 
   /**
    * The rows of any status with a selection's fields, and with its key as the view's or their own.
    */
   public ResultPage<ViewRow> mentioning(Selection selection, @Nullable String after, int limit) {
-    return new RowSearch(this)
-        .page(selection, RowSearch.match(selection), false, row -> true, after, limit);
+    return new RowSearch(this).page(selection, RowSearch.match(selection), false, after, limit);
   }
 
   /** The rows of these entries, as far as the view has any. */
   public List<ViewRow> rowsAt(Collection<EntryRef> entries) {
-    List<Key> names = entries.stream().map(one -> Keys.row(one.origin(), one.version())).toList();
-    return build.rows(index.read(snapshot -> snapshot.named(names)));
+    return build.rowsAt(entries);
   }
 
   /** The rows of corrections and those that they have voided, newest first. */
   public ResultPage<ViewRow> revised(@Nullable String after, int limit) {
     return new RowSearch(this)
-        .page(Selection.ALL, Match.of(List.of(Keys.REVISED)), false, row -> true, after, limit);
+        .page(Selection.ALL, Match.of(List.of(Keys.REVISED)), false, after, limit);
   }
 
   /**
@@ -255,30 +250,14 @@ public final class ViewReader {
 
   private boolean has(Key term, Selection selection, boolean counted) {
     return !new RowSearch(this)
-        .page(selection, RowSearch.match(selection.slice(), term), counted, row -> true, null, 1)
+        .page(selection, RowSearch.match(selection.slice(), term), counted, null, 1)
         .items()
         .isEmpty();
   }
 
-  /** The rows with an entry's identity and stream, in any order. The entry needs no body. */
-  public List<ViewRow> copies(Entry entry) {
-    Key identity = ViewRow.identityOf(entry);
-    return identity == null
-        ? List.of()
-        : new PeriodRows(this)
-            .withIdentities(Stream.of(identity))
-            .getOrDefault(identity, List.of());
-  }
-
-  /**
-   * The rows that corrections concern among those of these {@link ViewRow#event}s, and their
-   * copies.
-   */
+  /** As {@link PeriodRows#withEvents}. */
   public Map<Key, List<ViewRow>> events(Set<Key> events) {
-    long[] hashes = events.stream().mapToLong(Keys::bits).toArray();
-    return build.rows(index.read(snapshot -> snapshot.withIdentities(hashes))).stream()
-        .filter(row -> events.contains(row.event()))
-        .collect(Collectors.groupingBy(ViewRow::event));
+    return new PeriodRows(this).withEvents(events);
   }
 
   /** The rows of these entries. Each comes with an event time, which its row must have too. */

@@ -1,6 +1,7 @@
 package io.parley.app.view.index;
 
 import io.parley.app.view.Correction;
+import io.parley.app.view.EventTime;
 import io.parley.app.view.Fate;
 import io.parley.app.view.Period;
 import io.parley.app.view.Reading;
@@ -26,6 +27,7 @@ import io.parley.replica.internal.IdWindow;
 import io.parley.retention.internal.Originals;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -119,29 +121,28 @@ public record ViewRow(
       ViewDefinition view, Entry entry, Reading reading, Function<Entry, IdWindow> windows) {
     Key identity = identityOf(entry);
     String site = FirstWrite.site(entry);
-    // The final call of with turns the status into REJECTED if the reading has a rejection.
+    Identified identified =
+        identity == null || !entry.hasBody()
+            ? null
+            : new Identified(Sighting.of(view, entry, reading), windows.apply(entry), site != null);
     return new ViewRow(
-            entry.stamp(),
-            entry.sequence(),
-            entry.stream(),
-            site,
-            entry.digest(),
-            entry.attributes().key(),
-            identity,
-            identity == null || !entry.hasBody()
-                ? null
-                : new Identified(
-                    Sighting.of(view, entry, reading), windows.apply(entry), site != null),
-            Status.COUNTED,
-            false,
-            RejectedNames.withKey(view, entry, reading),
-            Revision.of(entry))
-        .with(Status.COUNTED, false);
+        entry.stamp(),
+        entry.sequence(),
+        entry.stream(),
+        site,
+        entry.digest(),
+        entry.attributes().key(),
+        identity,
+        identified,
+        reading.rejection() == null ? Status.COUNTED : Status.REJECTED,
+        false,
+        RejectedNames.withKey(view, entry, reading),
+        Revision.of(entry));
   }
 
   /** The row of a correction that gives the view no event. The entry needs no body. */
   public static ViewRow ofCorrection(Entry entry) {
-    return CorrectionRows.of(
+    return ofCorrection(
         entry.stamp(),
         entry.sequence(),
         entry.stream(),
@@ -151,13 +152,84 @@ public record ViewRow(
   }
 
   /**
+   * Such a row has no key, fields or values. It exists to keep the entries that it corrects voided.
+   */
+  static ViewRow ofCorrection(
+      Stamp stamp,
+      long sequence,
+      String stream,
+      @Nullable String site,
+      Hash digest,
+      @Nullable Revision revision) {
+    Reading none = emptyReading(stamp.timestamp(), null);
+    return new ViewRow(
+        stamp,
+        sequence,
+        stream,
+        site,
+        digest,
+        null,
+        null,
+        null,
+        Status.CORRECTION,
+        false,
+        none,
+        revision);
+  }
+
+  private static Reading emptyReading(long time, @Nullable String reason) {
+    // The time is capped, because every range of times ends before EventTime.MAX.
+    return new Reading(Math.min(EventTime.MAX - 1, time), null, List.of(), List.of(), reason);
+  }
+
+  /**
+   * Adds to the row of a correction what only its trace still knows: its site, and the events that
+   * it has voided.
+   */
+  ViewRow completedBy(ViewRow traced) {
+    Revision both =
+        Objects.requireNonNull(revision)
+            .correcting(Objects.requireNonNull(traced.revision).corrected());
+    String known = site == null ? traced.site : site;
+    return new ViewRow(
+        stamp,
+        sequence,
+        stream,
+        known,
+        digest,
+        entryKey,
+        identity,
+        identified,
+        status,
+        copied,
+        reading,
+        both);
+  }
+
+  /**
    * This row of a correction without its replacement, as if it were a void.
    *
    * @param owing the period that has lost the correction's credit, in which the row is then a
    *     conflict; null if there is none
    */
   public ViewRow withoutEvent(@Nullable Period owing) {
-    return CorrectionRows.withoutEvent(this, owing);
+    if (owing == null) {
+      return ofCorrection(stamp, sequence, stream, site, digest, revision);
+    }
+    Reading lost = emptyReading(owing.start(), Revision.NO_CREDIT);
+    return new ViewRow(
+        stamp,
+        sequence,
+        stream,
+        site,
+        digest,
+        null,
+        null,
+        null,
+        Status.CONFLICT,
+        false,
+        lost,
+        revision);
   }
 
   /** Whether this is a correction without an event, whose credit is lost. */
@@ -212,6 +284,11 @@ public record ViewRow(
     return revision == null ? null : revision.correction();
   }
 
+  /** The entry that a correction names, if its place is known. */
+  Optional<EntryRef> original() {
+    return Optional.ofNullable(correction()).map(Correction::original);
+  }
+
   /** See {@link Revision#voidedBy}. */
   public List<Stamp> voidedBy() {
     return revision == null ? List.of() : revision.voidedBy();
@@ -224,12 +301,12 @@ public record ViewRow(
   }
 
   ViewRow revised(Revision next) {
-    return with(status, reading, next);
+    return with(status, copied, reading, next);
   }
 
   /** This row with another reading, which must give the same {@link Sighting}. */
   ViewRow withReading(Reading next) {
-    return with(status, next, revision);
+    return with(status, copied, next, revision);
   }
 
   /** With the fields and values that the view has got since the row was written. */
@@ -253,24 +330,30 @@ public record ViewRow(
         identity != null && others.isEmpty()
             ? null
             : new Revision(event(), correction(), others, Set.of());
-    return with(status == Status.VOIDED ? Status.COUNTED : status, reading, next);
+    return with(status == Status.VOIDED ? Status.COUNTED : status, copied, reading, next);
   }
 
-  private ViewRow with(Status next, Reading read, @Nullable Revision revised) {
+  private ViewRow with(Status next, boolean hasCopies, Reading read, @Nullable Revision revised) {
+    Status actual = next == Status.COUNTED && read.rejection() != null ? Status.REJECTED : next;
+    if (actual != Status.DUPLICATE
+        && actual != Status.CORRECTION
+        && revised != null
+        && !revised.voidedBy().isEmpty()) {
+      actual = Status.VOIDED;
+    }
     return new ViewRow(
-            stamp,
-            sequence,
-            stream,
-            site,
-            digest,
-            entryKey,
-            identity,
-            identified,
-            next,
-            copied,
-            read,
-            revised)
-        .with(next, copied);
+        stamp,
+        sequence,
+        stream,
+        site,
+        digest,
+        entryKey,
+        identity,
+        identified,
+        actual,
+        hasCopies,
+        read,
+        revised);
   }
 
   /** What is compared with the row's copies. The row must have an identity and a body. */
@@ -292,26 +375,7 @@ public record ViewRow(
    * correction that has voided the row overrides every status of an event but that of a duplicate.
    */
   public ViewRow with(Status next, boolean hasCopies) {
-    Status actual = next == Status.COUNTED && reading.rejection() != null ? Status.REJECTED : next;
-    if (actual != Status.DUPLICATE && actual != Status.CORRECTION && !voidedBy().isEmpty()) {
-      actual = Status.VOIDED;
-    }
-    if (actual == status && hasCopies == copied) {
-      return this;
-    }
-    return new ViewRow(
-        stamp,
-        sequence,
-        stream,
-        site,
-        digest,
-        entryKey,
-        identity,
-        identified,
-        actual,
-        hasCopies,
-        reading,
-        revision);
+    return with(next, hasCopies, reading, revision);
   }
 
   public EntryRef ref() {

@@ -1,6 +1,7 @@
 package io.parley.app.view.payload;
 
 import io.parley.json.JsonTree;
+import io.parley.json.Numeral;
 import io.parley.json.Pointer;
 import io.parley.json.Selection;
 import io.parley.json.UnreadableException;
@@ -23,28 +24,50 @@ public final class Payload {
 
   private final @Nullable Object tree;
   private final boolean lenient;
-  private final Numerals numerals;
+  private final boolean canonical;
 
   /** The string that was last decoded as JSON. Several paths often lead into the same one. */
   private @Nullable String lastText;
 
   private @Nullable Object lastDecoded;
 
-  public Payload(@Nullable Object tree, boolean lenient) {
-    this(tree, lenient, new Numerals(false));
+  /**
+   * @param canonical whether equal numbers such as 42.0 and 42 give equal texts
+   */
+  private Payload(@Nullable Object tree, boolean lenient, boolean canonical) {
+    this.tree = tree;
+    this.lenient = lenient;
+    this.canonical = canonical;
+  }
+
+  /** One without content, which only lends its way of reading. */
+  public static Payload empty(boolean lenient) {
+    return new Payload(null, lenient, false);
+  }
+
+  public static Payload parse(String json, Selection selection, boolean lenient, boolean canonical)
+      throws UnreadableException {
+    return new Payload(
+        JsonTree.parse(json, selection, written -> number(written, canonical)), lenient, canonical);
   }
 
   /**
-   * @param numerals has made the numbers of the tree
+   * The value of a JSON number in a tree: its text, or a {@link Numeral} if that is not canonical.
    */
-  public Payload(@Nullable Object tree, boolean lenient, Numerals numerals) {
-    this.numerals = numerals;
-    this.tree = tree;
-    this.lenient = lenient;
+  public Object number(String written) {
+    return number(written, canonical);
   }
 
-  public Numerals numerals() {
-    return numerals;
+  private static Object number(String written, boolean canonical) {
+    return !canonical || isCanonical(written)
+        ? written
+        : new Numeral(written, () -> Decimals.canonical(written));
+  }
+
+  private static boolean isCanonical(String number) {
+    return number.indexOf('e') < 0
+        && number.indexOf('E') < 0
+        && !(number.endsWith("0") && (number.contains(".") || number.equals("-0")));
   }
 
   public boolean isLenient() {
@@ -102,7 +125,7 @@ public final class Payload {
       String json = text.stripLeading();
       try {
         if (json.startsWith("{") || json.startsWith("[")) {
-          lastDecoded = JsonTree.parse(text, Selection.ALL, numerals::of);
+          lastDecoded = JsonTree.parse(text, Selection.ALL, this::number);
         }
       } catch (UnreadableException e) {
         // It is an ordinary text that begins with a bracket.

@@ -37,12 +37,8 @@ public final class QueryParser {
 
   /**
    * @param parameters decoded, with each value of a repeated one
+   * @param slice its queries select nothing outside it
    */
-  public QueryParser(ViewDefinition view, Map<String, List<String>> parameters) {
-    this(view, parameters, Slice.ALL);
-  }
-
-  /** Its queries select nothing outside the slice. */
   public QueryParser(ViewDefinition view, Map<String, List<String>> parameters, Slice slice) {
     this.slice = slice;
     this.view = view;

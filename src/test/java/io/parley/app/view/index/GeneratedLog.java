@@ -6,6 +6,7 @@ import io.parley.app.view.Versions;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.query.QueryParser;
 import io.parley.app.view.query.ResultPage;
+import io.parley.app.view.query.Slice;
 import io.parley.app.view.query.Total;
 import io.parley.app.view.query.TotalsQuery;
 import io.parley.app.view.trace.TraceReplica;
@@ -138,7 +139,7 @@ final class GeneratedLog {
 
   /** Hides the rows that are erased or expired, and leaves the segments alone. */
   void hide() {
-    while (indexer.step(state.version()) == Indexer.Step.MORE) {
+    while (indexer.step(state.version(), Tolerance.NONE) == Indexer.Step.MORE) {
       // The next rows.
     }
   }
@@ -158,7 +159,7 @@ final class GeneratedLog {
         new OriginState(ORIGIN, size, 0, Frontier.empty(), SetHash.empty(), Usage.NONE);
     state = new ReplicaState(ORIGIN, Map.of(ORIGIN, origin));
     for (boolean more = true; more; ) {
-      Indexer.Step step = indexer.step(state.version());
+      Indexer.Step step = indexer.step(state.version(), Tolerance.NONE);
       more = maintain(step != Indexer.Step.MORE) || step == Indexer.Step.MORE;
     }
     return indexer.reader(state.version()).orElseThrow();
@@ -171,7 +172,7 @@ final class GeneratedLog {
       parameters.put(
           pair.substring(0, pair.indexOf('=')), List.of(pair.substring(pair.indexOf('=') + 1)));
     }
-    TotalsQuery parsed = new QueryParser(view, parameters).totals(EntryFilter.ALL);
+    TotalsQuery parsed = new QueryParser(view, parameters, Slice.ALL).totals(EntryFilter.ALL);
     List<Total> all = new ArrayList<>();
     String after = null;
     do {

@@ -69,7 +69,7 @@ class RereadingTest {
     log.change(price(2, CALLS), "2027-02");
     assertEquals("4500", months(log.readBefore(FEBRUARY), "&to=2027-02-01"));
     assertEquals(0, log.entriesRead);
-    log.indexer.step(log.indexer.cursor());
+    log.indexer.step(log.indexer.cursor(), Tolerance.NONE);
     log.indexer.flush();
     log.restart();
     log.erase("k0");
@@ -83,7 +83,7 @@ class RereadingTest {
   void aSecondChangeTakesOverWhatTheFirstHasLeft() {
     finish();
     log.change(price(2, "'where':{}"), "2027-02");
-    log.indexer.step(VersionVector.EMPTY);
+    log.indexer.step(VersionVector.EMPTY, Tolerance.NONE);
     assertTrue(log.indexer.rereading(EventTime.MAX).isPresent());
     log.change(price(3, "'where':{}"), "2027-03");
     assertEquals("4500 10000", months(finish(), ""));
@@ -122,7 +122,7 @@ class RereadingTest {
     log.indexer.flush();
     restartFrom(new Recipe(now.format(), now.definition(), 0, now.zoneRules(), 0));
     assertEquals("4500 5000", months(log.readBefore(EventTime.MAX), ""));
-    log.indexer.step(log.indexer.cursor());
+    log.indexer.step(log.indexer.cursor(), Tolerance.NONE);
     log.indexer.flush();
     log.restart();
     assertTrue(log.readBefore(EventTime.MAX).hasOldWords());

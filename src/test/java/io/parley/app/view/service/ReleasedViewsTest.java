@@ -143,6 +143,8 @@ class ReleasedViewsTest {
     String view = query.group(1);
     String[] path = query.group(2).split("/", -1);
     Map<String, List<String>> parameters = ViewNode.parameters(query.group(3));
+    // The releases gave figures that leave entries out without being asked.
+    parameters.put("partial", List.of("true"));
     if (path[0].equals("periods")) {
       var periods = new StatementQuery(node.views, statements, EntryFilter.ALL, view, parameters);
       if (path.length == 1) {
@@ -155,8 +157,7 @@ class ReleasedViewsTest {
           ? periods.unbilled(path[1]).get()
           : periods.statement(path[1], path[3]).get();
     }
-    // The releases gave totals that leave entries out without being asked.
-    parameters.put("partial", List.of("true"));
+
     var rows =
         new ViewQuery(
             node.views, statements, node.data.wholeLog(), EntryFilter.ALL, view, parameters);

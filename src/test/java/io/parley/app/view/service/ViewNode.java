@@ -9,6 +9,7 @@ import io.parley.app.view.index.ViewReader;
 import io.parley.app.view.index.ViewRow;
 import io.parley.app.view.query.QueryParser;
 import io.parley.app.view.query.ResultPage;
+import io.parley.app.view.query.Slice;
 import io.parley.app.view.query.Total;
 import io.parley.archive.ArchiveReader;
 import io.parley.archive.ObjectStore;
@@ -339,7 +340,7 @@ public final class ViewNode implements Writes {
   }
 
   public QueryParser parser(String view, String query) {
-    return new QueryParser(views.get(view).definition(), parameters(query));
+    return new QueryParser(views.get(view).definition(), parameters(query), Slice.ALL);
   }
 
   static Map<String, List<String>> parameters(String query) {

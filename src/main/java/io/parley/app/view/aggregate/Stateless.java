@@ -5,11 +5,16 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The number of distinct texts. Two such numbers cannot be combined, so it has no result here:
- * totals and statements count the texts in sets of their own.
- */
-public final class Unique implements Aggregate {
+/** The values that have nothing to accumulate. */
+public enum Stateless implements Aggregate {
+  /** The number of entries, which every group knows. */
+  COUNT,
+  /**
+   * The number of distinct texts. Two such numbers cannot be combined, so it has no result here:
+   * totals and statements count the texts in sets of their own.
+   */
+  UNIQUE;
+
   @Override
   public void add(List<String> texts, Supplier<Key> position) {}
 
@@ -18,7 +23,7 @@ public final class Unique implements Aggregate {
 
   @Override
   public @Nullable String result(long entries) {
-    return null;
+    return this == COUNT ? Long.toString(entries) : null;
   }
 
   @Override
@@ -26,6 +31,6 @@ public final class Unique implements Aggregate {
 
   @Override
   public Aggregate negated() {
-    return new Unique();
+    return this;
   }
 }
