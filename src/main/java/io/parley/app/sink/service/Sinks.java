@@ -6,6 +6,7 @@ import io.parley.app.sink.sql.TableReport;
 import io.parley.app.view.service.BilledPeriods;
 import io.parley.app.view.service.Views;
 import io.parley.group.Group;
+import io.parley.node.Platform;
 import io.parley.node.error.MergeConflictException;
 import io.parley.node.group.GroupLag;
 import io.parley.node.group.GroupService;
@@ -111,6 +112,21 @@ public final class Sinks {
     this.threads = threads;
     this.checks = new Checks(parts, targets, threads);
     this.writes = new SinkWrites(parts, targets, this::refresh);
+  }
+
+  public Sinks(Platform node, Views views, BilledPeriods reads, SinkPorts ports) {
+    this(
+        new Parts(
+            views,
+            reads,
+            node.writer(),
+            node.store(),
+            node.data().groups(),
+            node.data().polls(),
+            node.data().groupLag(),
+            node.time()),
+        ports.targets(),
+        ports.threads());
   }
 
   /** The name of the consumer group that has a sink's cursor, lease and parked entries. */

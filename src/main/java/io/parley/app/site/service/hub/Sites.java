@@ -378,6 +378,11 @@ public final class Sites implements SiteReports {
     return report.hasFailure() ? SiteStatus.State.FAILING : SiteStatus.State.CONNECTED;
   }
 
+  /** What the closing of a billing period learns about the sites. */
+  public SiteReports reports() {
+    return this;
+  }
+
   @Override
   public List<Sent> of(ViewDefinition view) {
     return completeness.of(view);
