@@ -1,6 +1,7 @@
 package io.parley.app;
 
 import io.parley.app.correction.service.CorrectionService;
+import io.parley.app.erasure.service.LateRows;
 import io.parley.app.sink.SinkDefinition;
 import io.parley.app.sink.service.RestoreWatch;
 import io.parley.app.sink.service.Rewinds;
@@ -79,7 +80,7 @@ public final class Applications {
     Store store = node.store();
     WholeLog log = data.wholeLog();
 
-    corrections = new CorrectionService(writer, store, log, data.log(), Sites.KIND);
+    corrections = new CorrectionService(node, Sites.KIND);
     data.retention().targets().findVersionsWith(corrections);
     views =
         new Views(node.definitions(), writer, store, log, storage.segments(), storage.rewrites());
@@ -106,10 +107,7 @@ public final class Applications {
                 transfers == null ? SiteReports.NONE : transfers.sites(),
                 restores::latest));
     corrections.checkReplacementsWith(views::all, node.time());
-    corrections.checkExpiryWith(statements);
-    VoidedEvents voided = new VoidedEvents(views, statements);
-    corrections.checkGoneEventsWith(
-        (stream, entries) -> voided.warnings(stream, () -> entries.apply(node.time().getAsLong())));
+    corrections.checkBillsWith(statements, new VoidedEvents(views, statements)::warnings);
     thresholds =
         new Thresholds(
             new Thresholds.Parts(views, statements, writer, store, data.log(), log, node.time()));
@@ -119,6 +117,7 @@ public final class Applications {
     List<Component> all = new ArrayList<>();
     all.add(ViewTask.component(views, node));
     all.add(StatementTask.component(statements, views, node));
+    all.add(LateRows.component(views, node));
     all.add(ThresholdTask.component(thresholds, notifier, node));
     if (sinkPorts == null) {
       sinks = null;

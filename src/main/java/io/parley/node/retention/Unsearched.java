@@ -67,6 +67,10 @@ final class Unsearched {
       // The entry has an identity, so it may have copies here or at a site. But neither it nor an
       // original still has a body by which to recognise them.
       causes.add(Cause.NO_BODY);
+    } else if (IncompleteSearches.stored(store).stream()
+        .anyMatch(one -> one.is(Cause.NO_BODY, entry.origin() + "/" + entry.sequence()))) {
+      // Repeating such an erasure finds no more than it did.
+      causes.add(Cause.NO_BODY);
     }
     // A search that has not reached the end of the archive normally goes on in the
     // background, as part of the new erasure. An entry that is erased already gets no new

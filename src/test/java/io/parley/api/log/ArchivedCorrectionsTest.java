@@ -92,6 +92,28 @@ class ArchivedCorrectionsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  void aLoadsLookUpFindsAnErasedCustomersRowInTheArchive(boolean erasedFirst) {
+    append("1", "ann");
+    Runnable erase =
+        () ->
+            node.data
+                .batches()
+                .commit(node.data.retention().erasingKey("ann", null, "asked", null))
+                .toCompletableFuture()
+                .join();
+    if (erasedFirst) {
+      erase.run();
+    }
+    archive(true);
+    if (!erasedFirst) {
+      erase.run();
+    }
+    assertEquals("erased", send(true, "'id':'1','key':'ann','json':7").getString("was", ""));
+    assertEquals("unknown", send(true, "'id':'2','key':'ann','json':7").getString("outcome"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
   void anErasureTakesAnArchivedCorrection(boolean forgetIds) {
     Appended event = append("1", null);
     long correction = send(false, "'id':'1','json':8").getInt("sequence");

@@ -11,17 +11,20 @@ import io.parley.api.problem.Confirmation;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
 import io.parley.api.response.DataWrite;
+import io.parley.app.columns.StreamColumns;
 import io.parley.app.erasure.http.ErasureWrites;
 import io.parley.app.erasure.service.Scans;
 import io.parley.app.statement.service.Statements;
 import io.parley.app.view.service.ViewNode;
 import io.parley.crdt.VersionVector;
+import io.parley.entry.PendingSearch;
 import io.parley.local.LocalNetwork;
 import io.parley.node.erasure.IncompleteSearches;
 import io.parley.replica.CellKinds;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.ErasureCell;
+import io.parley.replica.Identity;
 import io.parley.replica.NamedCell;
 import io.parley.replica.NewEntry;
 import io.parley.replica.RetentionLimits;
@@ -31,7 +34,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What an erasure takes besides its own entries, and what its result says about views. */
 class ErasureWritesTest {
@@ -232,7 +238,7 @@ class ErasureWritesTest {
   }
 
   @Test
-  void onlyEntriesWithoutTheKeyNeedAllNodes() {
+  void onlyMentionsNeedAllNodes() {
     ViewNode.inMemory("b", network);
     network.settle();
     network.split(List.of(Set.of("a")));
@@ -273,6 +279,79 @@ class ErasureWritesTest {
     assertEquals(List.of("2"), payloads(a));
   }
 
+  private void appendFrom(String source, String key, String payload) {
+    var attributes = new EntryAttributes(key, Identity.of(source, 1), null);
+    a.local.write(
+        batch ->
+            batch.append(new NewEntry("s", "text/plain", payload.getBytes(UTF_8), attributes)));
+  }
+
+  @Test
+  void aSourceIsSearchedLikeAValue() {
+    appendFrom("ann", null, "1");
+    appendFrom("joann", null, "2");
+    appendFrom("phone of mary ann", "mary ann", "3");
+    assertEquals(1, confirmed(ofAnn(erasures), false).getInt("entries"));
+    assertEquals(List.of("2", "3"), payloads(a));
+    appendFrom("phone of ann", null, "4");
+    assertEquals(ProblemKind.INCOMPLETE, refusal(ofAnn(erasures), false));
+    assertEquals(1, eraseAnn(true).getInt("entries"));
+    assertEquals(List.of("2", "3"), payloads(a));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void keylessRowsOfANodeThatWasCutOffGoWhenTheyArrive(boolean byColumn) {
+    ViewNode b = ViewNode.inMemory("b", network);
+    if (byColumn) {
+      byte[] columns = "{\"keyField\":\"who\"}".getBytes(UTF_8);
+      a.local.write(batch -> batch.put(StreamColumns.register("s"), "application/json", columns));
+    } else {
+      a.define("v", "{'streams':'s','key':'/who'}");
+    }
+    network.settle();
+    network.split(List.of(Set.of("a")));
+    for (int i = 0; i < 1000 && a.data.wholeLog().silentPeers().isEmpty(); i++) {
+      network.round();
+    }
+    a.append("s", null, null, "{'who':'ann','n':1}");
+    b.append("s", null, null, "{'who':'ann','n':2}");
+    b.append("s", null, null, "{'who':'bob','for':'ann'}");
+    assertEquals(
+        1, commit(ofAnn(erasures).write(new Confirmation(false), false, null)).getInt("entries"));
+    b.append("s", null, null, "{'who':'ann','n':3}");
+    workForAWhile(a);
+    assertTrue(PendingSearch.stored(a.store).after().isPresent(), "it waits for the other node");
+
+    a.restartViews();
+    network.split(List.of());
+    workForAWhile(a);
+    assertEquals(
+        List.of("{\"who\":\"ann\",\"n\":3}", "{\"who\":\"bob\",\"for\":\"ann\"}"), payloads(b));
+    assertTrue(PendingSearch.stored(b.store).after().isEmpty());
+  }
+
+  private void workForAWhile(ViewNode node) {
+    for (int i = 0; i < 30; i++) {
+      network.round();
+      node.apps.components().work().values().forEach(BooleanSupplier::getAsBoolean);
+    }
+  }
+
+  @Test
+  void writesGoOnDuringTheSearchAndTheirRowsAreNotMissed() {
+    a.define("v", "{'streams':'s','key':'/who'}");
+    a.append("s", null, null, "{'who':'ann'}");
+    a.reading =
+        () -> {
+          a.reading = () -> {};
+          a.append("s", null, null, "{'who':'ann'}");
+        };
+    assertEquals(1, confirmed(ofAnn(erasures), false).getInt("entries"));
+    workForAWhile(a);
+    assertEquals(List.of(), payloads(a));
+  }
+
   @Test
   void anEntryWhoseCopiesCannotBeFoundIsErasedOnlyInPart() {
     Entry first = a.append("s", null, "id", "1");
@@ -280,9 +359,11 @@ class ErasureWritesTest {
     for (int i = 0; i < 12; i++) {
       network.round();
     }
-    ErasureWrites.Prepared erasure =
-        erasures.eraseEntry(first.origin().toString(), "" + first.sequence(), "asked", null);
-    assertEquals(ProblemKind.INCOMPLETE, refusal(erasure, false));
-    assertTrue(confirmed(erasure, true).getBoolean("incomplete"));
+    for (int attempt = 0; attempt < 2; attempt++) {
+      ErasureWrites.Prepared erasure =
+          erasures.eraseEntry(first.origin().toString(), "" + first.sequence(), "asked", null);
+      assertEquals(ProblemKind.INCOMPLETE, refusal(erasure, false));
+      assertTrue(confirmed(erasure, true).getBoolean("incomplete"));
+    }
   }
 }

@@ -20,4 +20,9 @@ public record Change(
     String reason,
     boolean keepsKey,
     @Nullable String key,
-    @Nullable Function<String, Value> replacement) {}
+    @Nullable Function<String, Value> replacement) {
+  /** Null for a void. */
+  @Nullable Value valueFor(Event found) {
+    return replacement == null ? null : replacement.apply(found.mediaType());
+  }
+}

@@ -9,21 +9,25 @@ import io.parley.app.view.service.Views;
 import io.parley.archive.ArchiveException;
 import io.parley.crdt.VersionVector;
 import io.parley.merkle.Hash;
+import io.parley.node.Platform;
 import io.parley.node.group.EventChanges;
 import io.parley.node.group.PollService;
 import io.parley.node.retention.CorrectionLocks;
 import io.parley.node.retention.EventVersions;
 import io.parley.node.state.EventLog;
+import io.parley.node.state.RegisterService;
+import io.parley.node.state.Value;
 import io.parley.node.state.WholeLog;
 import io.parley.node.writer.Write;
 import io.parley.node.writer.Writes;
 import io.parley.replica.CellKinds;
 import io.parley.replica.Entry;
+import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;
+import io.parley.replica.ErasureCell;
 import io.parley.replica.NamedCell;
 import io.parley.replica.Page;
-import io.parley.replica.RegisterCell;
 import io.parley.replica.Store;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Definition;
@@ -32,11 +36,13 @@ import io.parley.replica.internal.StatementStreams;
 import io.parley.retention.internal.Originals;
 import io.parley.retention.internal.StatementHolds;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -68,24 +74,26 @@ public final class CorrectionService implements EventVersions.Finder, EventChang
   private final Store store;
   private final WholeLog whole;
   private final EventLog log;
+  private final RegisterService registers;
   private final String siteKind;
   private volatile Consumer<Entry> guard = event -> {};
   private volatile ToLongFunction<String> forgotten = stream -> 0;
   private volatile ToLongFunction<String> lost = stream -> 0;
-  private volatile GoneEvents.Check goneEvents = (stream, entries) -> Map.of();
+  private volatile BiFunction<String, Supplier<List<Entry>>, Map<Long, String>> goneEvents =
+      (stream, entries) -> Map.of();
   private volatile Supplier<List<View>> views = List::of;
   private volatile LongSupplier time = () -> 0;
   private volatile StatementHolds holds = StatementHolds.NONE;
   private volatile SiteCounter siteCounter = (batch, site, corrections) -> {};
 
   /** {@code siteKind} is the kind of the definitions of sites. */
-  public CorrectionService(
-      Writes writer, Store store, WholeLog whole, EventLog log, String siteKind) {
+  public CorrectionService(Platform node, String siteKind) {
     this.siteKind = siteKind;
-    this.writer = writer;
-    this.store = store;
-    this.whole = whole;
-    this.log = log;
+    this.writer = node.writer();
+    this.store = node.store();
+    this.whole = node.data().wholeLog();
+    this.log = node.data().log();
+    this.registers = node.data().registers();
   }
 
   /**
@@ -113,24 +121,31 @@ public final class CorrectionService implements EventVersions.Finder, EventChang
             plan.stage(
                 batch,
                 log,
-                permission(stream, CorrectionLocks.read(batch::named)),
-                Expiry.in(batch, !writer.status().peers().isEmpty(), holds),
-                (site, count) -> siteCounter.add(batch, site, count)),
+                new Expiry(batch, !writer.status().peers().isEmpty(), holds),
+                siteCounter),
         bytes + LINE_BYTES * changes.size());
   }
 
   /**
    * What each change would do. A load of a file asks this about rows that are often new, so the
-   * archive is not searched for unknown ids.
+   * archive is searched for an unknown id only if the row's key was erased.
    */
   public List<Outcome> dryRun(String stream, List<Change> changes, String by) {
-    return plan(stream, changes, by, false)
-        .dryRun(permission(stream, CorrectionLocks.read(store::named)));
+    return plan(stream, changes, by, false).dryRun(CorrectionLocks.read(store::named).lock(stream));
   }
 
-  /** Sets the source of which entries retention keeps for a statement. */
-  public void checkExpiryWith(StatementHolds statements) {
+  /**
+   * Sets what the statements say.
+   *
+   * @param statements tells which entries retention keeps for them
+   * @param uncounted says why views would not count some new entries of a stream, by their
+   *     sequences
+   */
+  public void checkBillsWith(
+      StatementHolds statements,
+      BiFunction<String, Supplier<List<Entry>>, Map<Long, String>> uncounted) {
     holds = statements;
+    goneEvents = uncounted;
   }
 
   /** Sets what counts the corrections of each site's events. */
@@ -138,14 +153,30 @@ public final class CorrectionService implements EventVersions.Finder, EventChang
     siteCounter = counter;
   }
 
-  /** Sets the source of {@link #warnings}. */
-  public void checkGoneEventsWith(GoneEvents.Check check) {
-    goneEvents = check;
+  /**
+   * The warnings for a {@link #dryRun}, by the position of their change. If the log no longer has
+   * an event, the caller will probably append the new payload instead. A statement may still know
+   * the id, so that the append would not count.
+   */
+  public Map<Long, String> warnings(String stream, List<Change> changes, List<Outcome> outcomes) {
+    return goneEvents.apply(stream, () -> appendsOfGone(stream, changes, outcomes));
   }
 
-  /** The warnings of {@link GoneEvents} for a {@link #dryRun}, by the position of their change. */
-  public Map<Long, String> warnings(String stream, List<Change> changes, List<Outcome> outcomes) {
-    return goneEvents.warnings(stream, now -> GoneEvents.entries(stream, changes, outcomes, now));
+  private List<Entry> appendsOfGone(String stream, List<Change> changes, List<Outcome> outcomes) {
+    List<Entry> entries = new ArrayList<>();
+    for (int i = 0; i < changes.size(); i++) {
+      Change change = changes.get(i);
+      Outcome outcome = outcomes.get(i);
+      if ((outcome.kind() == Outcome.Kind.UNKNOWN || outcome.was() == Outcome.State.EXPIRED)
+          && change.replacement() != null
+          && change.event() instanceof EventName.ByIdentity name
+          && name.site() == null) {
+        var attributes = new EntryAttributes(change.key(), name.identity(), null);
+        Value value = change.replacement().apply("");
+        entries.add(Review.unwritten(stream, value, attributes, i, time.getAsLong()));
+      }
+    }
+    return entries;
   }
 
   /** Sets the views and the clock, in microseconds, that a {@link Review} uses. */
@@ -163,18 +194,6 @@ public final class CorrectionService implements EventVersions.Finder, EventChang
   public Optional<Instant> lossAtSite(String stream) {
     long until = lost.applyAsLong(stream);
     return until == 0 ? Optional.empty() : Optional.of(Instant.ofEpochSecond(until / 1_000_000));
-  }
-
-  /** A check that throws if the stream's policy forbids corrections. */
-  private static Runnable permission(String stream, CorrectionLocks locks) {
-    String lock = locks.lock(stream);
-    return () -> {
-      if (lock != null) {
-        throw new ForbiddenException(
-            "The policy of \"%s\" forbids corrections. An administrator can allow them in that policy."
-                .formatted(lock));
-      }
-    };
   }
 
   @Override
@@ -234,25 +253,20 @@ public final class CorrectionService implements EventVersions.Finder, EventChang
   }
 
   /**
-   * Finds the events of the changes. {@code thorough} is false for a dry run, which does not search
-   * the archive for unknown ids.
+   * Finds the events of the changes. {@code thorough} is false for a dry run, which searches less.
    */
   private Plan plan(String stream, List<Change> changes, String by, boolean thorough) {
     List<? extends NamedCell> definitions = store.all(CellKinds.definitions().kind());
     KnownEntries known = new KnownEntries(whole, stream, guard);
     EventFinder finder = new EventFinder(store, whole, writer.state(), stream, known);
     List<List<Event>> events =
-        finder.find(changes.stream().map(Change::event).toList(), sites(definitions), thorough);
+        finder.find(changes, sites(definitions), change -> thorough || hasErasedKey(change));
     long billed = lastStatement(stream, definitions);
     // At a site, Plan corrects an old event even if nothing seems to change, because headquarters
     // may have a correction that the site has lost. A dry run must not do that: a load of a file
     // uses it to find changed rows, and would take every known row for a changed one.
     long forgottenUntil = thorough ? forgotten.applyAsLong(stream) : 0;
-    byte[] columns =
-        store
-            .only(RegisterCell.KIND, StreamColumns.register(stream))
-            .map(RegisterCell::value)
-            .orElse(new byte[0]);
+    StreamColumns columns = Payloads.columns(registers, stream);
     Review review = new Review(stream, whole, views.get(), columns, time.getAsLong());
     return new Plan(
         stream,
@@ -265,6 +279,17 @@ public final class CorrectionService implements EventVersions.Finder, EventChang
         finder.isComplete(),
         forgottenUntil,
         time -> time <= billed);
+  }
+
+  private boolean hasErasedKey(Change change) {
+    String key = change.key();
+    return key != null
+        && store
+            .named(
+                ErasureCell.KIND,
+                ErasureCell.nameOf(new EntryAttributes(key, null, null).partition()))
+            .stream()
+            .anyMatch(one -> one.target().equals(ErasureCell.hashOf(key)));
   }
 
   /** The names of all sites, including deleted ones, whose entries stay. */

@@ -188,9 +188,9 @@ record Event(List<Version> copies, List<Version> corrections) {
     return current().event().again(original.original());
   }
 
-  /** The first media type that it has had; null if none is known any more. */
-  @Nullable String mediaType() {
-    return all().map(Version::mediaType).filter(Objects::nonNull).findFirst().orElse(null);
+  /** The first media type that it has had; empty if none is known any more. */
+  String mediaType() {
+    return all().map(Version::mediaType).filter(Objects::nonNull).findFirst().orElse("");
   }
 
   /** Null for an event of this cluster. */

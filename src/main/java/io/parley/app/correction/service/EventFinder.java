@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -60,12 +61,13 @@ final class EventFinder {
   }
 
   /**
-   * The events that fit each name.
+   * The events that fit the name in each change.
    *
    * @param sites the names of the sites that may have sent entries
-   * @param thorough whether an unknown identity is worth a search in the archive
+   * @param thorough whether a change's unknown identity is worth a search in the archive
    */
-  List<List<Event>> find(List<EventName> names, List<String> sites, boolean thorough) {
+  List<List<Event>> find(List<Change> changes, List<String> sites, Predicate<Change> thorough) {
+    List<EventName> names = changes.stream().map(Change::event).toList();
     Map<EventName, Version> inRuns = readRuns(names);
     List<Optional<Version>> byPlace =
         names.stream()
@@ -83,10 +85,17 @@ final class EventFinder {
     for (String site : sites) {
       known.lookUp(identitiesAtSites(unfound, List.of(site)));
     }
-    unfound = unfound.stream().filter(name -> versions(name, sites).isEmpty()).toList();
-    if (thorough && !unfound.isEmpty()) {
+    Set<Hash> archived = new HashSet<>();
+    for (Change change : state.cuts().size() == 0 ? List.<Change>of() : changes) {
+      if (change.event() instanceof EventName.ByIdentity name
+          && versions(name, sites).isEmpty()
+          && thorough.test(change)) {
+        archived.addAll(identitiesAtSites(List.of(name), sites));
+      }
+    }
+    if (!archived.isEmpty()) {
       // An event that this search misses is reported as unknown.
-      var _ = known.scan(identitiesAtSites(unfound, sites), 0, state.cuts());
+      var _ = known.scan(archived, 0, state.cuts());
     }
     List<List<Version>> found = new ArrayList<>();
     for (EventName name : names) {

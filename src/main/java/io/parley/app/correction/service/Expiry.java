@@ -11,60 +11,34 @@ import java.util.concurrent.TimeUnit;
 /**
  * Tells whether an entry that still has its body would be gone before a statement could credit it.
  * Retention keeps a corrected entry, but only if it learns of the correction before it decides.
+ *
+ * @param hasPeers false for a single node, where no other node can expire the entry unnoticed
+ * @param holds tells whether a view still needs an entry, which keeps retention from expiring it
  */
-interface Expiry {
-  /**
-   * Reports no entry as expiring. It serves a dry run, which cannot know the moment of the write.
-   */
-  Expiry NONE = new Expiry() {};
-
+record Expiry(WriteBatch batch, boolean hasPeers, StatementHolds holds) {
   /**
    * How near to its expiry an entry is at risk, in microseconds. A node expires entries once a
    * second, and its peers normally hear of that within another.
    */
-  long MARGIN = TimeUnit.SECONDS.toMicros(3);
+  private static final long MARGIN = TimeUnit.SECONDS.toMicros(3);
 
   /**
    * Whether an {@link ExpiryCell} covers the entry already. Its body is deleted a moment later, so
    * it may still be readable now.
    */
-  default boolean isDecided(Entry entry) {
-    return false;
+  boolean isDecided(Entry entry) {
+    return batch.named(ExpiryCell.KIND, entry.stream()).stream()
+        .anyMatch(one -> one.upTo().origin().equals(entry.origin()) && one.covers(entry.stamp()));
   }
 
   /** Whether another node may expire the entry before a correction gets there. */
-  default boolean isImminent(Entry entry) {
-    return false;
-  }
-
-  /**
-   * Returns the expiry as the writer sees it, including what its batch has staged.
-   *
-   * @param hasPeers false for a single node, where no other node can expire the entry unnoticed
-   * @param holds tells whether a view still needs an entry, which keeps retention from expiring it
-   */
-  static Expiry in(WriteBatch batch, boolean hasPeers, StatementHolds holds) {
-    return new Expiry() {
-      @Override
-      public boolean isDecided(Entry entry) {
-        return batch.named(ExpiryCell.KIND, entry.stream()).stream()
-            .anyMatch(
-                one -> one.upTo().origin().equals(entry.origin()) && one.covers(entry.stamp()));
-      }
-
-      @Override
-      public boolean isImminent(Entry entry) {
-        if (!hasPeers) {
-          return false;
-        }
-        long limit = StreamPolicy.read(batch::named, entry.stream()).retention().age();
-        // The entry is due at its timestamp plus the limit on age, and is at risk within MARGIN of
-        // that moment. If it is long overdue and still here, something holds it. If a view needs
-        // it, retention waits too. Neither is at risk, so both stay correctable.
-        return limit > 0
-            && Math.abs(batch.now() - entry.timestamp() - limit) <= MARGIN
-            && holds.views(entry, Set.of()).isEmpty();
-      }
-    };
+  boolean isImminent(Entry entry) {
+    long limit = hasPeers ? StreamPolicy.read(batch::named, entry.stream()).retention().age() : 0;
+    // The entry is due at its timestamp plus the limit on age, and is at risk within MARGIN of
+    // that moment. If it is long overdue and still here, something holds it. If a view needs it,
+    // retention waits too. Neither is at risk, so both stay correctable.
+    return limit > 0
+        && Math.abs(batch.now() - entry.timestamp() - limit) <= MARGIN
+        && holds.views(entry, Set.of()).isEmpty();
   }
 }

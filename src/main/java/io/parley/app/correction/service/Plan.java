@@ -1,5 +1,7 @@
 package io.parley.app.correction.service;
 
+import io.parley.access.ForbiddenException;
+import io.parley.app.correction.service.CorrectionService.SiteCounter;
 import io.parley.app.correction.service.Outcome.Kind;
 import io.parley.app.correction.service.Outcome.State;
 import io.parley.crdt.Origin;
@@ -8,6 +10,7 @@ import io.parley.merkle.Hash;
 import io.parley.node.error.MergeConflictException;
 import io.parley.node.error.TooLargeException;
 import io.parley.node.error.UnknownNameException;
+import io.parley.node.retention.CorrectionLocks;
 import io.parley.node.retention.KeyMoves;
 import io.parley.node.state.EventLog;
 import io.parley.node.state.PartRefusedException;
@@ -27,8 +30,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
@@ -56,7 +57,7 @@ record Plan(
     long forgotten,
     LongPredicate mayBeBilled) {
   /** The origin of the corrections that a dry run makes up, and does not store. */
-  private static final Origin NOWHERE = new Origin("dry-run", 0);
+  static final Origin NOWHERE = new Origin("dry-run", 0);
 
   /** How many events with one id an error message lists. */
   private static final int MAX_NAMED = 10;
@@ -69,15 +70,9 @@ record Plan(
    * that were written since the events were found, so that no other request at this node can come
    * in between.
    *
-   * @param permission throws if the stream may not be corrected
    * @param ofSite gets each site whose events are changed, with the number of its corrections
    */
-  List<Outcome> stage(
-      WriteBatch batch,
-      EventLog log,
-      Runnable permission,
-      Expiry expiry,
-      BiConsumer<String, Long> ofSite) {
+  List<Outcome> stage(WriteBatch batch, EventLog log, Expiry expiry, SiteCounter ofSite) {
     Set<Hash> identities = new HashSet<>();
     events.forEach(all -> all.forEach(event -> identities.addAll(event.correctionIdentities())));
     known.catchUp(identities);
@@ -85,25 +80,20 @@ record Plan(
     batch.changes().entries().stream()
         .filter(entry -> identities.contains(entry.header().identity()))
         .forEach(entry -> note(recent, Version.of(entry, IdWindow.EMPTY)));
+    String lock = CorrectionLocks.read(batch::named).lock(stream);
     List<Outcome> outcomes = new ArrayList<>();
     EventLog.together(
         batch,
         () -> {
           for (int i = 0; i < changes.size(); i++) {
             Outcome outcome =
-                apply(
-                    i,
-                    recent,
-                    permission,
-                    expiry,
-                    entry -> log.stageCorrection(batch, entry),
-                    moved -> KeyMoves.stage(batch, moved));
+                apply(i, recent, lock, expiry, entry -> log.stageCorrection(batch, entry));
             if (outcome.refusal() != null) {
               throw new PartRefusedException(i, outcome.refusal());
             }
             outcomes.add(outcome);
           }
-          countBySite(outcomes).forEach(ofSite);
+          countBySite(outcomes).forEach((site, count) -> ofSite.add(batch, site, count));
         });
     return outcomes;
   }
@@ -119,7 +109,7 @@ record Plan(
     return counts;
   }
 
-  List<Outcome> dryRun(Runnable permission) {
+  List<Outcome> dryRun(@Nullable String lock) {
     Map<Hash, List<Version>> recent = new HashMap<>();
     List<Outcome> outcomes = new ArrayList<>();
     for (int i = 0; i < changes.size(); i++) {
@@ -127,13 +117,7 @@ record Plan(
       // request, so that each change sees the ones before it.
       Stamp last = new Stamp(NOWHERE, 1, Long.MAX_VALUE - changes.size() + i);
       outcomes.add(
-          apply(
-              i,
-              recent,
-              permission,
-              Expiry.NONE,
-              entry -> entry.at(last, 0, new byte[Entry.SALT_BYTES]),
-              moved -> {}));
+          apply(i, recent, lock, null, entry -> entry.at(last, 0, new byte[Entry.SALT_BYTES])));
     }
     return outcomes;
   }
@@ -143,15 +127,15 @@ record Plan(
    *
    * @param recent the corrections that are not committed yet, by their subjects. The new one is
    *     added
-   * @param onMove gets a replacement whose key differs from that of an earlier version
+   * @param lock the stream or pattern whose policy forbids corrections
+   * @param expiry null in a dry run, which cannot know the moment of the write
    */
   private Outcome apply(
       int index,
       Map<Hash, List<Version>> recent,
-      Runnable permission,
-      Expiry expiry,
-      Function<NewEntry, Entry> append,
-      Consumer<Entry> onMove) {
+      @Nullable String lock,
+      @Nullable Expiry expiry,
+      Function<NewEntry, Entry> append) {
     Change change = changes.get(index).change();
     RuntimeException objection = changes.get(index).objection();
     List<Event> found = events.get(index);
@@ -174,11 +158,12 @@ record Plan(
     List<Outcome.Compared> versions = List.of();
     NewEntry entry;
     try {
-      versions = compare(change, event);
-      entry = correction(change, event);
+      String key = change.keepsKey() ? current.key() : change.key();
+      Value value = change.valueFor(event);
+      versions = compare(event, key, value);
+      entry = correction(event, key, value, change.reason());
       if (entry != null) {
-        permission.run();
-        requireCorrectable(event, entry);
+        requireCorrectable(event, entry, lock);
         requireCreditable(current, expiry);
         requireKnownKey(change, current);
         if (objection != null) {
@@ -194,10 +179,11 @@ record Plan(
     if (entry != null) {
       note(recent, after);
       kind = after.state() == State.VOIDED ? Kind.VOIDED : Kind.REPLACED;
-      if (kind == Kind.REPLACED
+      if (expiry != null
+          && kind == Kind.REPLACED
           && after.key() != null
           && event.all().anyMatch(one -> !Objects.equals(one.key(), after.key()))) {
-        onMove.accept(after.header());
+        KeyMoves.stage(expiry.batch(), after.header());
       }
     }
     Entry header = isStored(after) ? after.header() : null;
@@ -224,12 +210,11 @@ record Plan(
    * Compares a change with the latest versions of a replaced event. A load of a file uses this to
    * tell whether the file's row is new, or is one that somebody has corrected since.
    */
-  private static List<Outcome.Compared> compare(Change change, Event event) {
-    if (change.replacement() == null || event.current().state() != State.REPLACED) {
+  private static List<Outcome.Compared> compare(
+      Event event, @Nullable String key, @Nullable Value value) {
+    if (value == null || event.current().state() != State.REPLACED) {
       return List.of();
     }
-    String key = change.keepsKey() ? event.current().key() : change.key();
-    Value value = change.replacement().apply(Objects.requireNonNullElse(event.mediaType(), ""));
     Hash content = Hash.sha256(value.bytes());
     List<Version> all = new ArrayList<>(event.corrections());
     if (!event.first().isCorrection()) {
@@ -246,13 +231,9 @@ record Plan(
   /**
    * The correction to append; null if the event is certain to be as the change wants it already.
    */
-  private @Nullable NewEntry correction(Change change, Event event) {
+  private @Nullable NewEntry correction(
+      Event event, @Nullable String key, @Nullable Value value, String reason) {
     Version current = event.current();
-    String key = change.keepsKey() ? current.key() : change.key();
-    Value value =
-        change.replacement() == null
-            ? null
-            : change.replacement().apply(Objects.requireNonNullElse(event.mediaType(), ""));
     boolean same =
         value == null
             ? current.state() == State.VOIDED
@@ -268,7 +249,7 @@ record Plan(
             stream,
             key,
             new CorrectionBody(
-                change.reason(),
+                reason,
                 by,
                 placeOf(event),
                 CorrectionBody.Place.of(current.header()),
@@ -278,7 +259,12 @@ record Plan(
                 event.site()));
   }
 
-  private void requireCorrectable(Event event, NewEntry correction) {
+  private void requireCorrectable(Event event, NewEntry correction, @Nullable String lock) {
+    if (lock != null) {
+      throw new ForbiddenException(
+          "The policy of \"%s\" forbids corrections. An administrator can allow them in that policy."
+              .formatted(lock));
+    }
     RuntimeException forbidden = known.refusal(event.first());
     if (forbidden != null) {
       throw forbidden;
@@ -306,9 +292,9 @@ record Plan(
    * Refuses to correct a billed entry that will expire before a statement can credit it. Retention
    * may have moved on since the entry was read.
    */
-  private void requireCreditable(Version current, Expiry expiry) {
+  private void requireCreditable(Version current, @Nullable Expiry expiry) {
     Entry entry = current.header();
-    if (current.content() == null || !mayBeBilled.test(entry.timestamp())) {
+    if (expiry == null || current.content() == null || !mayBeBilled.test(entry.timestamp())) {
       return;
     }
     if (expiry.isDecided(entry)) {

@@ -1,7 +1,6 @@
 package io.parley.app.correction.service;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.parley.app.columns.StreamColumns;
 import io.parley.app.view.EntryReader;
@@ -10,7 +9,6 @@ import io.parley.app.view.Rejections;
 import io.parley.app.view.payload.Decimals;
 import io.parley.app.view.service.View;
 import io.parley.crdt.InvalidInputException;
-import io.parley.json.JsonLibrary;
 import io.parley.merkle.Hash;
 import io.parley.node.error.MergeConflictException;
 import io.parley.node.state.Value;
@@ -19,17 +17,16 @@ import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;
+import io.parley.replica.NewEntry;
+import io.parley.replica.Stamp;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonNumber;
 import jakarta.json.JsonObject;
-import jakarta.json.JsonReader;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
-import java.io.StringReader;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -61,16 +58,11 @@ final class Review {
   /** What the earlier changes of the request make of their events, by each event's first entry. */
   private final Map<EntryRef, Entry> replaced = new HashMap<>();
 
-  /**
-   * @param columns the value of the stream's {@link StreamColumns#register}
-   */
-  Review(String stream, WholeLog log, List<View> all, byte[] columns, long now) {
+  Review(String stream, WholeLog log, List<View> all, StreamColumns columns, long now) {
     this.stream = stream;
     this.log = log;
     this.now = now;
-    this.columns =
-        new StreamColumns(
-            json(columns) instanceof JsonObject object ? object : JsonValue.EMPTY_JSON_OBJECT);
+    this.columns = columns;
     all.stream()
         .filter(view -> view.isServed() && view.definition().reads(stream))
         .forEach(view -> views.put(view.name(), new EntryReader(view.definition())));
@@ -83,7 +75,7 @@ final class Review {
     }
     Event event = found.getFirst();
     EntryRef name = EntryRef.of(event.first().header());
-    Value value = change.replacement().apply(Objects.requireNonNullElse(event.mediaType(), ""));
+    Value value = change.replacement().apply(event.mediaType());
     Hash content = Hash.sha256(value.bytes());
     // A load looks up many rows that have not changed.
     if (content.equals(event.current().content()) && !replaced.containsKey(name)) {
@@ -100,13 +92,21 @@ final class Review {
       Change keyed =
           change.keepsKey() ? withKey(change, key, payloadOf(event, earlier), value) : change;
       var attributes = new EntryAttributes(keyed.keepsKey() ? key : keyed.key(), null, null);
-      Entry after = GoneEvents.unwritten(stream, value, attributes, 0, now);
+      Entry after = unwritten(stream, value, attributes, 0, now);
       requireReadable(after, event, earlier);
       replaced.put(name, after);
       return new Reviewed(keyed, null);
     } catch (InvalidInputException | MergeConflictException | UnreadableReplacementException e) {
       return new Reviewed(change, e);
     }
+  }
+
+  /** An entry as it would be if it were appended at this time. */
+  static Entry unwritten(
+      String stream, Value value, EntryAttributes attributes, int sequence, long now) {
+    // The salt is a dummy. Versions begin at 1, whereas sequences begin at 0.
+    return new NewEntry(stream, value.mediaType(), value.bytes(), attributes)
+        .at(new Stamp(Plan.NOWHERE, sequence + 1L, now), sequence, new byte[Entry.SALT_BYTES]);
   }
 
   /** The event's latest content, even if it is voided now; empty if that is gone. */
@@ -126,7 +126,9 @@ final class Review {
   }
 
   private JsonValue payloadOf(Event event, @Nullable Entry earlier) {
-    return latest(event, earlier).map(entry -> json(entry.payload())).orElse(JsonValue.NULL);
+    return latest(event, earlier)
+        .map(entry -> Payloads.parse(entry.payload()))
+        .orElse(JsonValue.NULL);
   }
 
   /**
@@ -134,7 +136,7 @@ final class Review {
    * changed, the caller must say.
    */
   private Change withKey(Change change, @Nullable String key, JsonValue before, Value value) {
-    JsonValue after = json(value.bytes());
+    JsonValue after = Payloads.parse(value.bytes());
     String was = columns.customerOf(before).orElse("");
     String customer = columns.customerOf(after).orElse(null);
     boolean differs = customer != null && !customer.equals(was);
@@ -198,16 +200,5 @@ final class Review {
             throw new UnreadableReplacementException(name, Rejections.plain(reason.get()));
           }
         });
-  }
-
-  /** JSON's null stands for anything that is not JSON. */
-  private static JsonValue json(byte[] payload) {
-    try (JsonReader reader =
-        JsonLibrary.PROVIDER.createReader(new StringReader(new String(payload, UTF_8)))) {
-      return reader.readValue();
-    } catch (RuntimeException e) {
-      // JSON-P reports text that is malformed or too deep with several unchecked exceptions.
-      return JsonValue.NULL;
-    }
   }
 }

@@ -13,19 +13,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Puts into words what an erasure harms and what it leaves behind. A response may be stored beyond
  * the erasure, so no message quotes the key.
- *
- * @param request null for the erasure of an entry
  */
-record ErasureWarnings(Assessed erasure, @Nullable KeyRequest request) {
+record ErasureWarnings(Assessed erasure) {
   /** All that a response or a dry run reports. */
   List<Warning> of(Erasures.Result result) {
     List<Warning> all = new ArrayList<>();
-    if (request != null && erasure.found() == 0 && result.entries() == 0) {
+    if (erasure.request() != null && erasure.found() == 0 && result.entries() == 0) {
       all.add(
           new Warning(
               "erasure-found-nothing",
@@ -47,13 +44,7 @@ record ErasureWarnings(Assessed erasure, @Nullable KeyRequest request) {
               "erasure-repeated",
               "the entry was erased already, and no version of its event is left here. If a site later sends a correction that has moved the event to another key, erase that correction"));
     }
-    if (erasure.impact().copiesUnknown() && !has(Cause.NO_BODY) && !has(Cause.SITE)) {
-      all.add(
-          new Warning(
-              Cause.NO_BODY.code,
-              "the entry had no body any more, or its original had none, so this could not look for its equal copies or for its original at a site. To erase those, erase its key or a copy that still has its body"));
-    }
-    if (erasure.impact().correctionsUnknown() && !has(Cause.ARCHIVE)) {
+    if (erasure.correctionsUnknown() && !erasure.report().incomplete().contains(Cause.ARCHIVE)) {
       all.add(
           new Warning(
               "erasure-archive-pending",
@@ -64,15 +55,17 @@ record ErasureWarnings(Assessed erasure, @Nullable KeyRequest request) {
     return all;
   }
 
-  private boolean has(Cause cause) {
-    return erasure.unsearched().stream().anyMatch(one -> one.code().equals(cause.code));
-  }
-
   /** Why data may remain, which the caller must accept with {@code partial=true}. */
   List<Warning> omissions() {
     List<Warning> all = new ArrayList<>();
     erasure.obstacles().forEach(why -> all.add(new Warning("erasure-unsearched", why)));
-    all.addAll(erasure.unsearched());
+    for (String view : erasure.impact().incomplete()) {
+      all.add(
+          new Warning(
+              "erasure-unsearched",
+              "the view %s is behind the log or cannot be read".formatted(view)));
+    }
+    all.addAll(erasure.report().warnings());
     erasure.impact().remaining().forEach((place, count) -> all.add(left(place, count)));
     return all;
   }
@@ -81,6 +74,7 @@ record ErasureWarnings(Assessed erasure, @Nullable KeyRequest request) {
   List<Warning> losses() {
     List<Warning> all = new ArrayList<>();
     Impact impact = erasure.impact();
+    KeyRequest request = erasure.request();
     addPeriods(
         all,
         impact.unbilled(),
@@ -102,24 +96,21 @@ record ErasureWarnings(Assessed erasure, @Nullable KeyRequest request) {
               "erasure-views-incomplete",
               "this may take unbilled entries or a credit from view " + view));
     }
-    impact
-        .taken()
-        .forEach(
-            (place, count) -> {
-              boolean ownLines = place.holder() == Holder.STATEMENTS && place.field() == null;
-              // Whoever asks for the mentions means at least the customer's own lines.
-              if (!ownLines || request == null || !request.asksForMentions()) {
-                all.add(
-                    new Warning(
-                        "erasure-takes-mentions",
-                        "this erases %s%s"
-                            .formatted(
-                                where(place, count),
-                                ownLines
-                                    ? ". Export the statements that you must keep before you erase"
-                                    : ". Each goes as a whole, even if it is another customer's")));
-              }
-            });
+    for (Map.Entry<Place, Long> taken : impact.taken().entrySet()) {
+      Place place = taken.getKey();
+      boolean ownLines = place.holder() == Holder.STATEMENTS && place.field() == null;
+      // Whoever asks for the mentions means at least the customer's own lines.
+      if (!ownLines || request == null || !request.asksForMentions()) {
+        String advice =
+            ownLines
+                ? ". Export the statements that you must keep before you erase"
+                : ". Each goes as a whole, even if it is another customer's";
+        all.add(
+            new Warning(
+                "erasure-takes-mentions",
+                "this erases " + where(place, taken.getValue()) + advice));
+      }
+    }
     return all;
   }
 
@@ -129,13 +120,12 @@ record ErasureWarnings(Assessed erasure, @Nullable KeyRequest request) {
    */
   private static void addPeriods(
       List<Warning> all, Map<Impact.ViewPeriod, Long> counts, String code, String message) {
-    counts.forEach(
-        (at, entries) ->
-            all.add(
-                new Warning(
-                    code,
-                    message.formatted(
-                        at.period(), at.view(), count(entries, "entry", "entries")))));
+    for (Map.Entry<Impact.ViewPeriod, Long> one : counts.entrySet()) {
+      String entries = count(one.getValue(), "entry", "entries");
+      all.add(
+          new Warning(
+              code, message.formatted(one.getKey().period(), one.getKey().view(), entries)));
+    }
   }
 
   private Warning left(Place place, long count) {
@@ -153,6 +143,7 @@ record ErasureWarnings(Assessed erasure, @Nullable KeyRequest request) {
   }
 
   private String remedy(Place place) {
+    KeyRequest request = erasure.request();
     if (!place.erasable()) {
       return ", because erasure is forbidden there";
     }

@@ -10,6 +10,7 @@ import io.parley.api.response.DataWrite;
 import io.parley.api.text.Json;
 import io.parley.api.text.WarningJson;
 import io.parley.app.erasure.service.AssessedErasures;
+import io.parley.app.erasure.service.AssessedErasures.Assessed;
 import io.parley.app.erasure.service.Impact;
 import io.parley.app.erasure.service.KeyRequest;
 import io.parley.app.erasure.service.Scans;
@@ -24,6 +25,7 @@ import io.parley.replica.Entry;
 import io.parley.replica.StreamPattern;
 import io.parley.retention.Erasures;
 import io.parley.text.internal.Warning;
+import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObjectBuilder;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -56,26 +58,14 @@ public final class ErasureWrites {
     this.erasures = new AssessedErasures(data, views, statements, scans);
   }
 
-  /** An erasure that is not committed yet. */
-  public final class Prepared {
-    private final ErasureWarnings warnings;
-    private final AssessedErasures.Assessed erasure;
-    private final String reason;
-
-    /** The values that tell this request from another one with the same idempotency key. */
-    private final List<?> request;
-
-    /** Its commit then fails, and nobody should first be asked to confirm it. */
-    private final boolean forbidden;
-
-    private Prepared(ErasureWarnings warnings, String reason, List<?> request, boolean forbidden) {
-      this.forbidden = forbidden;
-      this.warnings = warnings;
-      this.erasure = warnings.erasure();
-      this.reason = reason;
-      this.request = request;
-    }
-
+  /**
+   * An erasure that is not committed yet.
+   *
+   * @param request the values that tell this request from another with the same idempotency key
+   * @param forbidden its commit then fails, and nobody should first be asked to confirm it
+   */
+  public record Prepared(
+      DataServices data, Assessed erasure, String reason, List<?> request, boolean forbidden) {
     /** The response of a dry run, which has the same form as the real response. */
     public JsonObjectBuilder preview() {
       if (erasure.searching()) {
@@ -117,6 +107,7 @@ public final class ErasureWrites {
       if (erasure.searching()) {
         return searching();
       }
+      ErasureWarnings warnings = new ErasureWarnings(erasure);
       if (!partial && !warnings.omissions().isEmpty()) {
         return OmissionsJson.refusal(
             "Nothing was erased, because the erasure would be incomplete. "
@@ -145,20 +136,11 @@ public final class ErasureWrites {
     }
 
     private JsonObjectBuilder response(Erasures.Result result, int before) {
-      Impact impact = erasure.impact();
+      ErasureWarnings warnings = new ErasureWarnings(erasure);
       JsonObjectBuilder all =
           RetentionJson.result(result)
               .add("entries", result.entries() + before)
-              .addAll(json(impact));
-      if (warnings.request() != null) {
-        all.add(
-            "remaining",
-            Json.array(
-                impact.remaining().entrySet().stream()
-                    .filter(count -> count.getKey().holder().isInView())
-                    .toList(),
-                ErasureWrites::remaining));
-      }
+              .addAll(json(erasure));
       if (!warnings.omissions().isEmpty()) {
         all.add("incomplete", true);
       }
@@ -195,7 +177,8 @@ public final class ErasureWrites {
                     EntryAccess.unknown(
                         state.of(origin), data.wholeLog().firstSequence(origin), sequence));
     return new Prepared(
-        new ErasureWarnings(erasures.ofEntry(target, reason, by), null),
+        data,
+        erasures.ofEntry(target, reason, by),
         reason,
         List.of("erase", origin, sequence, reason),
         target.entries().stream().map(Entry::stream).anyMatch(this::isLocked));
@@ -217,7 +200,8 @@ public final class ErasureWrites {
       request.add("mentions");
     }
     return new Prepared(
-        new ErasureWarnings(erasures.ofKey(keyRequest, reason, by), keyRequest),
+        data,
+        erasures.ofKey(keyRequest, reason, by),
         reason,
         request,
         stream.filter(this::isLocked).isPresent());
@@ -232,30 +216,35 @@ public final class ErasureWrites {
         .orElseThrow(() -> RequestException.invalid("reason: got none, want " + REASON));
   }
 
-  private static JsonObjectBuilder json(Impact impact) {
+  private static JsonObjectBuilder json(Assessed erasure) {
+    Impact impact = erasure.impact();
     JsonObjectBuilder json =
         Json.object()
-            .add(
-                "unbilled",
-                Json.array(List.copyOf(impact.unbilled().entrySet()), ErasureWrites::ofPeriod))
-            .add(
-                "uncredited",
-                Json.array(List.copyOf(impact.uncredited().entrySet()), ErasureWrites::ofPeriod))
-            .add(
-                "staysInTotals",
-                Json.array(List.copyOf(impact.staysInTotals().entrySet()), ErasureWrites::ofPeriod))
-            .add("incompleteViews", Json.strings(List.copyOf(impact.incomplete())));
-    if (impact.correctionsUnknown()) {
+            .add("unbilled", json(impact.unbilled()))
+            .add("uncredited", json(impact.uncredited()))
+            .add("staysInTotals", json(impact.staysInTotals()))
+            .add("incompleteViews", Json.strings(impact.incomplete()));
+    if (erasure.request() != null) {
+      var inViews =
+          impact.remaining().entrySet().stream().filter(one -> one.getKey().holder().isInView());
+      json.add("remaining", Json.array(inViews.toList(), ErasureWrites::remaining));
+    }
+    if (erasure.correctionsUnknown()) {
       json.add("correctionsUnknown", true);
     }
-    return impact.copiesUnknown() ? json.add("copiesUnknown", true) : json;
+    return erasure.copiesUnknown() ? json.add("copiesUnknown", true) : json;
   }
 
-  private static JsonObjectBuilder ofPeriod(Map.Entry<Impact.ViewPeriod, Long> count) {
-    return Json.object()
-        .add("view", count.getKey().view())
-        .add("period", count.getKey().period())
-        .add("entries", count.getValue());
+  private static JsonArrayBuilder json(Map<Impact.ViewPeriod, Long> counts) {
+    JsonArrayBuilder all = Json.array();
+    counts.forEach(
+        (at, count) ->
+            all.add(
+                Json.object()
+                    .add("view", at.view())
+                    .add("period", at.period())
+                    .add("entries", count)));
+    return all;
   }
 
   private static JsonObjectBuilder remaining(Map.Entry<Impact.Place, Long> count) {

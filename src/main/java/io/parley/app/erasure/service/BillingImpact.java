@@ -7,17 +7,19 @@ import io.parley.app.statement.Summary;
 import io.parley.app.statement.Tally;
 import io.parley.app.statement.service.Books;
 import io.parley.app.statement.service.StatementReader.StoredLine;
+import io.parley.app.view.EventTime;
 import io.parley.app.view.Period;
 import io.parley.app.view.index.Cell;
 import io.parley.app.view.index.RemovalSet;
 import io.parley.app.view.index.ViewRow;
+import io.parley.app.view.query.ResultPage;
+import io.parley.app.view.query.Selection;
 import io.parley.app.view.rows.Position;
 import io.parley.app.view.service.View;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -39,13 +41,7 @@ import org.jspecify.annotations.Nullable;
  * site and fields, so totals can leave out only whole groups.
  */
 final class BillingImpact {
-  /**
-   * This map and the next two are this view's part of the {@link Impact}'s members of those names.
-   */
-  final Map<ViewPeriod, Long> unbilled = byPeriod();
-
-  final Map<ViewPeriod, Long> uncredited = byPeriod();
-  final Map<ViewPeriod, Long> staysInTotals = byPeriod();
+  private static final int PAGE = 1000;
 
   /** A line of a statement, and those of its rows that are erased. */
   record BilledLine(Statement statement, StoredLine stored, List<ViewRow> erased) {
@@ -63,7 +59,8 @@ final class BillingImpact {
   private record Group(String stream, @Nullable String site, List<List<String>> fields) {}
 
   private final View view;
-  private final Books books;
+  final Books books;
+  private final Impact impact;
   private final Predicate<ViewRow> hasErasedKey;
 
   /** The erased rows that were added, so that none counts twice. */
@@ -75,19 +72,30 @@ final class BillingImpact {
   private final Map<Statement, Map<String, List<ViewRow>>> billed = new LinkedHashMap<>();
 
   /**
-   * Starts an assessment of one view.
-   *
    * @param hasErasedKey selects the rows whose view key is being erased. They never return, because
    *     totals leave out all groups of an erased key
    */
-  BillingImpact(View view, Books books, Predicate<ViewRow> hasErasedKey) {
+  BillingImpact(View view, Books books, Impact impact, Predicate<ViewRow> hasErasedKey) {
     this.view = view;
     this.books = books;
+    this.impact = impact;
     this.hasErasedKey = hasErasedKey;
   }
 
-  private static Map<ViewPeriod, Long> byPeriod() {
-    return new TreeMap<>(Comparator.comparing(ViewPeriod::period));
+  /** Adds the rows of any status whose entries have a key, and are in these streams. */
+  void addKey(String key, Predicate<String> streams) {
+    Selection selection =
+        new Selection(any -> true, EventTime.MIN, EventTime.MAX, key, Map.of(), Set.of());
+    String next = null;
+    do {
+      String after = next;
+      ResultPage<ViewRow> page =
+          view.read(false, reader -> reader.mentioning(selection, after, PAGE)).value();
+      page.items().stream()
+          .filter(row -> key.equals(row.entryKey()) && streams.test(row.stream()))
+          .forEach(this::add);
+      next = page.next();
+    } while (next != null);
   }
 
   /** Adds the rows that the view has of these erased entries. */
@@ -102,8 +110,7 @@ final class BillingImpact {
     }
   }
 
-  /** Adds a row that is erased. */
-  void add(ViewRow row) {
+  private void add(ViewRow row) {
     Period period = view.definition().periodAt(row.reading().time());
     if (row.reading().rejection() != null
         || view.definition().excludes(period)
@@ -116,10 +123,10 @@ final class BillingImpact {
     // A row that was billed and then voided awaits a credit, which the erasure makes impossible. No
     // statement has billed that change, so it counts as unbilled too.
     if (row.status() == ViewRow.Status.VOIDED && read && !row.isVoidedAt(cursor)) {
-      count(unbilled, period, 1);
-      count(uncredited, period, 1);
+      count(impact.unbilled(), period, 1);
+      count(impact.uncredited(), period, 1);
     } else if (row.status() == ViewRow.Status.COUNTED && !read) {
-      count(unbilled, period, 1);
+      count(impact.unbilled(), period, 1);
     }
     if (read && !hasErasedKey.test(row)) {
       books.chain().of(period).stream()
@@ -192,7 +199,9 @@ final class BillingImpact {
         returning.keySet().retainAll(staying);
       }
     }
-    returning.values().forEach(entries -> count(staysInTotals, line.statement().period(), entries));
+    returning
+        .values()
+        .forEach(entries -> count(impact.staysInTotals(), line.statement().period(), entries));
   }
 
   /**

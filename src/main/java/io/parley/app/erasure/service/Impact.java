@@ -1,7 +1,11 @@
 package io.parley.app.erasure.service;
 
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,10 +19,6 @@ import org.jspecify.annotations.Nullable;
  * @param taken the number of {@link Mentions} that it erases
  * @param remaining the number of entries or lines that still hold the key afterwards
  * @param incomplete the views that could not be read, whose numbers may be too low
- * @param copiesUnknown whether the named entry or its original has no body, so that its copies
- *     cannot be recognised
- * @param correctionsUnknown whether the archive could not be searched to the end for other versions
- *     of the erased events
  */
 public record Impact(
     Map<ViewPeriod, Long> unbilled,
@@ -26,9 +26,20 @@ public record Impact(
     Map<ViewPeriod, Long> staysInTotals,
     Map<Place, Long> taken,
     Map<Place, Long> remaining,
-    Collection<String> incomplete,
-    boolean copiesUnknown,
-    boolean correctionsUnknown) {
+    Collection<String> incomplete) {
+  private static final Comparator<ViewPeriod> ORDER =
+      Comparator.comparing(ViewPeriod::view).thenComparing(ViewPeriod::period);
+
+  /** An empty one, which the assessment fills in. */
+  Impact() {
+    this(
+        new TreeMap<>(ORDER),
+        new TreeMap<>(ORDER),
+        new TreeMap<>(ORDER),
+        new LinkedHashMap<>(),
+        new LinkedHashMap<>(),
+        new TreeSet<>());
+  }
 
   /** A period of a view, by their names. */
   public record ViewPeriod(String view, String period) {}

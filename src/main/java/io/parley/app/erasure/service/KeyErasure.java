@@ -1,9 +1,9 @@
 package io.parley.app.erasure.service;
 
 import io.parley.app.erasure.service.AssessedErasures.Assessed;
-import io.parley.app.view.index.ViewRow;
-import io.parley.app.view.service.View;
 import io.parley.archive.ArchiveException;
+import io.parley.crdt.VersionVector;
+import io.parley.entry.PendingSearch;
 import io.parley.node.retention.ErasureTargets;
 import io.parley.node.retention.ErasureTargets.Target;
 import io.parley.node.retention.RetentionService;
@@ -13,7 +13,6 @@ import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;
 import io.parley.replica.StoreException;
-import io.parley.replica.internal.Policies;
 import io.parley.replica.internal.StatementStreams;
 import io.parley.retention.Erasures;
 import java.util.ArrayList;
@@ -48,10 +47,9 @@ final class KeyErasure {
   private final @Nullable String by;
   private final RetentionService retention;
   private final WholeLog log;
-  private final Policies<?, ?> policies;
   private final NameFinder finder;
   private final Mentions mentions;
-  private final Search search = new Search();
+  private final Impact impact = new Impact();
   private final List<String> obstacles = new ArrayList<>();
 
   /** The headers of the entries with the key, as far as they are needed. */
@@ -70,28 +68,23 @@ final class KeyErasure {
     this.by = by;
     this.retention = node.data().retention();
     this.log = node.data().wholeLog();
-    this.policies = retention.policies().all();
-    this.finder = new NameFinder(request, policies, node.data().registers(), node.views().all());
+    this.finder = new NameFinder(request, new Customers(node.data(), node.views()));
     this.mentions = new Mentions(request, finder);
   }
 
   Assessed assess() {
-    scan();
-    retention.stored(request.key()).stream()
-        .filter(one -> request.reaches(one.stream(), policies))
-        .forEach(one -> withKey.put(EntryRef.of(one), one));
+    VersionVector read = scan();
     ErasureTargets.Moved moved =
         retention.targets().earlierVersions(request.key(), List.copyOf(withKey.values()));
     // These entries are erased although the key is not their own.
     List<Entry> further = new ArrayList<>(moved.headers());
     mentions.chosen.keySet().forEach(ref -> further.addAll(target(ref).entries()));
-    Map<View, BillingImpact> billing = assessViews(further);
+    assessViews(further);
     erased.addAll(withKey.keySet());
     erased.addAll(mentions.chosen.keySet());
     further.forEach(one -> erased.add(EntryRef.of(one)));
-
-    obstacles.addAll(AssessedErasures.obstacles(search));
-    // Only the erasure of a key covers entries that arrive later.
+    mentions.count(erased, impact);
+    // The customer's own entries go even if they arrive later, but a mention must be confirmed.
     if (mentions.hasEvents()) {
       log.silentPeers()
           .forEach(
@@ -102,21 +95,31 @@ final class KeyErasure {
     }
     boolean searched =
         moved.searched() && targets.values().stream().noneMatch(Target::hasUnknownCorrections);
-    SearchReport report = SearchReport.ofKey(request, moved.cutOffFromSite(), obstacles.isEmpty());
+    SearchReport report =
+        SearchReport.ofKey(
+            request, moved.cutOffFromSite(), obstacles.isEmpty() && impact.incomplete().isEmpty());
     List<Write<Erasures.Result>> commits = commits(moved);
     return new Assessed(
+        request,
         commits.subList(0, commits.size() - 1),
-        report.addTo(commits.getLast()),
-        AssessedErasures.impact(
-            billing, mentions.taken(), mentions.remaining(erased), search, false, !searched),
+        report.addTo(
+            commits.getLast(),
+            batch -> {
+              PendingSearch.add(batch, read);
+              node.scans().forget(request, log);
+            }),
+        impact,
         erased.size(),
-        report.warnings(),
+        report,
         obstacles,
         searching,
-        false);
+        false,
+        false,
+        !searched);
   }
 
-  private void scan() {
+  /** Returns how far the log was read. */
+  private VersionVector scan() {
     Scans.Scan scan = node.scans().take(request, log, finder);
     try {
       if (scan.advance(request, log, finder)) {
@@ -135,8 +138,13 @@ final class KeyErasure {
       streams.addAll(scan.streams);
       scan.corrections.forEach(ref -> read(ref).ifPresent(one -> withKey.put(ref, one)));
       scan.found.forEach(ref -> read(ref).ifPresent(mentions::add));
+      retention.stored(request.key()).stream()
+          .filter(one -> finder.isReached(one.stream()))
+          .forEach(one -> withKey.put(EntryRef.of(one), one));
     }
+    VersionVector read = scan.pass.read;
     node.scans().keep(request, log, scan);
+    return read;
   }
 
   /** Reads an entry again, because it may have lost its body since an earlier request found it. */
@@ -156,44 +164,28 @@ final class KeyErasure {
   }
 
   /** Reads only the views that the erasure may concern, so that no other can hold it up. */
-  private Map<View, BillingImpact> assessViews(List<Entry> further) {
+  private void assessViews(List<Entry> further) {
     withKey.values().forEach(one -> streams.add(one.stream()));
     further.forEach(one -> streams.add(one.stream()));
-    Predicate<ViewRow> isReached = row -> request.reaches(row.stream(), policies);
-    Map<View, BillingImpact> billing =
-        node.billingViews(
-            search,
-            view ->
-                !searching
-                    && (mentions.concerns(view.name())
-                        || streams.stream().anyMatch(view.definition()::reads)),
-            isReached.and(row -> request.key().equals(row.reading().key())));
-    billing.forEach(
-        (view, impact) ->
-            search.attempt(
-                view,
-                () -> {
-                  Search.withKey(
-                      view,
-                      request.key(),
-                      row -> {
-                        if (request.key().equals(row.entryKey()) && isReached.test(row)) {
-                          impact.add(row);
-                        }
-                      });
-                  impact.addAll(further);
-                  mentions.findInSummaries(node.statements().books(view));
-                  impact.forEachLine(
-                      line -> {
-                        mentions.findQuotes(line);
-                        // findQuotes may just have chosen the line. If the line itself is erased,
-                        // its rows cannot return to the totals.
-                        if (!mentions.chosen.containsKey(EntryRef.of(line.stored().entry()))) {
-                          impact.countReturning(line, node.views().removals());
-                        }
-                      });
-                }));
-    return billing;
+    node.assessViews(
+        impact,
+        view ->
+            mentions.concerns(view.name()) || streams.stream().anyMatch(view.definition()::reads),
+        row -> finder.isReached(row.stream()) && request.key().equals(row.reading().key()),
+        view -> {
+          view.addKey(request.key(), finder::isReached);
+          view.addAll(further);
+          mentions.findInSummaries(view.books);
+          view.forEachLine(
+              line -> {
+                mentions.findQuotes(line);
+                // findQuotes may just have chosen the line. If the line itself is erased, its rows
+                // cannot return to the totals.
+                if (!mentions.chosen.containsKey(EntryRef.of(line.stored().entry()))) {
+                  view.countReturning(line, node.views().removals());
+                }
+              });
+        });
   }
 
   /**
@@ -230,7 +222,6 @@ final class KeyErasure {
         batch -> {
           List<Erasures.Result> results = new ArrayList<>();
           batch.together(() -> writes.forEach(one -> results.add(one.operation().stage(batch))));
-          node.scans().forget(request, log);
           Erasures.Result result = results.getFirst();
           int entries = results.stream().mapToInt(Erasures.Result::entries).sum();
           return new Erasures.Result(

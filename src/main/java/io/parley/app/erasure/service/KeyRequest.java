@@ -1,8 +1,6 @@
 package io.parley.app.erasure.service;
 
 import io.parley.replica.EntryAttributes;
-import io.parley.replica.internal.Policies;
-import io.parley.replica.internal.StatementStreams;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +11,11 @@ import org.jspecify.annotations.Nullable;
  *     Null takes the others
  */
 public record KeyRequest(String key, @Nullable String stream, @Nullable Boolean mentions) {
+  /** Refuses a key that the request cannot find anywhere. */
+  public KeyRequest {
+    EntryAttributes.check("key", key.replaceAll("\\p{Cc}", "?"));
+  }
+
   public boolean keepsMentions() {
     return Boolean.FALSE.equals(mentions);
   }
@@ -21,20 +24,8 @@ public record KeyRequest(String key, @Nullable String stream, @Nullable Boolean 
     return Boolean.TRUE.equals(mentions);
   }
 
-  /** Whether the erasure of the key itself covers the entries of a stream. */
-  boolean reaches(String other, Policies<?, ?> policies) {
-    return stream == null
-        ? policies.lock(other) == null && !StatementStreams.holdsStatements(other)
-        : other.equals(stream);
-  }
-
   /** Whether only a payload can have this key, as an entry's own key has no control characters. */
   boolean isViewKeyOnly() {
     return key.chars().anyMatch(Character::isISOControl);
-  }
-
-  /** Refuses a key that the request cannot find anywhere. */
-  void check() {
-    EntryAttributes.check("key", key.replaceAll("\\p{Cc}", "?"));
   }
 }

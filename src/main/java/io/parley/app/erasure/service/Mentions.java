@@ -17,7 +17,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -62,26 +61,24 @@ final class Mentions {
         .anyMatch(place -> place.holder().isInView() && place.name().equals(view));
   }
 
-  /** Whether an event was found that has not the key as its own. */
+  /** Whether an event was chosen that is not the customer's own. */
   boolean hasEvents() {
-    return chosen.values().stream().anyMatch(stream -> !StatementStreams.includes(stream));
+    return chosen.entrySet().stream()
+        .anyMatch(one -> !own.contains(one.getKey()) && !StatementStreams.includes(one.getValue()));
   }
 
-  Map<Place, Long> taken() {
-    return count(one -> chosen.containsKey(one) && !own.contains(one));
-  }
-
-  /** How many entries still hold the name if these are erased besides the chosen ones. */
-  Map<Place, Long> remaining(Set<EntryRef> erased) {
-    return count(one -> !chosen.containsKey(one) && !erased.contains(one));
-  }
-
-  private Map<Place, Long> count(Predicate<EntryRef> wanted) {
-    Map<Place, Long> counts = new LinkedHashMap<>();
+  /** Counts what is taken, and what remains if these are erased, which include the chosen ones. */
+  void count(Set<EntryRef> erased, Impact impact) {
     holders.forEach(
-        (place, entries) ->
-            entries.stream().filter(wanted).forEach(one -> counts.merge(place, 1L, Long::sum)));
-    return counts;
+        (place, entries) -> {
+          for (EntryRef one : entries) {
+            if (!erased.contains(one)) {
+              impact.remaining().merge(place, 1L, Long::sum);
+            } else if (chosen.containsKey(one) && !own.contains(one)) {
+              impact.taken().merge(place, 1L, Long::sum);
+            }
+          }
+        });
   }
 
   /** Adds an entry that a scan has found. */

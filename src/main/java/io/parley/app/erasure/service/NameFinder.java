@@ -2,7 +2,7 @@ package io.parley.app.erasure.service;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.parley.app.columns.StreamColumns;
+import io.parley.app.correction.service.Payloads;
 import io.parley.app.erasure.service.Impact.Holder;
 import io.parley.app.erasure.service.Impact.Place;
 import io.parley.app.erasure.service.Name.Match;
@@ -11,30 +11,19 @@ import io.parley.app.statement.Records;
 import io.parley.app.view.Correction;
 import io.parley.app.view.EntryReader;
 import io.parley.app.view.Measure;
-import io.parley.app.view.Reading;
 import io.parley.app.view.RejectedNames;
 import io.parley.app.view.Texts;
-import io.parley.app.view.ViewDefinition;
-import io.parley.app.view.service.View;
 import io.parley.entry.CorrectionBody;
-import io.parley.entry.FirstWrite;
-import io.parley.json.JsonTree;
-import io.parley.json.Pointer;
-import io.parley.json.UnreadableException;
 import io.parley.node.retention.ErasureTargets;
-import io.parley.node.state.RegisterService;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryHeader;
 import io.parley.replica.Identity;
-import io.parley.replica.internal.Policies;
 import io.parley.replica.internal.StatementStreams;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonNumber;
 import jakarta.json.JsonObject;
-import jakarta.json.JsonReader;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
-import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -53,91 +42,37 @@ import org.jspecify.annotations.Nullable;
  */
 final class NameFinder {
   /**
-   * @param own whether the entry is the customer's own, although the key's erasure does not cover
-   *     it. Its stream's customer column says so, or else a view's key if it has no key itself
+   * @param own whether the entry is {@linkplain Customers#of the customer's own}, although the
+   *     key's erasure does not cover it
    */
   record Finding(boolean own, Set<Place> places) {
     static final Finding NONE = new Finding(false, Set.of());
   }
 
-  /**
-   * What says whom a stream's entries are about.
-   *
-   * @param computes whether a view may make the name of texts that do not contain it
-   */
-  record Readers(StreamColumns columns, List<View> views, boolean computes) {}
+  final Customers customers;
 
   private final KeyRequest request;
   private final Name name;
-  private final Policies<?, ?> policies;
-  private final RegisterService registers;
-  private final List<View> views;
-  private final Map<String, Readers> readers = new HashMap<>();
 
-  NameFinder(
-      KeyRequest request, Policies<?, ?> policies, RegisterService registers, List<View> views) {
+  NameFinder(KeyRequest request, Customers customers) {
     this.request = request;
     this.name = new Name(request.key());
-    this.policies = policies;
-    this.registers = registers;
-    this.views = views.stream().filter(View::isServed).toList();
+    this.customers = customers;
   }
 
   boolean isErasedByKey(Entry entry) {
-    return request.key().equals(entry.attributes().key())
-        && request.reaches(entry.stream(), policies);
+    return request.key().equals(entry.attributes().key()) && isReached(entry.stream());
   }
 
-  /** Everything on which the findings in a stream depend, besides the entries and the request. */
-  List<?> basis(String stream) {
-    Readers its = readersOf(stream);
-    return List.of(
-        its.columns(), its.views().stream().map(View::stored).toList(), isErasable(stream));
+  /** Whether the erasure of the key itself covers the entries of a stream. */
+  boolean isReached(String stream) {
+    return request.stream() == null
+        ? customers.isErasable(stream) && !StatementStreams.holdsStatements(stream)
+        : stream.equals(request.stream());
   }
 
-  private boolean isErasable(String stream) {
-    return policies.lock(stream) == null;
-  }
-
-  private Readers readersOf(String stream) {
-    return readers.computeIfAbsent(
-        stream,
-        first -> {
-          JsonValue columns =
-              registers
-                  .read(StreamColumns.register(stream))
-                  .map(cell -> parse(new String(cell.value(), UTF_8)))
-                  .orElse(JsonValue.NULL);
-          List<View> its = views.stream().filter(one -> one.definition().reads(stream)).toList();
-          return new Readers(
-              new StreamColumns(
-                  columns instanceof JsonObject json ? json : JsonValue.EMPTY_JSON_OBJECT),
-              its,
-              Texts.isShortened(request.key())
-                  || its.stream().map(View::definition).anyMatch(NameFinder::computesNames));
-        });
-  }
-
-  private static boolean computesNames(ViewDefinition view) {
-    return Stream.concat(
-            Stream.ofNullable(view.key()), view.fields().stream().map(ViewDefinition.Field::path))
-        .anyMatch(path -> path.root() != Pointer.PAYLOAD);
-  }
-
-  /** A text that is no JSON counts as one string. */
-  private static JsonValue parse(String text) {
-    try {
-      // This is stricter than the reader, which ignores what follows a value.
-      JsonTree.parse(text);
-    } catch (UnreadableException e) {
-      return JsonTree.PROVIDER.createValue(text);
-    }
-    try (JsonReader reader = JsonTree.PROVIDER.createReader(new StringReader(text))) {
-      return reader.readValue();
-    } catch (RuntimeException e) {
-      // Each server's reader has its own limits for numbers, and its own exception.
-      return JsonTree.PROVIDER.createValue(text);
-    }
+  private Place place(String stream, Holder holder, @Nullable String column) {
+    return new Place(stream, holder, column, customers.isErasable(stream));
   }
 
   /**
@@ -156,9 +91,7 @@ final class NameFinder {
     boolean own =
         key.equals(request.key()) || request.key().equals(ErasureTargets.keyInPayload(entry));
     if (StatementStreams.holdsNotices(stream)) {
-      return own
-          ? new Finding(true, Set.of(new Place(stream, Holder.VALUES, null, isErasable(stream))))
-          : Finding.NONE;
+      return own ? new Finding(true, Set.of(place(stream, Holder.VALUES, null))) : Finding.NONE;
     }
     if (own) {
       return new Finding(stream.equals(request.stream()), Set.of(ofLine(entry, null)));
@@ -171,63 +104,78 @@ final class NameFinder {
     return new Finding(false, places);
   }
 
-  /** Searches an entry's id and a correction's reason. A number there is no name. */
+  /** Searches a correction's reason, and an entry's id and source. A number there is no name. */
   private Finding besidePayload(Entry entry) {
     if (name.isNumber()) {
       return Finding.NONE;
     }
-    Identity identity = entry.attributes().identity();
-    boolean isId = identity != null && request.key().equals(identity.id());
-    boolean inReason =
-        Correction.in(entry)
-            .flatMap(correction -> CorrectionBody.in(entry))
-            .map(CorrectionBody::reason)
-            .filter(reason -> name.in(reason) != Match.NONE)
-            .isPresent();
-    if (!isId && !inReason) {
-      return Finding.NONE;
+    if (Correction.in(entry)
+        .flatMap(correction -> CorrectionBody.in(entry))
+        .filter(body -> name.in(body.reason()) != Match.NONE)
+        .isPresent()) {
+      return new Finding(false, Set.of(place(entry.stream(), Holder.REASONS, null)));
     }
-    Holder holder = inReason ? Holder.REASONS : Holder.VALUES;
-    return new Finding(
-        false, Set.of(new Place(entry.stream(), holder, null, isErasable(entry.stream()))));
+    Set<Place> places = new LinkedHashSet<>();
+    Identity identity = entry.attributes().identity();
+    if (identity != null) {
+      Stream.of(identity.id(), identity.source())
+          .filter(text -> text != null && name.mayBeIn(text))
+          .map(name::in)
+          // The id "Mary Ann Lee/7" names its own customer, who is not Ann Lee.
+          .filter(match -> match != Match.NONE && (match != Match.WITHIN || !isOfNamesake(entry)))
+          .forEach(match -> places.add(place(entry.stream(), holder(match), null)));
+    }
+    return new Finding(false, places);
+  }
+
+  private boolean isOfNamesake(Entry entry) {
+    return Stream.concat(Stream.ofNullable(entry.attributes().key()), customers.of(entry).stream())
+        .anyMatch(customer -> name.in(customer) != Match.NONE);
+  }
+
+  private static Holder holder(Match match) {
+    return match == Match.SAME
+        ? Holder.VALUES
+        : match == Match.SPELLING ? Holder.SPELLINGS : Holder.TEXTS;
   }
 
   private Finding inEvent(Entry entry) {
     String stream = entry.stream();
-    Readers its = readersOf(stream);
+    Customers.Readers its = customers.readers(stream);
     // A void has no payload to search.
     Optional<Entry> event = EntryReader.event(entry);
-    String text = event.map(one -> new String(one.payload(), UTF_8)).orElse("");
+    byte[] bytes = event.map(Entry::payload).orElse(new byte[0]);
     String key = entry.attributes().key();
-    if (!its.computes() && !name.mayBeIn(text) && (key == null || !name.mayBeIn(key))) {
+    if (!its.computes()
+        && !Texts.isShortened(request.key())
+        && !name.mayBeIn(new String(bytes, UTF_8))
+        && (key == null || !name.mayBeIn(key))) {
       return Finding.NONE;
     }
-    boolean erasable = isErasable(stream);
-    JsonValue payload = parse(text);
-    Optional<String> customer = its.columns().customerOf(payload);
-    boolean own = customer.filter(one -> name.in(one) == Match.SAME).isPresent();
+    JsonValue payload = Payloads.parse(bytes);
     List<String> subjects = new ArrayList<>(Stream.ofNullable(key).toList());
-    customer.ifPresent(subjects::add);
-    boolean unnamed = subjects.isEmpty();
+    its.columns().customerOf(payload).ifPresent(subjects::add);
     Set<Place> places = new LinkedHashSet<>();
-    for (View view : event.isEmpty() ? List.<View>of() : its.views()) {
-      ViewDefinition definition = view.definition();
-      RejectedNames names = new RejectedNames(definition, entry, timeOf(entry, definition));
-      subjects.addAll(names.keys());
-      if (names.hasKey(request.key())) {
-        own |= unnamed && !names.keys().isEmpty();
-        places.add(new Place(view.name(), Holder.ENTRIES, null, erasable));
-      }
-      for (String field : names.fieldsWith(request.key())) {
-        places.add(new Place(view.name(), Holder.ENTRIES, field, erasable));
-      }
+    if (event.isPresent()) {
+      its.views()
+          .forEach(
+              (view, definition) -> {
+                RejectedNames names = Customers.names(definition, entry);
+                subjects.addAll(names.keys());
+                if (names.hasKey(request.key())) {
+                  places.add(new Place(view, Holder.ENTRIES, null, its.erasable()));
+                }
+                for (String field : names.fieldsWith(request.key())) {
+                  places.add(new Place(view, Holder.ENTRIES, field, its.erasable()));
+                }
+              });
     }
     if (places.isEmpty()) {
       Payload search =
           new Payload(stream, subjects, its.columns().customerColumn() != null, places);
       // A protected stream may keep a pseudonymous key, which is what it is there for.
       subjects.stream()
-          .skip(!erasable && request.key().equals(key) ? 1 : 0)
+          .skip(!its.erasable() && request.key().equals(key) ? 1 : 0)
           .map(name::in)
           .filter(match -> match != Match.WITHIN)
           .forEach(match -> search.add(null, match));
@@ -237,14 +185,7 @@ final class NameFinder {
         places.removeIf(place -> place.field() == null);
       }
     }
-    return new Finding(own, places);
-  }
-
-  /** The time that selects among a view's definitions, if it has several. */
-  private static long timeOf(Entry entry, ViewDefinition view) {
-    return view.earlier().isEmpty()
-        ? 0
-        : new EntryReader(view).read(entry).map(Reading::time).orElse(FirstWrite.time(entry));
+    return new Finding(!places.isEmpty() && customers.of(entry).contains(request.key()), places);
   }
 
   /** Searches the values that no view reads as a name. */
@@ -293,20 +234,14 @@ final class NameFinder {
         add(column, match);
       } else if (!clear && match != Match.NONE && (match != Match.WITHIN || column == null)) {
         // Among a known customer's values, a number is taken for an amount.
-        places.add(new Place(stream, Holder.UNCLEAR, column, isErasable(stream)));
+        places.add(place(stream, Holder.UNCLEAR, column));
       }
     }
 
     void add(@Nullable String column, Match match) {
-      Holder holder =
-          switch (match) {
-            case NONE -> null;
-            case SAME -> Holder.VALUES;
-            case SPELLING -> Holder.SPELLINGS;
-            case WITHIN -> clear || column == null ? Holder.TEXTS : Holder.UNCLEAR;
-          };
-      if (holder != null) {
-        places.add(new Place(stream, holder, column, isErasable(stream)));
+      if (match != Match.NONE) {
+        boolean unclear = match == Match.WITHIN && !clear && column != null;
+        places.add(place(stream, unclear ? Holder.UNCLEAR : holder(match), column));
       }
     }
   }
@@ -347,8 +282,7 @@ final class NameFinder {
       } else if (match != Match.NONE
           && !name.isNumber()
           && !text.getString().equals(line.attributes().key())) {
-        Holder holder = match == Match.WITHIN ? Holder.TEXTS : Holder.SPELLINGS;
-        places.add(new Place(line.stream(), holder, field, ofLine(line, field).erasable()));
+        places.add(new Place(line.stream(), holder(match), field, ofLine(line, field).erasable()));
       }
     }
   }
@@ -365,11 +299,11 @@ final class NameFinder {
   Place ofLine(Entry line, @Nullable String field) {
     // A line without a key cannot be told from the entries that a statement must keep.
     boolean allowed =
-        isErasable(line.stream())
+        customers.isErasable(line.stream())
             && (line.header().partition() != EntryHeader.NO_PARTITION
                 || ErasureTargets.keyInPayload(line) != null)
-            && (policies.locks().stream().allMatch(StatementStreams::includes)
-                || !mayBill(line, stream -> !isErasable(stream)));
+            && (customers.policies.locks().stream().allMatch(StatementStreams::includes)
+                || !mayBill(line, stream -> !customers.isErasable(stream)));
     return new Place(
         line.stream().substring(StatementStreams.PREFIX.length()),
         Holder.STATEMENTS,

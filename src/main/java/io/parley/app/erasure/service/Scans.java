@@ -1,8 +1,6 @@
 package io.parley.app.erasure.service;
 
 import io.parley.app.view.Correction;
-import io.parley.crdt.Origin;
-import io.parley.crdt.VersionVector;
 import io.parley.node.state.WholeLog;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
@@ -29,8 +27,6 @@ import java.util.Set;
 public final class Scans {
   private static final int KEPT = 8;
   private static final Duration KEPT_FOR = Duration.ofMinutes(10);
-  private static final int PAGE = 4096;
-  private static final long PAGE_BYTES = 4L << 20;
 
   private final Duration slice;
   private final SequencedMap<List<?>, Scan> kept = new LinkedHashMap<>();
@@ -42,6 +38,8 @@ public final class Scans {
 
   /** One scan, which belongs to one request between {@link #take} and {@link #keep}. */
   final class Scan {
+    final LogPass pass = new LogPass();
+
     /** The entries that the erasure of the key itself covers. */
     final Set<EntryRef> withKey = new HashSet<>();
 
@@ -57,13 +55,11 @@ public final class Scans {
     /** The streams that have any correction. */
     final Set<String> corrected = new HashSet<>();
 
-    private final Map<String, List<?>> bases = new HashMap<>();
-    private VersionVector read = VersionVector.EMPTY;
+    private final Map<String, Customers.Readers> bases = new HashMap<>();
     private long used;
 
     /** Reads on, and returns whether it has reached the end of the log. */
     boolean advance(KeyRequest request, WholeLog log, NameFinder finder) {
-      long began = System.nanoTime();
       EntryFilter filter =
           request.stream() == null
               ? EntryFilter.ALL
@@ -71,24 +67,7 @@ public final class Scans {
                   List.of(
                       new StreamPattern(request.stream()),
                       new StreamPattern(StatementStreams.of("**"))));
-      boolean inTime = true;
-      for (Map.Entry<Origin, Long> end : log.end().asMap().entrySet()) {
-        Origin origin = end.getKey();
-        while (read.get(origin) < end.getValue()) {
-          if (!inTime) {
-            return false;
-          }
-          long after = Math.max(read.get(origin), log.first(filter).get(origin));
-          List<Entry> page =
-              after >= end.getValue()
-                  ? List.of()
-                  : log.index().search(filter, origin, after, end.getValue(), PAGE, PAGE_BYTES);
-          page.stream().filter(filter::matches).forEach(entry -> examine(entry, finder));
-          read = read.with(origin, page.isEmpty() ? end.getValue() : page.getLast().version());
-          inTime = page.isEmpty() || System.nanoTime() - began < slice.toNanos();
-        }
-      }
-      return true;
+      return pass.advance(log, filter, slice, entry -> examine(entry, finder));
     }
 
     private void examine(Entry entry, NameFinder finder) {
@@ -99,7 +78,7 @@ public final class Scans {
       if (!entry.hasBody() || entry.stream().equals(StatementStreams.MANIFESTS)) {
         return;
       }
-      bases.computeIfAbsent(entry.stream(), finder::basis);
+      bases.computeIfAbsent(entry.stream(), finder.customers::readers);
       if (finder.isErasedByKey(entry)) {
         withKey.add(EntryRef.of(entry));
         streams.add(entry.stream());
@@ -121,7 +100,8 @@ public final class Scans {
     return scan != null
             && System.nanoTime() - scan.used < KEPT_FOR.toNanos()
             && scan.bases.entrySet().stream()
-                .allMatch(basis -> basis.getValue().equals(finder.basis(basis.getKey())))
+                .allMatch(
+                    basis -> basis.getValue().equals(finder.customers.readers(basis.getKey())))
         ? scan
         : new Scan();
   }

@@ -5,11 +5,13 @@ import io.parley.node.erasure.IncompleteSearches.Cause;
 import io.parley.node.retention.ErasureTargets.Target;
 import io.parley.node.writer.Write;
 import io.parley.replica.ErasureCell;
+import io.parley.replica.WriteBatch;
 import io.parley.retention.Erasures;
 import io.parley.text.internal.Warning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 
 /**
  * Which searches one erasure could not finish, and which it has made up for. It updates the stored
@@ -19,7 +21,7 @@ import java.util.Objects;
  * @param incomplete the searches that it could not finish
  * @param madeUp those that an earlier request may have left, and that this one has finished
  */
-record SearchReport(String subject, List<Cause> incomplete, List<Cause> madeUp) {
+public record SearchReport(String subject, List<Cause> incomplete, List<Cause> madeUp) {
   /**
    * Reports on the erasure of an entry. It settles an earlier {@link Cause#REPEAT} of that entry,
    * and also a {@link Cause#ARCHIVE} if all its corrections were found this time.
@@ -51,18 +53,19 @@ record SearchReport(String subject, List<Cause> incomplete, List<Cause> madeUp) 
         !request.keepsMentions() && searched ? List.of(Cause.MENTIONS) : List.of());
   }
 
-  List<Warning> warnings() {
+  public List<Warning> warnings() {
     return incomplete.stream().map(cause -> cause.warning(subject)).toList();
   }
 
-  /** Changes the list in the commit of an erasure. */
-  Write<Erasures.Result> addTo(Write<Erasures.Result> erasure) {
+  /** Changes the list in the commit of an erasure, which then also stages {@code more}. */
+  Write<Erasures.Result> addTo(Write<Erasures.Result> erasure, Consumer<WriteBatch> more) {
     return new Write<>(
         batch -> {
           Erasures.Result result = erasure.operation().stage(batch);
           long time = result.absence().time();
           madeUp.forEach(cause -> IncompleteSearches.remove(batch, cause, subject));
           incomplete.forEach(cause -> IncompleteSearches.add(batch, time, cause, subject));
+          more.accept(batch);
           return result;
         },
         erasure.bytes());
