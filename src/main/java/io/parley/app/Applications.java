@@ -104,7 +104,7 @@ public final class Applications {
                 storage.tiles(),
                 node.minNodes(),
                 node.time(),
-                transfers == null ? SiteReports.NONE : transfers.sites(),
+                transfers == null ? SiteReports.NONE : transfers.sites().reports(),
                 restores::latest));
     corrections.checkReplacementsWith(views::all, node.time());
     corrections.checkBillsWith(statements, new VoidedEvents(views, statements)::warnings);
@@ -122,19 +122,7 @@ public final class Applications {
     if (sinkPorts == null) {
       sinks = null;
     } else {
-      sinks =
-          new Sinks(
-              new Sinks.Parts(
-                  views,
-                  statements,
-                  writer,
-                  store,
-                  data.groups(),
-                  data.polls(),
-                  data.groupLag(),
-                  node.time()),
-              sinkPorts.targets(),
-              sinkPorts.threads());
+      sinks = new Sinks(node, views, statements, sinkPorts);
       data.retention().expiredRows().findWith(sinks::findRows);
       data.groups().onRewind(Rewinds::record);
       all.add(SinkTask.component(sinks, sinkPorts, node));
