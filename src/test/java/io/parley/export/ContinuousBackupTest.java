@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
-import io.parley.app.site.exchange.SharedRecords;
 import io.parley.app.site.proto.Flag;
+import io.parley.app.site.service.transfer.SharedRecords;
 import io.parley.archive.store.FolderStore;
 import io.parley.checkpoint.Checkpoint;
 import io.parley.checkpoint.Checkpoints;

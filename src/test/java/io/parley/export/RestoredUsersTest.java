@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.parley.app.ServerApplications;
-import io.parley.app.site.exchange.SharedRecords;
 import io.parley.app.site.proto.SiteAccess;
+import io.parley.app.site.service.transfer.SharedRecords;
 import io.parley.persistence.Database;
 import io.parley.replica.UserCell;
 import java.io.IOException;

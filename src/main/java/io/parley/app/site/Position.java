@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /**
  * How far the receiving end of a site link has got in the sender's logs.
@@ -90,6 +91,11 @@ public final class Position {
       }
     }
     return new Position(tracks);
+  }
+
+  /** The marks of all lanes. A log has one in each lane that has passed some of it. */
+  public static Stream<Mark> marks(List<Lane> lanes) {
+    return lanes.stream().flatMap(lane -> lane.getMarksList().stream());
   }
 
   /** Patterns that are equally far share a lane. */

@@ -73,8 +73,7 @@ public record StoredSpans(List<StoredSpan> all) {
               // not report again what a narrower one has missed, so it proves nothing before that
               // mark.
               long passed =
-                  before.getLanesList().stream()
-                      .flatMap(lane -> lane.getMarksList().stream())
+                  Position.marks(before.getLanesList())
                       .filter(mark -> mark.getOrigin().equals(name))
                       .mapToLong(Mark::getLatest)
                       .max()

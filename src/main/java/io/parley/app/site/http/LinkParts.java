@@ -4,6 +4,7 @@ import io.parley.api.text.Json;
 import io.parley.api.text.Times;
 import io.parley.app.site.OmittedRanges;
 import io.parley.app.site.RefusedEntry;
+import io.parley.app.site.SiteDefinition;
 import io.parley.app.site.proto.Failure;
 import io.parley.app.site.proto.Gap;
 import io.parley.app.site.proto.Omission;
@@ -31,19 +32,16 @@ final class LinkParts {
     }
   }
 
-  static JsonObjectBuilder rules(Rules rules) {
-    JsonObjectBuilder up = Json.object().add("streams", Json.strings(rules.getUpList()));
-    if (rules.getCorrections()) {
-      up.add("corrections", true);
-    }
-    return Json.object()
-        .add("up", rules.getKeepsCopies() ? up.add("erasures", false) : up)
-        .add(
-            "down",
-            Json.object()
-                .add("streams", Json.strings(rules.getDownList()))
-                .add("registers", Json.strings(rules.getRegistersList())))
-        .add("quota", Json.object().add("bytesPerDay", rules.getBytesPerDay()));
+  static JsonObject rules(Rules rules) {
+    return new SiteDefinition(
+            null,
+            rules.getUpList(),
+            rules.getDownList(),
+            rules.getRegistersList(),
+            rules.getBytesPerDay(),
+            !rules.getKeepsCopies(),
+            rules.getCorrections())
+        .json();
   }
 
   static JsonObjectBuilder failure(Failure failure) {

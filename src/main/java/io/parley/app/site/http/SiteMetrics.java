@@ -19,14 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The metrics of a cluster's sites, or of its own link, for one scrape. */
-public final class SiteMetrics {
+public record SiteMetrics(MeterRegistry registry) {
   private static final System.Logger LOG = System.getLogger(SiteMetrics.class.getName());
-
-  private final MeterRegistry registry;
-
-  SiteMetrics(MeterRegistry registry) {
-    this.registry = registry;
-  }
 
   /** Adds nothing if the database fails, because the other metrics must then report that. */
   public static void register(

@@ -1,18 +1,18 @@
 package io.parley.app.site.service;
 
 import io.parley.app.correction.service.CorrectionService;
-import io.parley.app.site.exchange.ErasureSender;
-import io.parley.app.site.exchange.LateCopies;
-import io.parley.app.site.exchange.LinkUpgrade;
-import io.parley.app.site.exchange.Received;
-import io.parley.app.site.exchange.RegisterIndex;
-import io.parley.app.site.exchange.Senders;
-import io.parley.app.site.exchange.SharedRecords;
-import io.parley.app.site.exchange.SiteFeedback;
 import io.parley.app.site.service.hub.Hub;
 import io.parley.app.site.service.hub.Sites;
 import io.parley.app.site.service.link.Link;
+import io.parley.app.site.service.transfer.ErasureSender;
 import io.parley.app.site.service.transfer.Host;
+import io.parley.app.site.service.transfer.LateCopies;
+import io.parley.app.site.service.transfer.LinkUpgrade;
+import io.parley.app.site.service.transfer.Received;
+import io.parley.app.site.service.transfer.RegisterIndex;
+import io.parley.app.site.service.transfer.Senders;
+import io.parley.app.site.service.transfer.SharedRecords;
+import io.parley.app.site.service.transfer.SiteFeedback;
 import io.parley.app.view.service.Views;
 import io.parley.crdt.Origin;
 import io.parley.head.PublicKeys;
@@ -78,9 +78,9 @@ public final class Transfers {
     corrections.countForSitesWith(SiteFeedback::countCorrections);
     if (link != null) {
       // At a site, local writes must not contradict the data or the rules of headquarters.
-      host.data().registers().guardWith(link::requireOwn);
+      host.data().registers().guardWith(link.guard()::requireOwn);
 
-      corrections.guardWith(link::requireCorrectable, link::forgottenUntil);
+      corrections.guardWith(link.guard()::requireCorrectable, link::forgottenUntil);
       corrections.warnOfLossWith(link::lostUntil);
     }
   }
@@ -143,7 +143,7 @@ public final class Transfers {
     }
     // A site does not pin the keys of its headquarters, so it can only rule out its own nodes.
     if (sender.equals(Provenance.HQ)) {
-      return !origin.node().equals(host.self()) && !host.isPeer(origin.node());
+      return !origin.node().equals(host.self()) && !host.reports().isPeer(origin.node());
     }
     // If the site has no key under the exporter's name, that node may be one that has sent nothing.
     List<VerifierKey> pinned =

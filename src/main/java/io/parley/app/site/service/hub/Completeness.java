@@ -1,19 +1,18 @@
 package io.parley.app.site.service.hub;
 
 import io.parley.app.site.OmittedRanges;
-import io.parley.app.site.exchange.Received;
-import io.parley.app.site.exchange.Senders;
-import io.parley.app.site.exchange.Shortfalls;
 import io.parley.app.site.proto.Missed;
 import io.parley.app.site.proto.Omission;
 import io.parley.app.site.proto.Report;
 import io.parley.app.site.proto.SiteAccess;
 import io.parley.app.site.service.transfer.Host;
+import io.parley.app.site.service.transfer.Received;
+import io.parley.app.site.service.transfer.Senders;
+import io.parley.app.site.service.transfer.Shortfalls;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.service.SiteReports;
 import io.parley.app.view.service.View;
 import io.parley.replica.StreamPattern;
-import io.parley.replica.internal.Patterns;
 import io.parley.replica.internal.Provenance;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +31,9 @@ record Completeness(
     SiteDirectory directory,
     Credentials credentials,
     Contacts contacts,
-    Senders senders) {
+    Senders senders,
+    ManifestReceiver manifests)
+    implements SiteReports {
 
   /**
    * The time that a site is to confirm: that of the last closing, or the end of the latest period
@@ -88,66 +89,62 @@ record Completeness(
    * asked; see {@link SiteReports#awaitsManifest}. A manifest's time is by the site's clock, so the
    * lag of a slow clock is added.
    */
-  boolean awaitsManifest(ViewDefinition view, long asked) {
+  @Override
+  public boolean awaitsManifest(ViewDefinition view, long asked) {
     return directory.all().stream()
         .filter(site -> isBilledBy(site, view))
-        .filter(
-            site ->
-                new ManifestReceiver(host).of(site.name()).getUntil() + contacts.behind(site.name())
-                    < asked)
+        .filter(site -> manifests.of(site.name()).getUntil() + contacts.behind(site.name()) < asked)
         .anyMatch(site -> sent(site, credentials.of(site.name())).connected());
   }
 
-  /** See {@link SiteReports#hasManifests}. */
-  boolean hasManifests() {
-    return senders.names().stream()
-        .anyMatch(site -> new ManifestReceiver(host).of(site).getLast() > 0);
+  @Override
+  public boolean hasManifests() {
+    return senders.names().stream().anyMatch(site -> manifests.of(site).getLast() > 0);
   }
 
-  /** See {@link SiteReports#losses}. */
-  List<SiteReports.Loss> losses(ViewDefinition view) {
-    List<SiteReports.Loss> all = new ArrayList<>();
+  @Override
+  public List<Loss> losses(ViewDefinition view) {
+    List<Loss> all = new ArrayList<>();
     for (Site site : directory.all()) {
       Report report = contacts.withLoss(site.name()).orElse(null);
       if (report != null && hasSent(site.name(), view.streams())) {
         long noticed = report.getLost().getTime() - report.getSkew();
-        all.add(new SiteReports.Loss(site.name(), report.getLost().getLatest(), noticed));
+        all.add(new Loss(site.name(), report.getLost().getLatest(), noticed));
       }
     }
     return all;
   }
 
-  /** See {@link SiteReports#erased}. */
-  List<SiteReports.Erased> erased(ViewDefinition view) {
-    List<SiteReports.Erased> all = new ArrayList<>();
+  @Override
+  public List<Erased> erased(ViewDefinition view) {
+    List<Erased> all = new ArrayList<>();
     for (String site : senders.names()) {
-      for (Omission one : new ManifestReceiver(host).omissions(site)) {
+      for (Omission one : manifests.omissions(site)) {
         if (one.getCause() == Omission.Cause.ERASED && view.reads(one.getStream())) {
-          all.add(new SiteReports.Erased(site, one.getFrom(), one.getTo()));
+          all.add(new Erased(site, one.getFrom(), one.getTo()));
         }
       }
     }
     return all;
   }
 
-  /** See {@link SiteReports#omissions}. */
-  List<String> omissions(ViewDefinition view, long from, long to) {
+  @Override
+  public List<String> omissions(ViewDefinition view, long from, long to) {
     return senders.names().stream()
         .sorted()
         .flatMap(
             site ->
-                new ManifestReceiver(host)
-                    .omissions(site).stream()
-                        .filter(
-                            one ->
-                                view.reads(one.getStream())
-                                    && one.getCause() != Omission.Cause.ERASED
-                                    && one.getTo() >= from
-                                    && one.getFrom() < to)
-                        .map(
-                            one ->
-                                "the manifests of site %s list %s"
-                                    .formatted(site, OmittedRanges.describe(one))))
+                manifests.omissions(site).stream()
+                    .filter(
+                        one ->
+                            view.reads(one.getStream())
+                                && one.getCause() != Omission.Cause.ERASED
+                                && one.getTo() >= from
+                                && one.getFrom() < to)
+                    .map(
+                        one ->
+                            "the manifests of site %s list %s"
+                                .formatted(site, OmittedRanges.describe(one))))
         .toList();
   }
 
@@ -162,16 +159,27 @@ record Completeness(
   }
 
   /** The names of the view's sites whose access passes a test. */
-  List<String> feeding(ViewDefinition view, Predicate<SiteAccess> test) {
+  private List<String> feeding(ViewDefinition view, Predicate<SiteAccess> test) {
     return feeding(view).stream()
         .map(Site::name)
         .filter(name -> test.test(credentials.of(name)))
         .toList();
   }
 
+  @Override
+  public List<String> revoked(ViewDefinition view) {
+    return feeding(view, SiteAccess::getRevoked);
+  }
+
+  @Override
+  public List<String> unenrolled(ViewDefinition view) {
+    return feeding(view, access -> !access.getRevoked() && access.getEnrolled() == 0);
+  }
+
   /** The progress of the view's sites that have enrolled and are not revoked. */
-  List<SiteReports.Sent> of(ViewDefinition view) {
-    List<SiteReports.Sent> all = new ArrayList<>();
+  @Override
+  public List<Sent> of(ViewDefinition view) {
+    List<Sent> all = new ArrayList<>();
     for (Site site : feeding(view)) {
       SiteAccess access = credentials.of(site.name());
       if (access.getEnrolled() > 0 && !access.getRevoked()) {
@@ -181,7 +189,7 @@ record Completeness(
     return all;
   }
 
-  private SiteReports.Sent sent(Site site, SiteAccess access) {
+  private Sent sent(Site site, SiteAccess access) {
     Received received = Received.from(host.records(), site.name());
     Contacts.Last last = contacts.last(site.name());
     Report report = last.contact().getReport();
@@ -194,8 +202,7 @@ record Completeness(
             || (state == SiteStatus.State.FAILING
                 && site.problem() == null
                 && report.getWaiting() == 0);
-    return new SiteReports.Sent(
-        site.name(), complete, connected, answered(site, received, complete));
+    return new Sent(site.name(), complete, connected, answered(site, received, complete));
   }
 
   /**
@@ -214,8 +221,9 @@ record Completeness(
   }
 
   /** The entries of the view's streams that never arrived, also from sites that were deleted. */
-  List<SiteReports.Shortfall> shortfalls(ViewDefinition view) {
-    List<SiteReports.Shortfall> all = new ArrayList<>();
+  @Override
+  public List<Shortfall> shortfalls(ViewDefinition view) {
+    List<Shortfall> all = new ArrayList<>();
     for (String site : senders.names()) {
       if (site.equals(Provenance.HQ)) {
         continue;
@@ -233,17 +241,16 @@ record Completeness(
         // missed entries, because it arrives as a void.
         boolean mayCorrect = !(one.getErased() || one.getOnlyOriginals() || sendsOnlyOriginals);
         boolean counted = one.getCount() > 0 && !mayCorrect;
-        SiteReports.Shortfall next =
-            new SiteReports.Shortfall(
+        Shortfall next =
+            new Shortfall(
                 site,
-                one.getErased() ? SiteReports.Cause.ERASED : SiteReports.Cause.LOST,
+                one.getErased() ? Cause.ERASED : Cause.LOST,
                 counted ? one.getCount() : -1,
                 one.getFrom(),
                 one.getTo(),
                 one.getReported(),
                 mayCorrect);
-        if (view.streams().stream()
-            .anyMatch(read -> Patterns.intersection(read.text(), one.getStream()).isPresent())) {
+        if (Site.overlap(view.streams(), List.of(one.getStream()))) {
           all.add(next);
         }
       }

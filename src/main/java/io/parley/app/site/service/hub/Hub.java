@@ -7,14 +7,6 @@ import io.parley.app.site.OlderEnds;
 import io.parley.app.site.Position;
 import io.parley.app.site.Secret;
 import io.parley.app.site.Wire;
-import io.parley.app.site.exchange.ErasureReceiver;
-import io.parley.app.site.exchange.Locks;
-import io.parley.app.site.exchange.Received;
-import io.parley.app.site.exchange.RegisterIndex;
-import io.parley.app.site.exchange.RegisterSender;
-import io.parley.app.site.exchange.Sender;
-import io.parley.app.site.exchange.SiteFeedback;
-import io.parley.app.site.exchange.Source;
 import io.parley.app.site.proto.DownRequest;
 import io.parley.app.site.proto.DownResponse;
 import io.parley.app.site.proto.EnrolRequest;
@@ -26,8 +18,16 @@ import io.parley.app.site.proto.SiteAccess;
 import io.parley.app.site.proto.SiteKey;
 import io.parley.app.site.proto.UpRequest;
 import io.parley.app.site.proto.UpResponse;
+import io.parley.app.site.service.transfer.ErasureReceiver;
 import io.parley.app.site.service.transfer.Host;
+import io.parley.app.site.service.transfer.Locks;
+import io.parley.app.site.service.transfer.Received;
 import io.parley.app.site.service.transfer.Receiver;
+import io.parley.app.site.service.transfer.RegisterIndex;
+import io.parley.app.site.service.transfer.RegisterSender;
+import io.parley.app.site.service.transfer.Sender;
+import io.parley.app.site.service.transfer.SiteFeedback;
+import io.parley.app.site.service.transfer.Source;
 import io.parley.crdt.Origin;
 import io.parley.head.KeyNames;
 import io.parley.node.config.LinkSettings;
@@ -92,7 +92,7 @@ public final class Hub {
     this.receiver =
         new Receiver(host, sites.senders::of, sites.senders::names, sites.contents::covering);
     this.locks = new Locks(host);
-    this.manifests = new ManifestReceiver(host);
+    this.manifests = sites.manifests;
     this.registers = new RegisterSender(host, index);
     this.holds = new SiteHolds(sites);
     this.polls = new Polls(workers, host.time());
@@ -108,16 +108,6 @@ public final class Hub {
     SiteAccess access = sites.credentials.of(site.name());
     Credentials.require(access, token ? access.getTokenHash() : access.getCredentialHash(), secret);
     return site;
-  }
-
-  /** Whether {@link #authenticate} would pass. */
-  public boolean accepts(Secret secret, boolean token) {
-    try {
-      var _ = authenticate(secret, token);
-      return true;
-    } catch (LinkException e) {
-      return false;
-    }
   }
 
   /** Authenticates a site, and refuses it if its definition has a problem. */
@@ -315,11 +305,18 @@ public final class Hub {
               ? polls.add(
                   served(credential).rules(),
                   () -> find(credential, request),
-                  () ->
-                      !accepts(credential, false)
-                          || isNew(authenticate(credential, false), request))
+                  () -> isOutdated(credential, request))
               : CompletableFuture.completedFuture(find(credential, request).response());
         });
+  }
+
+  /** Whether a poll must end, because its site has lost its access or has something to learn. */
+  private boolean isOutdated(Secret credential, DownRequest request) {
+    try {
+      return isNew(authenticate(credential, false), request);
+    } catch (LinkException e) {
+      return true;
+    }
   }
 
   /** Whether the site has yet to learn its current rules, or a later time to confirm. */

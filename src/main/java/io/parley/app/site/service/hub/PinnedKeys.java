@@ -2,11 +2,11 @@ package io.parley.app.site.service.hub;
 
 import io.parley.app.site.LinkException;
 import io.parley.app.site.Proofs;
-import io.parley.app.site.exchange.SharedRecords;
 import io.parley.app.site.proto.Page;
 import io.parley.app.site.proto.SignedHead;
 import io.parley.app.site.proto.SiteKey;
 import io.parley.app.site.proto.SiteKeys;
+import io.parley.app.site.service.transfer.SharedRecords;
 import io.parley.replica.WriteBatch;
 import io.parley.tlog.VerifierKey;
 import java.util.ArrayList;

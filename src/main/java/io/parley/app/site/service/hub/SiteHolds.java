@@ -1,11 +1,11 @@
 package io.parley.app.site.service.hub;
 
 import io.parley.app.site.Wire;
-import io.parley.app.site.exchange.SharedRecords;
 import io.parley.app.site.proto.Delivered;
 import io.parley.app.site.proto.Deliveries;
 import io.parley.app.site.proto.SiteAccess;
 import io.parley.app.site.service.transfer.Host;
+import io.parley.app.site.service.transfer.SharedRecords;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
@@ -72,7 +72,7 @@ record SiteHolds(Sites sites) {
             .addAllPatterns(patterns(site))
             .addAll(Delivered.newBuilder().setTime(host.now()).addAllCursor(Wire.refs(cursor)))
             .build();
-    var _ = host.submit(Host.atomic(batch -> SharedRecords.write(batch, record(site), next), 0));
+    var _ = host.submit(batch -> SharedRecords.write(batch, record(site), next));
   }
 
   /** Returns a lookup of the first sites that lack an entry of a stream, as of now. */

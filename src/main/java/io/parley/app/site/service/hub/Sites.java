@@ -3,11 +3,6 @@ package io.parley.app.site.service.hub;
 import io.parley.app.site.RefusedEntry;
 import io.parley.app.site.Secret;
 import io.parley.app.site.SiteDefinition;
-import io.parley.app.site.exchange.ErasedContents;
-import io.parley.app.site.exchange.ErasureSender;
-import io.parley.app.site.exchange.Received;
-import io.parley.app.site.exchange.Senders;
-import io.parley.app.site.exchange.Shortfalls;
 import io.parley.app.site.proto.EntryName;
 import io.parley.app.site.proto.ErasureMark;
 import io.parley.app.site.proto.Progress;
@@ -15,10 +10,13 @@ import io.parley.app.site.proto.Report;
 import io.parley.app.site.proto.Rules;
 import io.parley.app.site.proto.SiteAccess;
 import io.parley.app.site.proto.SiteKey;
+import io.parley.app.site.service.transfer.ErasedContents;
+import io.parley.app.site.service.transfer.ErasureSender;
 import io.parley.app.site.service.transfer.Host;
-import io.parley.app.view.ViewDefinition;
+import io.parley.app.site.service.transfer.Received;
+import io.parley.app.site.service.transfer.Senders;
+import io.parley.app.site.service.transfer.Shortfalls;
 import io.parley.app.view.service.SiteReports;
-import io.parley.app.view.service.SiteReports.Shortfall;
 import io.parley.entry.Original;
 import io.parley.node.config.LinkSettings;
 import io.parley.node.error.MergeConflictException;
@@ -45,8 +43,8 @@ import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/** Administers the sites at headquarters, and reports their progress to views. Thread-safe. */
-public final class Sites implements SiteReports {
+/** Administers the sites at headquarters. Thread-safe. */
+public final class Sites {
   /** The kind of a site's {@link Definition}. */
   public static final String KIND = "site";
 
@@ -63,6 +61,7 @@ public final class Sites implements SiteReports {
   final ErasureSender erasures;
   final ErasedContents contents;
   final Senders senders;
+  final ManifestReceiver manifests;
   final Completeness completeness;
   private final DefinitionService definitions;
   private final RandomGenerator random;
@@ -80,7 +79,9 @@ public final class Sites implements SiteReports {
     this.erasures = erasures;
     this.contents = erasures.contents();
     this.senders = senders;
-    this.completeness = new Completeness(host, directory, credentials, contacts, senders);
+    this.manifests = new ManifestReceiver(host);
+    this.completeness =
+        new Completeness(host, directory, credentials, contacts, senders, manifests);
     this.random = random;
   }
 
@@ -278,7 +279,7 @@ public final class Sites implements SiteReports {
   /** By name. */
   public List<SiteStatus> all() {
     Map<ErasureMark, List<ErasureCell>> pending = new HashMap<>();
-    Map<String, Long> takenBack = takenBack();
+    Map<String, Set<EntryRef>> takenBack = takenBack();
     return directory.all().stream().map(site -> status(site, pending, takenBack)).toList();
   }
 
@@ -316,23 +317,21 @@ public final class Sites implements SiteReports {
         erasures::after);
   }
 
-  /** Counts the singly erased entries by eraser. A site's erasure is stored once per copy. */
-  private Map<String, Long> takenBack() {
+  /** The singly erased entries by eraser. A site's erasure is stored once per copy. */
+  private Map<String, Set<EntryRef>> takenBack() {
     Map<String, Set<EntryRef>> erased = new HashMap<>();
-    if (!isEmpty()) {
-      for (ErasureCell one : host.views().removals().erasures().all()) {
-        if (one.by() != null && one.entry() != null) {
-          erased.computeIfAbsent(one.by(), first -> new HashSet<>()).add(one.entry());
-        }
+    for (ErasureCell one : isEmpty() ? List.<ErasureCell>of() : host.removals().erasures().all()) {
+      if (one.by() != null && one.entry() != null) {
+        erased.computeIfAbsent(one.by(), first -> new HashSet<>()).add(one.entry());
       }
     }
-    Map<String, Long> counts = new HashMap<>();
-    erased.forEach((by, entries) -> counts.put(by, (long) entries.size()));
-    return counts;
+    return erased;
   }
 
   private SiteStatus status(
-      Site site, Map<ErasureMark, List<ErasureCell>> pending, Map<String, Long> takenBack) {
+      Site site,
+      Map<ErasureMark, List<ErasureCell>> pending,
+      Map<String, Set<EntryRef>> takenBack) {
     SiteAccess access = credentials.of(site.name());
     Received received = Received.from(host.records(), site.name());
     Contacts.Last last = contacts.last(site.name());
@@ -340,7 +339,7 @@ public final class Sites implements SiteReports {
     List<ErasureCell> unconfirmed =
         access.getEnrolled() == 0 ? List.of() : unconfirmed(report, pending);
     List<String> up = site.rules().getUpList();
-    ManifestReceiver manifests = new ManifestReceiver(host);
+
     return new SiteStatus(
         site,
         state(site, access, received.progress(), last),
@@ -354,7 +353,7 @@ public final class Sites implements SiteReports {
         unconfirmed.size(),
         unconfirmed.isEmpty() ? 0 : unconfirmed.get(0).absence().time(),
         Shortfalls.of(host.records(), site.name()),
-        takenBack.getOrDefault(Original.writer(site.name()), 0L),
+        takenBack.getOrDefault(Original.writer(site.name()), Set.of()).size(),
         manifests.of(site.name()).getUntil(),
         manifests.omissions(site.name()));
   }
@@ -380,51 +379,6 @@ public final class Sites implements SiteReports {
 
   /** What the closing of a billing period learns about the sites. */
   public SiteReports reports() {
-    return this;
-  }
-
-  @Override
-  public List<Sent> of(ViewDefinition view) {
-    return completeness.of(view);
-  }
-
-  @Override
-  public List<String> revoked(ViewDefinition view) {
-    return completeness.feeding(view, SiteAccess::getRevoked);
-  }
-
-  @Override
-  public List<String> unenrolled(ViewDefinition view) {
-    return completeness.feeding(view, access -> !access.getRevoked() && access.getEnrolled() == 0);
-  }
-
-  @Override
-  public List<Shortfall> shortfalls(ViewDefinition view) {
-    return completeness.shortfalls(view);
-  }
-
-  @Override
-  public boolean awaitsManifest(ViewDefinition view, long asked) {
-    return completeness.awaitsManifest(view, asked);
-  }
-
-  @Override
-  public List<Erased> erased(ViewDefinition view) {
-    return completeness.erased(view);
-  }
-
-  @Override
-  public List<String> omissions(ViewDefinition view, long from, long to) {
-    return completeness.omissions(view, from, to);
-  }
-
-  @Override
-  public List<Loss> losses(ViewDefinition view) {
-    return completeness.losses(view);
-  }
-
-  @Override
-  public boolean hasManifests() {
-    return completeness.hasManifests();
+    return completeness;
   }
 }

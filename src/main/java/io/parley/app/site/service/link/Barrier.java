@@ -1,7 +1,7 @@
 package io.parley.app.site.service.link;
 
-import io.parley.app.site.exchange.Sender;
 import io.parley.app.site.service.transfer.Host;
+import io.parley.app.site.service.transfer.Sender;
 import io.parley.replica.Stamp;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.parley.app.site.service.link;
 
 import io.parley.app.site.LinkException;
-import io.parley.app.site.exchange.Sender;
 import io.parley.app.site.proto.Failure;
+import io.parley.app.site.service.transfer.Sender;
 import io.parley.archive.ArchiveException;
 import io.parley.concurrent.SerialTask;
 import io.parley.group.GroupRefusedException;

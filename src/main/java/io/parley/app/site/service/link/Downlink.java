@@ -2,15 +2,15 @@ package io.parley.app.site.service.link;
 
 import io.parley.app.site.LinkException;
 import io.parley.app.site.Wire;
-import io.parley.app.site.exchange.ErasureReceiver;
-import io.parley.app.site.exchange.Received;
-import io.parley.app.site.exchange.Source;
 import io.parley.app.site.proto.DownRequest;
 import io.parley.app.site.proto.DownResponse;
 import io.parley.app.site.proto.Progress;
 import io.parley.app.site.proto.Rules;
+import io.parley.app.site.service.transfer.ErasureReceiver;
 import io.parley.app.site.service.transfer.Host;
+import io.parley.app.site.service.transfer.Received;
 import io.parley.app.site.service.transfer.Receiver;
+import io.parley.app.site.service.transfer.Source;
 import io.parley.replica.internal.Provenance;
 import java.util.List;
 

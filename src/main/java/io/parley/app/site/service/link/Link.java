@@ -3,15 +3,15 @@ package io.parley.app.site.service.link;
 import io.parley.app.site.LinkException;
 import io.parley.app.site.Position;
 import io.parley.app.site.Secret;
-import io.parley.app.site.exchange.ErasedContents;
-import io.parley.app.site.exchange.ErasureSender;
-import io.parley.app.site.exchange.RegisterIndex;
-import io.parley.app.site.exchange.RegisterReceiver;
 import io.parley.app.site.proto.Failure;
 import io.parley.app.site.proto.Lane;
 import io.parley.app.site.proto.LinkState;
 import io.parley.app.site.proto.Rules;
+import io.parley.app.site.service.transfer.ErasedContents;
+import io.parley.app.site.service.transfer.ErasureSender;
 import io.parley.app.site.service.transfer.Host;
+import io.parley.app.site.service.transfer.RegisterIndex;
+import io.parley.app.site.service.transfer.RegisterReceiver;
 import io.parley.crdt.VersionVector;
 import io.parley.group.Group;
 import io.parley.node.config.LinkSettings;
@@ -132,20 +132,11 @@ public final class Link {
     this.registers = new RegisterReceiver(host, index);
     this.uplink = new Uplink(this);
     this.omissions = new OmissionScan(this);
-    this.monitor = new LinkMonitor(this, parts, omissions);
+    this.monitor = new LinkMonitor(this, host, records, parts, omissions);
     this.up = new Direction(host.time(), this::isSending, uplink::step, parts.threads());
     this.down =
         new Direction(host.time(), this::isReceiving, new Downlink(this)::step, parts.threads());
-    this.lease =
-        new SoleLease(
-            change ->
-                host.submit(
-                    Host.atomic(
-                        batch -> {
-                          change.accept(batch);
-                          return true;
-                        },
-                        0)));
+    this.lease = new SoleLease(host::submit);
   }
 
   private Secret token() {
@@ -333,14 +324,8 @@ public final class Link {
     return records.pausing(pause);
   }
 
-  /** Refuses a local write of a register that headquarters sends. */
-  public void requireOwn(String register, boolean deletion) {
-    new LocalWriteGuard(host, records, registers).requireOwn(register, deletion);
-  }
-
-  /** Refuses the correction of an event unless headquarters would end with the same result. */
-  public void requireCorrectable(Entry event) {
-    new LocalWriteGuard(host, records, registers).requireCorrectable(event);
+  public LocalWriteGuard guard() {
+    return new LocalWriteGuard(host, records, registers);
   }
 
   /** Until when this site may have corrected a stream at headquarters and forgotten it; or 0. */

@@ -2,7 +2,6 @@ package io.parley.app.site.service.link;
 
 import io.parley.app.site.LinkException;
 import io.parley.app.site.Position;
-import io.parley.app.site.exchange.Received;
 import io.parley.app.site.proto.Failure;
 import io.parley.app.site.proto.Lane;
 import io.parley.app.site.proto.LinkState;
@@ -10,6 +9,7 @@ import io.parley.app.site.proto.Progress;
 import io.parley.app.site.proto.Report;
 import io.parley.app.site.proto.Rules;
 import io.parley.app.site.service.transfer.Host;
+import io.parley.app.site.service.transfer.Received;
 import io.parley.crdt.VersionVector;
 import io.parley.node.state.ArchivedCounts;
 import io.parley.replica.Entry;
@@ -27,23 +27,10 @@ import org.jspecify.annotations.Nullable;
  * Describes the state of a site's {@link Link}: as a status and warnings for the site's users, and
  * as a report for headquarters. It changes nothing. Thread-safe.
  */
-final class LinkMonitor {
+record LinkMonitor(
+    Link link, Host host, LinkRecords records, Link.Parts parts, OmissionScan omissions) {
   /** A link without contact for this long no longer counts as connected. */
   private static final long SILENCE = TimeUnit.SECONDS.toMicros(75);
-
-  private final Link link;
-  private final Host host;
-  private final LinkRecords records;
-  private final Link.Parts parts;
-  private final OmissionScan omissions;
-
-  LinkMonitor(Link link, Link.Parts parts, OmissionScan omissions) {
-    this.link = link;
-    this.host = link.host;
-    this.records = link.records;
-    this.parts = parts;
-    this.omissions = omissions;
-  }
 
   /** The warnings in the status of the node. */
   List<Warning> warningsOf(Optional<Failure> failure) {
@@ -92,8 +79,7 @@ final class LinkMonitor {
             .flatMap(
                 end ->
                     host
-                        .log()
-                        .local()
+                        .localIndex()
                         .headers(filter, end.getKey(), local.get(end.getKey()), end.getValue(), 1)
                         .stream())
             .mapToLong(Entry::timestamp)

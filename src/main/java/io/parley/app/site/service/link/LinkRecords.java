@@ -1,6 +1,5 @@
 package io.parley.app.site.service.link;
 
-import io.parley.app.site.exchange.SharedRecords;
 import io.parley.app.site.proto.EntryName;
 import io.parley.app.site.proto.EntryNames;
 import io.parley.app.site.proto.Feedback;
@@ -14,6 +13,7 @@ import io.parley.app.site.proto.Rules;
 import io.parley.app.site.proto.StoredManifests;
 import io.parley.app.site.proto.UpResponse;
 import io.parley.app.site.service.transfer.Host;
+import io.parley.app.site.service.transfer.SharedRecords;
 import io.parley.node.writer.Write;
 import io.parley.replica.Stamp;
 import io.parley.replica.WriteBatch;
@@ -43,38 +43,26 @@ record LinkRecords(Host host) {
     return host.records().get(RULES, Rules.parser()).latest();
   }
 
-  /** Stores the rules that headquarters has sent, and returns whether they were new. */
-  boolean adopt(Rules next) {
-    if (rules().equals(Optional.of(next))) {
-      return false;
+  /** Stores the rules that headquarters has sent, if they are new. */
+  void adopt(Rules next) {
+    if (!rules().equals(Optional.of(next))) {
+      host.put(RULES, next);
     }
-    host.commit(batch -> SharedRecords.write(batch, RULES, next));
-    return true;
   }
 
   /** The streams and patterns that go up, and in which headquarters forbids corrections. */
   List<String> correctionLocks() {
-    return host.records()
-        .get(CORRECTION_LOCKS, Prefixes.parser())
-        .latest()
-        .<List<String>>map(Prefixes::getAllList)
-        .orElse(List.of());
+    return host.records().latest(CORRECTION_LOCKS, Prefixes.getDefaultInstance()).getAllList();
   }
 
   void adoptCorrectionLocks(List<String> locks) {
     if (!correctionLocks().equals(locks)) {
-      host.commit(
-          batch ->
-              SharedRecords.write(
-                  batch, CORRECTION_LOCKS, Prefixes.newBuilder().addAllAll(locks).build()));
+      host.put(CORRECTION_LOCKS, Prefixes.newBuilder().addAllAll(locks).build());
     }
   }
 
   LinkState state() {
-    return host.records()
-        .get(STATE, LinkState.parser())
-        .latest()
-        .orElse(LinkState.getDefaultInstance());
+    return host.records().latest(STATE, LinkState.getDefaultInstance());
   }
 
   Write<Stamp> storing(LinkState state) {
@@ -83,13 +71,12 @@ record LinkRecords(Host host) {
 
   /** The entries that this site has sent and then lost. */
   Gap lost() {
-    return host.records().get(LOST, Gap.parser()).latest().orElse(Gap.getDefaultInstance());
+    return host.records().latest(LOST, Gap.getDefaultInstance());
   }
 
   void noteLost(long latest) {
     if (latest > lost().getLatest()) {
-      Gap lost = Gap.newBuilder().setTime(host.now()).setLatest(latest).build();
-      host.commit(batch -> SharedRecords.write(batch, LOST, lost));
+      host.put(LOST, Gap.newBuilder().setTime(host.now()).setLatest(latest).build());
     }
   }
 
@@ -103,17 +90,12 @@ record LinkRecords(Host host) {
 
   /** The time up to which headquarters needs no manifest any more. */
   long manifestsDone() {
-    return host.records()
-        .get(MANIFESTS_AT_HQ, StoredManifests.parser())
-        .latest()
-        .map(StoredManifests::getLast)
-        .orElse(0L);
+    return host.records().latest(MANIFESTS_AT_HQ, StoredManifests.getDefaultInstance()).getLast();
   }
 
   void noteManifestsDone(long time) {
     if (time != manifestsDone()) {
-      StoredManifests next = StoredManifests.newBuilder().setLast(time).build();
-      host.commit(batch -> SharedRecords.write(batch, MANIFESTS_AT_HQ, next));
+      host.put(MANIFESTS_AT_HQ, StoredManifests.newBuilder().setLast(time).build());
     }
   }
 
@@ -126,28 +108,19 @@ record LinkRecords(Host host) {
    * keeps its own list, because headquarters names an entry only until the link has passed it.
    */
   List<EntryName> aside() {
-    return host.records()
-        .get(ASIDE, EntryNames.parser())
-        .latest()
-        .map(EntryNames::getAllList)
-        .orElse(List.of());
+    return host.records().latest(ASIDE, EntryNames.getDefaultInstance()).getAllList();
   }
 
   void noteAside(List<EntryName> named) {
     if (!named.isEmpty() && !aside().containsAll(named)) {
       List<EntryName> all =
           Stream.concat(named.stream(), aside().stream()).distinct().limit(MAX_ASIDE).toList();
-      host.commit(
-          batch ->
-              SharedRecords.write(batch, ASIDE, EntryNames.newBuilder().addAllAll(all).build()));
+      host.put(ASIDE, EntryNames.newBuilder().addAllAll(all).build());
     }
   }
 
   private Feedback feedback() {
-    return host.records()
-        .get(FEEDBACK, Feedback.parser())
-        .latest()
-        .orElse(Feedback.getDefaultInstance());
+    return host.records().latest(FEEDBACK, Feedback.getDefaultInstance());
   }
 
   /** Empty until headquarters has reported them. */
@@ -165,18 +138,18 @@ record LinkRecords(Host host) {
     long since = before.getSince() == 0 ? response.getTime() : before.getSince();
     Feedback next = response.getFeedback().toBuilder().setSince(since).build();
     if (!next.equals(before)) {
-      host.commit(
+      host.apply(
           batch -> {
             next.getIncompleteList().stream()
                 .filter(one -> !before.getIncompleteList().contains(one))
                 .forEach(one -> host.reportCutOff(batch, one));
-            return SharedRecords.write(batch, FEEDBACK, next);
+            SharedRecords.write(batch, FEEDBACK, next);
           });
     }
   }
 
   boolean isPaused() {
-    return host.records().get(PAUSED, Flag.parser()).latest().map(Flag::getValue).orElse(false);
+    return host.records().latest(PAUSED, Flag.getDefaultInstance()).getValue();
   }
 
   Write<Stamp> pausing(boolean paused) {
@@ -189,6 +162,6 @@ record LinkRecords(Host host) {
 
   /** Once this write is stable, the node has all that any node of the site wrote before it. */
   Stamp barrier() {
-    return host.commit(batch -> SharedRecords.write(batch, BARRIER, Flag.getDefaultInstance()));
+    return host.put(BARRIER, Flag.getDefaultInstance());
   }
 }

@@ -1,10 +1,10 @@
 package io.parley.app.site.service.link;
 
 import io.parley.access.ForbiddenException;
-import io.parley.app.site.exchange.Received;
-import io.parley.app.site.exchange.RegisterReceiver;
 import io.parley.app.site.proto.Rules;
 import io.parley.app.site.service.transfer.Host;
+import io.parley.app.site.service.transfer.Received;
+import io.parley.app.site.service.transfer.RegisterReceiver;
 import io.parley.entry.Original;
 import io.parley.replica.Entry;
 import io.parley.replica.internal.Patterns;
@@ -16,9 +16,9 @@ import java.util.List;
  * to registers that headquarters sends, and corrections that headquarters would not apply. Each
  * refusal is a {@link ForbiddenException}.
  */
-record LocalWriteGuard(Host host, LinkRecords records, RegisterReceiver registers) {
+public record LocalWriteGuard(Host host, LinkRecords records, RegisterReceiver registers) {
   /** Refuses to set or delete a register that headquarters sends to this site. */
-  void requireOwn(String register, boolean deletion) {
+  public void requireOwn(String register, boolean deletion) {
     // Headquarters takes over a prefix only once the site has deleted its own registers there. So
     // deletions are refused only under the prefixes that were taken over already.
     List<String> prefixes =
@@ -37,7 +37,7 @@ record LocalWriteGuard(Host host, LinkRecords records, RegisterReceiver register
    * when it cannot tell: before the rules have arrived, and if the event's stream has come down and
    * the body, which names the writer, is gone.
    */
-  void requireCorrectable(Entry event) {
+  public void requireCorrectable(Entry event) {
     String stream = event.stream();
     Rules rules = records.rules().orElse(null);
     String cause = null;

@@ -180,20 +180,18 @@ final class ManifestSender {
   private void letExpire() {
     if (hasPolicy
         || (host.removals().expiries().latest(any -> true) == 0
-            && host.archivedStreams().isEmpty())) {
+            && host.log().counts().streams().isEmpty())) {
       return;
     }
     RetentionLimits age = new RetentionLimits(Math.max(MIN_AGE, link.outbox.margin()), 0, 0);
-    hasPolicy =
-        host.commit(
-            batch -> {
-              StreamPolicy present = StreamPolicy.read(batch::named, StatementStreams.MANIFESTS);
-              if (CellKinds.policies(batch::named, present.stream()).own(present.stream())
-                  == null) {
-                new StreamPolicy(present.stream(), age, RetentionLimits.NONE, present.erasable())
-                    .write(batch);
-              }
-              return true;
-            });
+    host.apply(
+        batch -> {
+          StreamPolicy present = StreamPolicy.read(batch::named, StatementStreams.MANIFESTS);
+          if (CellKinds.policies(batch::named, present.stream()).own(present.stream()) == null) {
+            new StreamPolicy(present.stream(), age, RetentionLimits.NONE, present.erasable())
+                .write(batch);
+          }
+        });
+    hasPolicy = true;
   }
 }

@@ -2,10 +2,10 @@ package io.parley.app.site.service.link;
 
 import io.parley.app.site.Position;
 import io.parley.app.site.Wire;
-import io.parley.app.site.exchange.Sender;
-import io.parley.app.site.exchange.SharedRecords;
 import io.parley.app.site.proto.ManifestState;
 import io.parley.app.site.service.transfer.Host;
+import io.parley.app.site.service.transfer.Sender;
+import io.parley.app.site.service.transfer.SharedRecords;
 import io.parley.app.statement.Manifest;
 import io.parley.app.view.index.RemovalSet;
 import io.parley.crdt.Origin;
@@ -252,7 +252,7 @@ final class ManifestWriter {
      * before that only the newly erased ones.
      */
     private void read(Origin origin) {
-      long after = Math.max(cursor.get(origin), host.first(filter).get(origin));
+      long after = Math.max(cursor.get(origin), host.log().first(filter).get(origin));
       boolean isNew = after >= listed.get(origin);
       long upTo = (isNew ? end.versions() : listed).get(origin);
       List<Entry> page = List.of();
@@ -277,7 +277,7 @@ final class ManifestWriter {
       if (own.erasures
           .possiblyCovering(header)
           .anyMatch(one -> one.version() > erasures.get(one.origin()))) {
-        Entry entry = host.entry(EntryRef.of(header), filter).orElse(header);
+        Entry entry = host.log().entry(EntryRef.of(header), filter).orElse(header);
         own.stateOf(entry)
             .filter(
                 found ->
@@ -300,7 +300,7 @@ final class ManifestWriter {
      * it after reading a page, because the log may be cut during the read.
      */
     private void noteCut(Origin origin, long read) {
-      if (host.first(filter).get(origin) > read) {
+      if (host.log().first(filter).get(origin) > read) {
         long expired =
             host.removals()
                 .expiries()

@@ -1,19 +1,18 @@
 package io.parley.app.site.service.link;
 
 import io.parley.app.site.Wire;
-import io.parley.app.site.exchange.SharedRecords;
 import io.parley.app.site.proto.Delivered;
 import io.parley.app.site.proto.Deliveries;
 import io.parley.app.site.proto.Rules;
 import io.parley.app.site.proto.UpResponse;
 import io.parley.app.site.service.transfer.Host;
+import io.parley.app.site.service.transfer.SharedRecords;
 import io.parley.crdt.VersionVector;
 import io.parley.group.Group;
 import io.parley.group.Groups;
 import io.parley.node.config.LinkSettings;
 import io.parley.node.group.GroupService;
 import io.parley.node.writer.Write;
-import io.parley.replica.EntryFilter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -142,8 +141,11 @@ record Outbox(Host host) {
           group,
           Deliveries.newBuilder().addAllPatterns(rules.getUpList()).addAllAll(all).build(),
           released);
-    } else if (lastDue >= 0 && passesEntries(group, released)) {
+    } else if (lastDue >= 0
+        && host.mayHaveEntries(
+            group.definition().filter(), group.partition(0).latest().cursor(), released)) {
       // The list is unchanged, but the limit may have moved on, as after a manifest was written.
+      // A move that releases no entry and passes no cut is not worth a write.
       store(group, null, released);
     }
   }
@@ -170,25 +172,8 @@ record Outbox(Host host) {
             && last.getAtList().equals(response.getAtList()));
   }
 
-  /**
-   * Whether moving the group to a cursor would release any of its entries, or pass a cut. Other
-   * moves are not worth a write.
-   */
-  private boolean passesEntries(Group group, VersionVector cursor) {
-    VersionVector held = group.partition(0).latest().cursor();
-    EntryFilter filter = group.definition().filter();
-    return cursor.above(held).entrySet().stream()
-        .anyMatch(
-            end ->
-                held.get(end.getKey()) < host.state().cuts().get(end.getKey())
-                    || !host.log()
-                        .local()
-                        .headers(filter, end.getKey(), held.get(end.getKey()), end.getValue(), 1)
-                        .isEmpty());
-  }
-
   private void store(Group group, @Nullable Deliveries deliveries, VersionVector released) {
-    host.commit(
+    host.apply(
         batch -> {
           if (deliveries != null) {
             SharedRecords.write(batch, DELIVERED, deliveries);
@@ -197,7 +182,6 @@ record Outbox(Host host) {
               .groups()
               .progress(batch, GROUP, group.epoch().toString(), host.self())
               .acknowledge(Map.of(0, released), Set.of());
-          return true;
         });
   }
 }

@@ -1,7 +1,7 @@
 package io.parley.app.site.service.link;
 
-import io.parley.app.site.exchange.Received;
 import io.parley.app.site.service.transfer.Host;
+import io.parley.app.site.service.transfer.Received;
 import io.parley.app.statement.Manifest;
 import io.parley.app.view.index.RemovalSet;
 import io.parley.entry.Original;

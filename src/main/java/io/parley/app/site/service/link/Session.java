@@ -6,11 +6,11 @@ import com.google.protobuf.Parser;
 import io.parley.app.site.LinkException;
 import io.parley.app.site.Secret;
 import io.parley.app.site.Wire;
-import io.parley.app.site.exchange.SharedRecords;
 import io.parley.app.site.proto.EnrolRequest;
 import io.parley.app.site.proto.Nonce;
 import io.parley.app.site.proto.SiteKey;
 import io.parley.app.site.service.transfer.Host;
+import io.parley.app.site.service.transfer.SharedRecords;
 import io.parley.head.PublicKeys;
 import java.util.Iterator;
 import java.util.List;
@@ -106,6 +106,7 @@ final class Session {
             SharedRecords.write(batch, NONCE, fresh);
           }
           return SharedRecords.read(batch, NONCE, Nonce.parser()).all();
-        });
+        },
+        0);
   }
 }

@@ -3,9 +3,6 @@ package io.parley.app.site.service.transfer;
 import io.parley.app.site.LinkException;
 import io.parley.app.site.Position;
 import io.parley.app.site.SiteCopy;
-import io.parley.app.site.exchange.Received;
-import io.parley.app.site.exchange.Shortfalls;
-import io.parley.app.site.exchange.Source;
 import io.parley.app.site.proto.Missed;
 import io.parley.crdt.Origin;
 import io.parley.entry.Original;
@@ -27,7 +24,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -103,10 +99,6 @@ final class Arrivals {
     return Stream.concat(unverified.stream(), suspect.stream()).toList();
   }
 
-  private static Optional<CopyNote> note(Entry entry) {
-    return entry.attributes().copyOf() == null ? Optional.empty() : CopyNote.in(entry);
-  }
-
   /**
    * Whether this cluster has the entry itself, because a file with its log was imported. If that
    * part of the log is cut, the entry is assumed to be imported, and is added to {@link
@@ -125,7 +117,7 @@ final class Arrivals {
 
   /** As {@link #isImported}, for the original of an entry that the sender has written again. */
   private boolean isOriginalImported(Entry entry) {
-    CopyNote note = note(entry).orElse(null);
+    CopyNote note = CopyNote.in(entry).orElse(null);
     if (note == null) {
       return false;
     }
@@ -168,7 +160,7 @@ final class Arrivals {
     Map<Origin, List<Original>> byLog = new LinkedHashMap<>();
     for (Original one : originals) {
       byLog.computeIfAbsent(one.entry().origin(), first -> new ArrayList<>()).add(one);
-      note(one.entry())
+      CopyNote.in(one.entry())
           .ifPresent(
               note -> byLog.computeIfAbsent(note.origin(), first -> new ArrayList<>()).add(one));
     }
@@ -269,7 +261,7 @@ final class Arrivals {
   }
 
   private static boolean hasPassedOriginal(Entry entry, Position position) {
-    return note(entry)
+    return CopyNote.in(entry)
         .filter(one -> one.timestamp() <= position.mark(entry.stream(), one.origin()).getLatest())
         .isPresent();
   }
@@ -314,7 +306,7 @@ final class Arrivals {
   private Map<Hash, List<LogIndex.Location>> locate(List<NewEntry> copies) {
     Set<Hash> identities = new HashSet<>();
     copies.forEach(copy -> identities.add(Objects.requireNonNull(copy.identity())));
-    return host.log().local().locate(identities);
+    return host.localIndex().locate(identities);
   }
 
   /**
@@ -335,7 +327,7 @@ final class Arrivals {
   private boolean isAmong(NewEntry copy, Map<Hash, List<LogIndex.Location>> found) {
     long time = Objects.requireNonNull(copy.attributes().from()).time();
     return found.getOrDefault(copy.identity(), List.of()).stream()
-        .flatMap(place -> host.log().local().find(place).stream())
+        .flatMap(place -> host.localIndex().find(place).stream())
         .anyMatch(
             stored -> {
               Provenance its = stored.attributes().from();

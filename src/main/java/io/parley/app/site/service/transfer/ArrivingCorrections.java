@@ -5,8 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.parley.app.site.LinkException;
 import io.parley.app.site.Position;
 import io.parley.app.site.RefusedEntry;
-import io.parley.app.site.exchange.Shortfalls;
-import io.parley.app.site.exchange.Source;
 import io.parley.app.site.proto.ErasedCorrection;
 import io.parley.app.site.proto.Missed;
 import io.parley.app.site.proto.Page;
@@ -78,7 +76,7 @@ final class ArrivingCorrections {
             .map(this::identityOfCopy)
             .collect(Collectors.toSet());
     if (!identities.isEmpty()) {
-      LogIndex index = host.log().local();
+      LogIndex index = host.localIndex();
       index.locate(identities).values().stream()
           .flatMap(List::stream)
           .flatMap(place -> index.find(place).stream())

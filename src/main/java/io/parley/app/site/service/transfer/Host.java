@@ -1,48 +1,39 @@
 package io.parley.app.site.service.transfer;
 
-import io.parley.app.sink.SinkDefinition;
+import com.google.protobuf.MessageLite;
 import io.parley.app.site.Wire;
-import io.parley.app.site.exchange.ExchangeHost;
-import io.parley.app.site.exchange.SharedRecords;
 import io.parley.app.site.proto.KeyErasure;
 import io.parley.app.view.index.RemovalSet;
 import io.parley.app.view.service.Views;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
-import io.parley.entry.ErasureReach;
 import io.parley.head.HeadsState;
 import io.parley.head.LogTiles;
 import io.parley.node.DataServices;
 import io.parley.node.config.LimitSettings;
 import io.parley.node.erasure.IncompleteSearches;
-import io.parley.node.error.ReplicationException;
 import io.parley.node.retention.CorrectionLocks;
 import io.parley.node.state.WholeLog;
 import io.parley.node.writer.Reports;
 import io.parley.node.writer.Write;
 import io.parley.node.writer.Writes;
-import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
-import io.parley.replica.EntryRef;
 import io.parley.replica.LogIndex;
-import io.parley.replica.LostWrites;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Stamp;
 import io.parley.replica.Store;
 import io.parley.replica.WriteBatch;
-import io.parley.retention.internal.RowQuery;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Gives both ends of a site link access to the node's log, writer and services. Thread-safe.
@@ -62,28 +53,24 @@ public record Host(
     LogTiles tiles,
     IntSupplier minNodes,
     LongSupplier time,
-    Function<String, List<String>> registerNames)
-    implements ExchangeHost {
+    Function<String, List<String>> registerNames) {
 
   /** The bytes that a write counts for at the node's writer, in addition to its payload. */
   private static final int WEIGHT = 2000;
 
-  @Override
   public ReplicaState state() {
     return writer.state();
   }
 
-  @Override
   public String self() {
     return state().current().node();
   }
 
-  @Override
   public long now() {
     return time.getAsLong();
   }
 
-  @Override
+  /** How long a repeat of an id belongs to the first entry's event. */
   public Duration identityRetention() {
     return data.settings().get(LimitSettings.IDENTITY_RETENTION);
   }
@@ -101,7 +88,7 @@ public record Host(
     return new Reports(writer.status(), minNodes);
   }
 
-  @Override
+  /** Whether this node has all of these writes that any node still has. */
   public boolean hasAll(VersionVector writes) {
     ReplicaState state = state();
     // A write that no node has any more counts as present, because waiting for it would never end.
@@ -128,102 +115,44 @@ public record Host(
     return writer.submit(write.operation(), write.bytes());
   }
 
-  @Override
+  public CompletableFuture<?> submit(Consumer<WriteBatch> change) {
+    return submit(
+        atomic(
+            batch -> {
+              change.accept(batch);
+              return true;
+            },
+            0));
+  }
+
+  /** Whether a selected entry lies between two cursors, or may have been cut there. */
+  public boolean mayHaveEntries(EntryFilter filter, VersionVector from, VersionVector to) {
+    VersionVector cuts = state().cuts();
+    for (Origin origin : to.above(from).keySet()) {
+      long after = from.get(origin);
+      if (after < cuts.get(origin)
+          || !localIndex().headers(filter, origin, after, to.get(origin), 1).isEmpty()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Reads through to the archive. */
   public LogIndex index() {
     return log().index();
   }
 
-  @Override
+  /** An index of the database alone. */
   public LogIndex localIndex() {
     return log().local();
   }
 
-  @Override
-  public VersionVector first(EntryFilter filter) {
-    return log().first(filter);
-  }
-
-  @Override
-  public long firstSequence(Origin origin) {
-    return log().firstSequence(origin);
-  }
-
-  @Override
-  public Optional<Entry> entry(EntryRef ref, EntryFilter filter) {
-    return log().entry(ref, filter);
-  }
-
-  @Override
-  public Collection<String> archivedStreams() {
-    return log().counts().streams();
-  }
-
-  @Override
   public RemovalSet removals() {
     return views.removals();
   }
 
-  @Override
-  public boolean hasSinks() {
-    return !views.definitions().all(SinkDefinition.KIND).isEmpty();
-  }
-
-  @Override
-  public LostWrites lostWrites() {
-    return writer.lostWrites();
-  }
-
-  @Override
-  public boolean isStable(Stamp write) {
-    return reports().isStable(write);
-  }
-
-  @Override
-  public boolean isUnsettled() {
-    return reports().isUnsettled();
-  }
-
-  @Override
-  public boolean isWritable() {
-    return reports().isWritable();
-  }
-
-  @Override
-  public boolean isPeer(String node) {
-    return reports().isPeer(node);
-  }
-
-  @Override
-  public void copyRegister(
-      WriteBatch batch, String name, String mediaType, byte[] value, long expires) {
-    data.registers().copy(batch, name, mediaType, value, expires);
-  }
-
-  @Override
-  public CompletableFuture<?> erase(
-      Entry entry, ErasureReach reach, String reason, @Nullable String by) {
-    return submit(
-        data.retention()
-            .erasingAlone(
-                entry.origin(),
-                entry.sequence(),
-                reach,
-                reason,
-                by,
-                state -> new ReplicationException("An entry was cut during its erasure")));
-  }
-
-  @Override
-  public void reportDoubtful(WriteBatch batch, String correction) {
-    IncompleteSearches.add(batch, now(), IncompleteSearches.Cause.REPEAT, correction);
-  }
-
-  @Override
-  public boolean isCutOffFromSite(String key, List<Entry> corrections) {
-    return data.retention().targets().isCutOffFromSite(key, corrections);
-  }
-
-  @Override
+  /** Lists a key's erasure as incomplete, because no body leads to the site of its event. */
   public void reportCutOff(WriteBatch batch, KeyErasure erasure) {
     // The other end's clock may be wrong, and this time must be one that the status can show.
     long time = Math.max(0, Math.min(now(), erasure.getTime()));
@@ -231,17 +160,26 @@ public record Host(
         batch, time, IncompleteSearches.Cause.SITE, Wire.hash(erasure.getKeyHash()).hex());
   }
 
-  @Override
-  public boolean eraseRows(List<RowQuery> queries, String reason, String by) {
-    return data.retention().expiredRows().erase(queries, reason, by, 0);
-  }
-
-  @Override
+  /** Commits all that a change of this size stages, or nothing, and waits for that. */
   public <T> T commit(Function<WriteBatch, T> change, int bytes) {
     return await(submit(atomic(change, bytes)));
   }
 
+  /** As {@link #commit}, for a small change without a result. */
+  public void apply(Consumer<WriteBatch> change) {
+    await(submit(change));
+  }
+
+  /** Replaces a shared record, and waits for that. */
+  public Stamp put(String record, MessageLite value) {
+    return commit(batch -> SharedRecords.write(batch, record, value), 0);
+  }
+
   public static <T> T await(CompletableFuture<T> result) {
-    return ExchangeHost.await(result);
+    try {
+      return result.join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof RuntimeException cause ? cause : e;
+    }
   }
 }

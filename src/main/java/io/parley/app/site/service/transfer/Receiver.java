@@ -5,9 +5,6 @@ import io.parley.app.site.Position;
 import io.parley.app.site.Proofs;
 import io.parley.app.site.RefusedEntry;
 import io.parley.app.site.StoredSpans;
-import io.parley.app.site.exchange.Received;
-import io.parley.app.site.exchange.Shortfalls;
-import io.parley.app.site.exchange.Source;
 import io.parley.app.site.proto.EntryName;
 import io.parley.app.site.proto.Gap;
 import io.parley.app.site.proto.Missed;
@@ -54,30 +51,17 @@ import java.util.function.Supplier;
  * that are here already. The rest are appended as <b>copies</b>, in one commit with the sender's
  * new {@link Position}. A page names the position that it follows, and is ignored if the stored
  * position differs, so a repeated page does no harm. Thread-safe.
+ *
+ * @param senders gives the names under which a log was sent
+ * @param names gives the names of all senders
+ * @param erased selects a sender's entries that equal a copy which was erased here
  */
-public final class Receiver {
+public record Receiver(
+    Host host,
+    Function<Origin, List<String>> senders,
+    Supplier<List<String>> names,
+    Function<Source, Predicate<Entry>> erased) {
   private static final int MAX_POSITION_BYTES = 256 * 1024;
-
-  private final Host host;
-  private final Function<Origin, List<String>> senders;
-  private final Supplier<List<String>> names;
-  private final Function<Source, Predicate<Entry>> erased;
-
-  /**
-   * @param senders gives the names under which a log was sent
-   * @param names gives the names of all senders
-   * @param erased selects a sender's entries that equal a copy which was erased here
-   */
-  public Receiver(
-      Host host,
-      Function<Origin, List<String>> senders,
-      Supplier<List<String>> names,
-      Function<Source, Predicate<Entry>> erased) {
-    this.host = host;
-    this.senders = senders;
-    this.names = names;
-    this.erased = erased;
-  }
 
   /**
    * Verifies a page, and returns the write that stores it. That changes nothing if the position has
@@ -206,7 +190,7 @@ public final class Receiver {
           "Site %s has sent %d bytes today, and its quota is %d. Raise quota.bytesPerDay, or wait until 00:00 UTC"
               .formatted(source.name(), used, source.bytesPerDay()));
     }
-    RemovalSet.Erasures erasures = host.views().removals().erasures();
+    RemovalSet.Erasures erasures = host.removals().erasures();
     List<Missed> dropped = new ArrayList<>(arrivals.doubtfulRanges());
     Predicate<Entry> repeatsErased = erased.apply(source);
     List<Arrival> kept = new ArrayList<>();
@@ -303,7 +287,7 @@ public final class Receiver {
       // An entry of an existing stream meets only the storage limit, which stops all entries alike.
       List<Arrival> creating =
           arrivals.stream()
-              .filter(one -> !host.log().local().streams().containsKey(one.copy().stream()))
+              .filter(one -> !host.localIndex().streams().containsKey(one.copy().stream()))
               .toList();
       throw culprit(batch, source, creating, e)
           .map(entry -> new LimitReachedException(RefusedEntry.message(entry, e.getMessage())))

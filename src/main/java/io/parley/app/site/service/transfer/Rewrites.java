@@ -1,8 +1,6 @@
 package io.parley.app.site.service.transfer;
 
 import io.parley.app.site.Position;
-import io.parley.app.site.exchange.Received;
-import io.parley.app.site.exchange.Source;
 import io.parley.crdt.Origin;
 import io.parley.replica.CopyNote;
 import io.parley.replica.Entry;
@@ -51,7 +49,7 @@ final class Rewrites {
    * @param findable whether a lookup would have found any copy that came under the sender's name
    */
   boolean mayRepeat(Entry entry, boolean findable) {
-    CopyNote note = entry.attributes().copyOf() == null ? null : CopyNote.in(entry).orElse(null);
+    CopyNote note = CopyNote.in(entry).orElse(null);
     if (note == null) {
       return false;
     }
@@ -71,8 +69,7 @@ final class Rewrites {
   }
 
   private static boolean hasPassed(Position position, String stream, Predicate<Origin> logs) {
-    return position.lanes().stream()
-        .flatMap(lane -> lane.getMarksList().stream())
+    return Position.marks(position.lanes())
         .map(mark -> Origin.parse(mark.getOrigin()))
         .anyMatch(log -> logs.test(log) && position.mark(stream, log).getLatest() > 0);
   }

@@ -1,4 +1,4 @@
-/** Connects both ends of a link to the node's writer and services. */
+/** What both ends of a link do: send and receive entries, erasures and registers. */
 @NullMarked
 package io.parley.app.site.service.transfer;
 

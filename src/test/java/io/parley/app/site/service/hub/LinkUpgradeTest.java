@@ -4,14 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.parley.app.site.exchange.ErasureReceiver;
-import io.parley.app.site.exchange.LinkUpgrade;
-import io.parley.app.site.exchange.Received;
-import io.parley.app.site.exchange.Source;
 import io.parley.app.site.proto.ErasureBatch;
 import io.parley.app.site.proto.Progress;
 import io.parley.app.site.service.hub.LinkedCluster.Member;
+import io.parley.app.site.service.transfer.ErasureReceiver;
 import io.parley.app.site.service.transfer.Host;
+import io.parley.app.site.service.transfer.LinkUpgrade;
+import io.parley.app.site.service.transfer.Received;
+import io.parley.app.site.service.transfer.Source;
 import io.parley.replica.internal.Provenance;
 import java.util.List;
 import org.junit.jupiter.api.Test;

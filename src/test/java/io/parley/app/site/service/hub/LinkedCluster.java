@@ -181,7 +181,9 @@ final class LinkedCluster {
 
     /** What a view of these streams is told about the entries that never arrived. */
     List<SiteReports.Shortfall> shortfalls(String streams) {
-      return sites().shortfalls(ViewDefinition.parse("{\"streams\":\"" + streams + "\"}"));
+      return sites()
+          .reports()
+          .shortfalls(ViewDefinition.parse("{\"streams\":\"" + streams + "\"}"));
     }
 
     void erase(Entry entry) {

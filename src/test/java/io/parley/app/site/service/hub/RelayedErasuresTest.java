@@ -3,13 +3,13 @@ package io.parley.app.site.service.hub;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.parley.app.site.Wire;
-import io.parley.app.site.exchange.Received;
 import io.parley.app.site.proto.DownResponse;
 import io.parley.app.site.proto.ErasureBatch;
 import io.parley.app.site.proto.Progress;
 import io.parley.app.site.proto.UpRequest;
 import io.parley.app.site.service.hub.LinkedCluster.Member;
 import io.parley.app.site.service.link.Transport;
+import io.parley.app.site.service.transfer.Received;
 import io.parley.replica.CellKinds;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;

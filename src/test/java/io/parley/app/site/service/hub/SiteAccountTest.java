@@ -9,10 +9,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.app.site.LinkException;
 import io.parley.app.site.RefusedEntry;
-import io.parley.app.site.exchange.Received;
 import io.parley.app.site.proto.EntryName;
 import io.parley.app.site.proto.Gap;
 import io.parley.app.site.service.hub.LinkedCluster.Member;
+import io.parley.app.site.service.transfer.Received;
 import io.parley.app.statement.service.ClosingRefusedException;
 import io.parley.app.statement.service.Statements;
 import io.parley.app.view.service.SiteReports.Shortfall;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.parley.app.site.exchange.Received;
 import io.parley.app.site.service.hub.LinkedCluster.Member;
+import io.parley.app.site.service.transfer.Received;
 import io.parley.replica.CellKinds;
 import io.parley.replica.Entry;
 import io.parley.replica.RetentionLimits;

@@ -353,7 +353,7 @@ class SiteSimulationTest {
     }
 
     private void requireAnswered(LinkedCluster shop, Member at, Set<String> there) {
-      for (SiteReports.Sent sent : at.sites().of(at.node.views.get("v").definition())) {
+      for (SiteReports.Sent sent : at.sites().reports().of(at.node.views.get("v").definition())) {
         Map.Entry<Long, Set<String>> question = asked.floorEntry(sent.answered());
         if (sent.site().equals(shop.name) && question != null) {
           reached.add("answered");

@@ -1,4 +1,4 @@
-package io.parley.app.site.exchange;
+package io.parley.app.site.service.transfer;
 
 import io.parley.replica.CellKinds;
 import io.parley.replica.StreamPattern;
@@ -18,10 +18,10 @@ public final class Locks {
 
   private record Read(List<String> locks, long time) {}
 
-  private final ExchangeHost host;
+  private final Host host;
   private volatile Read last = new Read(List.of(), 0);
 
-  public Locks(ExchangeHost host) {
+  public Locks(Host host) {
     this.host = host;
   }
 
@@ -61,12 +61,10 @@ public final class Locks {
   public void adopt(List<String> locks) {
     List<String> lacking = locks.stream().filter(one -> !Patterns.anyCovers(all(), one)).toList();
     if (!lacking.isEmpty()) {
-      host.commit(
-          batch -> {
-            lacking.forEach(
-                one -> CellKinds.policyWrites(batch).lock(new StreamPattern(one).text()));
-            return true;
-          });
+      host.apply(
+          batch ->
+              lacking.forEach(
+                  one -> CellKinds.policyWrites(batch).lock(new StreamPattern(one).text())));
     }
   }
 }

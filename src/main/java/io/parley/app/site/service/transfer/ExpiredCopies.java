@@ -1,4 +1,4 @@
-package io.parley.app.site.exchange;
+package io.parley.app.site.service.transfer;
 
 import io.parley.app.site.Wire;
 import io.parley.app.site.proto.EntryErasure;

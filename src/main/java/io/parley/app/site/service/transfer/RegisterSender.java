@@ -1,4 +1,4 @@
-package io.parley.app.site.exchange;
+package io.parley.app.site.service.transfer;
 
 import com.google.protobuf.ByteString;
 import io.parley.app.site.Wire;
@@ -21,7 +21,7 @@ import java.util.Set;
  * would not do, because the tombstones of deleted registers may be gone before an offline site
  * returns. Thread-safe.
  */
-public record RegisterSender(ExchangeHost host, RegisterIndex index) {
+public record RegisterSender(Host host, RegisterIndex index) {
   private static final int PAGE = 2048;
 
   /**

@@ -1,6 +1,5 @@
-package io.parley.app.site.exchange;
+package io.parley.app.site.service.transfer;
 
-import io.parley.app.site.proto.Lane;
 import io.parley.app.site.proto.Mark;
 import io.parley.crdt.Origin;
 import io.parley.replica.Changes;
@@ -14,13 +13,14 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
  * An in-memory index of all clusters that have ever sent entries to this one, including deleted
  * sites, and of the logs that each has sent. It reads the store on first use. Thread-safe.
  */
 public final class Senders {
-  private final ExchangeHost host;
+  private final Host host;
   private final Set<String> changed = ConcurrentHashMap.newKeySet();
   private final SortedSet<String> names = new TreeSet<>();
   private final Map<String, SortedSet<String>> byOrigin = new HashMap<>();
@@ -28,7 +28,7 @@ public final class Senders {
   /** The {@link io.parley.replica.LogIndex#generation} of the index; -1 before the first read. */
   private long generation = -1;
 
-  public Senders(ExchangeHost host) {
+  public Senders(Host host) {
     this.host = host;
   }
 
@@ -66,11 +66,13 @@ public final class Senders {
 
   private void read(String name) {
     names.add(name);
-    for (Lane lane : Received.from(host.records(), name).progress().getLanesList()) {
-      for (Mark mark : lane.getMarksList()) {
-        byOrigin.computeIfAbsent(mark.getOrigin(), first -> new TreeSet<>()).add(name);
-      }
-    }
+    marks(name)
+        .forEach(
+            mark -> byOrigin.computeIfAbsent(mark.getOrigin(), _ -> new TreeSet<>()).add(name));
+  }
+
+  private Stream<Mark> marks(String sender) {
+    return Received.from(host.records(), sender).marks();
   }
 
   /** The names of all senders, sorted. */
@@ -88,11 +90,7 @@ public final class Senders {
   /** The senders that have sent entries from another log of this origin's node. */
   public List<String> ofOtherLogs(Origin origin) {
     return names().stream()
-        .filter(
-            name ->
-                Received.from(host.records(), name).progress().getLanesList().stream()
-                    .flatMap(lane -> lane.getMarksList().stream())
-                    .anyMatch(mark -> isOfOtherLog(mark, origin)))
+        .filter(name -> marks(name).anyMatch(mark -> isOfOtherLog(mark, origin)))
         .toList();
   }
 
@@ -110,8 +108,7 @@ public final class Senders {
     return of(origin).stream()
         .filter(
             name ->
-                Received.from(host.records(), name).progress().getLanesList().stream()
-                    .flatMap(lane -> lane.getMarksList().stream())
+                marks(name)
                     .anyMatch(
                         mark ->
                             mark.getOrigin().equals(origin.toString()) && mark.getSize() > size))

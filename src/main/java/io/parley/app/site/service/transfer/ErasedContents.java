@@ -1,4 +1,4 @@
-package io.parley.app.site.exchange;
+package io.parley.app.site.service.transfer;
 
 import com.google.protobuf.ByteString;
 import io.parley.app.site.Wire;
@@ -61,7 +61,7 @@ public final class ErasedContents {
     }
   }
 
-  private final ExchangeHost host;
+  private final Host host;
   private final Set<String> changed = ConcurrentHashMap.newKeySet();
 
   /** By the names of their records. */
@@ -70,7 +70,7 @@ public final class ErasedContents {
   /** The {@link io.parley.replica.LogIndex#generation} of the cache; -1 before the first read. */
   private long generation = -1;
 
-  ErasedContents(ExchangeHost host) {
+  ErasedContents(Host host) {
     this.host = host;
   }
 
@@ -211,13 +211,11 @@ public final class ErasedContents {
       }
     }
     List<String> done = unneeded.stream().limit(AT_ONCE).toList();
-    if (!done.isEmpty() && host.isWritable()) {
-      host.commit(
-          batch -> {
-            done.forEach(
-                name -> SharedRecords.write(batch, name, ErasedContent.getDefaultInstance()));
-            return true;
-          });
+    if (!done.isEmpty() && host.reports().isWritable()) {
+      host.apply(
+          batch ->
+              done.forEach(
+                  name -> SharedRecords.write(batch, name, ErasedContent.getDefaultInstance())));
     }
   }
 

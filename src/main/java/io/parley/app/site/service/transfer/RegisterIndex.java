@@ -1,4 +1,4 @@
-package io.parley.app.site.exchange;
+package io.parley.app.site.service.transfer;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
@@ -42,7 +42,7 @@ public final class RegisterIndex {
    */
   record Summary(long hash, VersionVector writes) {}
 
-  private final ExchangeHost host;
+  private final Host host;
 
   /** No prefix begins with another. */
   private final NavigableSet<String> prefixes = new ConcurrentSkipListSet<>();
@@ -57,7 +57,7 @@ public final class RegisterIndex {
 
   private long generation;
 
-  public RegisterIndex(ExchangeHost host) {
+  public RegisterIndex(Host host) {
     this.host = host;
   }
 

@@ -1,4 +1,4 @@
-package io.parley.app.site.exchange;
+package io.parley.app.site.service.transfer;
 
 import io.parley.app.site.proto.ErasureMark;
 import io.parley.app.site.proto.Progress;
@@ -16,8 +16,7 @@ import java.util.List;
  * @param sites the names of this cluster's sites
  * @param isSite whether this cluster has a headquarters
  */
-public record LinkUpgrade(ExchangeHost host, List<String> sites, boolean isSite)
-    implements Upgrade {
+public record LinkUpgrade(Host host, List<String> sites, boolean isSite) implements Upgrade {
   /** It may wait for a commit. */
   @Override
   public void run() {
@@ -29,18 +28,14 @@ public record LinkUpgrade(ExchangeHost host, List<String> sites, boolean isSite)
       due.addAll(sites);
     }
     due.removeIf(sender -> Received.from(host.records(), sender).progress().getErasuresRepeated());
-    if (!due.isEmpty() && host.isWritable()) {
-      host.commit(
-          batch -> {
-            due.forEach(sender -> convert(batch, sender));
-            return true;
-          });
+    if (!due.isEmpty() && host.reports().isWritable()) {
+      host.apply(batch -> due.forEach(sender -> convert(batch, sender)));
     }
   }
 
   private boolean mayHaveMissedCopies() {
     return ExpiredCopyErasure.hasExpiries(host)
-        || (host.state().cuts().size() > 0 && !host.archivedStreams().isEmpty());
+        || (host.state().cuts().size() > 0 && !host.log().counts().streams().isEmpty());
   }
 
   private static void convert(WriteBatch batch, String sender) {

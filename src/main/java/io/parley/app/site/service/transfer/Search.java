@@ -1,9 +1,11 @@
-package io.parley.app.site.exchange;
+package io.parley.app.site.service.transfer;
 
 import io.parley.app.site.Position;
 import io.parley.crdt.Origin;
 import io.parley.entry.ErasureReach;
 import io.parley.merkle.Hash;
+import io.parley.node.error.ReplicationException;
+import io.parley.node.writer.Write;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;
@@ -24,13 +26,14 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds and erases the entries that an erasure from across a site link concerns, also in the
  * archive.
  */
-record Search(ExchangeHost host) {
+record Search(Host host) {
   private static final int PAGE = 1024;
 
   /** Passes on the selected entries of an origin. They may lack their bodies. */
@@ -46,14 +49,14 @@ record Search(ExchangeHost host) {
 
   /** Empty if it has no body any more. */
   Optional<Entry> withBody(EntryRef ref) {
-    return host.entry(ref, EntryFilter.ALL).filter(Entry::hasBody);
+    return host.log().entry(ref, EntryFilter.ALL).filter(Entry::hasBody);
   }
 
   /** The archive has no index, so all headers of its streams are read. */
   private void inArchive(
       Collection<String> patterns, Predicate<Entry> header, Set<EntryRef> found) {
     List<String> streams =
-        host.archivedStreams().stream()
+        host.log().counts().streams().stream()
             .filter(stream -> Patterns.anyCovers(patterns, stream))
             .toList();
     if (streams.isEmpty()) {
@@ -72,12 +75,12 @@ record Search(ExchangeHost host) {
     }
   }
 
-  /** The entries of some streams that may have one of these keys, at any time. */
-  Set<EntryRef> withKeys(Collection<Hash> keys, Collection<String> patterns) {
-    Set<EntryRef> found = new TreeSet<>();
+  /** The entries of some streams that may have one of these keys, at any time. All have bodies. */
+  Stream<Entry> withKeys(Collection<Hash> keys, Collection<String> patterns) {
     if (keys.isEmpty() || patterns.isEmpty()) {
-      return found;
+      return Stream.empty();
     }
+    Set<EntryRef> found = new TreeSet<>();
     // The probe is never stored. Its dummy stamp has the greatest time, so it covers every age.
     Stamp last = new Stamp(host.state().current(), 1, Long.MAX_VALUE);
     Set<String> partitions = new HashSet<>();
@@ -90,11 +93,11 @@ record Search(ExchangeHost host) {
     }
     inArchive(
         patterns, one -> partitions.contains(ErasureCell.nameOf(one.header().partition())), found);
-    return found;
+    return found.stream().flatMap(ref -> withBody(ref).stream());
   }
 
-  /** The entries of some streams that have one of these identities. */
-  Set<EntryRef> withIdentities(Set<Hash> identities, Collection<String> streams) {
+  /** The entries of some streams that have one of these identities. They may lack their bodies. */
+  Stream<Entry> withIdentities(Set<Hash> identities, Collection<String> streams) {
     Set<EntryRef> found = new TreeSet<>();
     if (!identities.isEmpty()) {
       host.localIndex().locate(identities).values().stream()
@@ -102,7 +105,7 @@ record Search(ExchangeHost host) {
           .forEach(place -> found.add(new EntryRef(place.origin(), place.version())));
       inArchive(streams, one -> identities.contains(one.header().identity()), found);
     }
-    return found;
+    return found.stream().flatMap(ref -> host.log().entry(ref, EntryFilter.ALL).stream());
   }
 
   /** Erases entries, and returns how many of them a lock has kept. */
@@ -119,16 +122,29 @@ record Search(ExchangeHost host) {
     for (int from = 0; from < all.size(); from += PAGE) {
       List<CompletableFuture<?>> writes = new ArrayList<>();
       for (ErasedEntry one : all.subList(from, Math.min(all.size(), from + PAGE))) {
-        writes.add(host.erase(one.entry(), one.reach(), reason, by));
+        writes.add(host.submit(erasing(one, reason, by)));
       }
       for (CompletableFuture<?> write : writes) {
         try {
-          ExchangeHost.await(write);
+          Host.await(write);
         } catch (ErasureForbiddenException e) {
           spared++;
         }
       }
     }
     return spared;
+  }
+
+  /** Erases one entry, but not its equal copies. */
+  private Write<?> erasing(ErasedEntry one, String reason, @Nullable String by) {
+    return host.data()
+        .retention()
+        .erasingAlone(
+            one.entry().origin(),
+            one.entry().sequence(),
+            one.reach(),
+            reason,
+            by,
+            state -> new ReplicationException("An entry was cut during its erasure"));
   }
 }

@@ -1,4 +1,4 @@
-package io.parley.app.site.exchange;
+package io.parley.app.site.service.transfer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -36,7 +36,7 @@ import java.util.Optional;
  * <p>Each link gives a copy a new id, so the id is translated. Times and digests stay those of the
  * erasing site.
  */
-record RelaySender(ExchangeHost host) {
+record RelaySender(Host host) {
   private static final String PREFIX = "relayed/";
 
   /** Identifies a site's request, however often it is applied. */

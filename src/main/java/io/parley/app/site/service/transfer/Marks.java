@@ -1,4 +1,4 @@
-package io.parley.app.site.exchange;
+package io.parley.app.site.service.transfer;
 
 import com.google.protobuf.ByteString;
 import io.parley.app.site.Position;
@@ -41,12 +41,12 @@ final class Marks {
 
   private record Known(long generation, Mark mark) {}
 
-  private final ExchangeHost host;
+  private final Host host;
 
   /** The versions of marks that have matched. An idle receiver sends the same ones all the time. */
   private final Map<Known, Long> known = new ConcurrentHashMap<>();
 
-  Marks(ExchangeHost host) {
+  Marks(Host host) {
     this.host = host;
   }
 
@@ -185,7 +185,7 @@ final class Marks {
   private long versionOf(OriginState log, Mark mark) {
     // If the mark has 100 entries and the first 150 have expired, sizeAt() may never give 100,
     // because it sees only readable headers. Any version that covers 100 to 150 is then right.
-    long maxSize = Math.max(mark.getSize(), host.firstSequence(log.origin()));
+    long maxSize = Math.max(mark.getSize(), host.log().firstSequence(log.origin()));
     long hint = Math.min(mark.getVersion(), log.version());
     long covered = sizeAt(log, hint);
     if (covered >= mark.getSize() && covered <= maxSize) {
@@ -206,7 +206,7 @@ final class Marks {
   /** The sequence of the first entry after a version. */
   long sizeAt(OriginState log, long version) {
     LogIndex index = host.index();
-    long after = Math.max(version, host.first(EntryFilter.ALL).get(log.origin()));
+    long after = Math.max(version, host.log().first(EntryFilter.ALL).get(log.origin()));
     return after >= log.version()
         ? log.log().size()
         : index.headers(EntryFilter.ALL, log.origin(), after, log.version(), 1).stream()

@@ -1,4 +1,4 @@
-package io.parley.app.site.exchange;
+package io.parley.app.site.service.transfer;
 
 import io.parley.app.site.proto.ErasedCorrection;
 import io.parley.app.view.Correction;
@@ -31,18 +31,18 @@ final class SentCorrections {
    * If the event's body is gone, the hash of its origin is compared with the logs that the site has
    * sent.
    */
-  static boolean returns(ExchangeHost host, Correction correction, String receiver) {
+  static boolean returns(Host host, Correction correction, String receiver) {
     Optional<Entry> event =
         Optional.ofNullable(correction.original())
-            .flatMap(ref -> host.entry(ref, EntryFilter.ALL))
+            .flatMap(ref -> host.log().entry(ref, EntryFilter.ALL))
             .filter(Entry::hasBody);
     if (event.isPresent()) {
       Provenance from = event.get().attributes().from();
       return from != null && from.site().equals(receiver);
     }
     return !receiver.equals(Provenance.HQ)
-        && Received.from(host.records(), receiver).progress().getLanesList().stream()
-            .flatMap(lane -> lane.getMarksList().stream())
+        && Received.from(host.records(), receiver)
+            .marks()
             .anyMatch(mark -> mark.getOrigin().hashCode() == correction.origin());
   }
 }

@@ -1,4 +1,4 @@
-package io.parley.app.site.exchange;
+package io.parley.app.site.service.transfer;
 
 import io.parley.app.site.LinkException;
 import io.parley.app.site.Position;
@@ -91,18 +91,17 @@ public final class Sender {
    */
   public record Reading(@Nullable Page page, VersionVector cursor, boolean more) {}
 
-  private final ExchangeHost host;
+  private final Host host;
   private final Marks marks;
 
-  public Sender(ExchangeHost host) {
+  public Sender(Host host) {
     this.host = host;
     this.marks = new Marks(host);
   }
 
   /** The time of the last entry that the receiver has had and this cluster has lost; or 0. */
   public long lastLost(Progress progress) {
-    return progress.getLanesList().stream()
-        .flatMap(lane -> lane.getMarksList().stream())
+    return Position.marks(progress.getLanesList())
         .filter(marks::isLost)
         .mapToLong(Mark::getLatest)
         .max()
@@ -113,7 +112,7 @@ public final class Sender {
     if (order.patterns().isEmpty()) {
       return new Reading(null, VersionVector.EMPTY, false);
     }
-    if (host.isUnsettled()) {
+    if (host.reports().isUnsettled()) {
       throw new LinkException(
           LinkException.BEHIND,
           "Node %s sends no entries while a fork is reported or a file is partly imported"
@@ -142,7 +141,7 @@ public final class Sender {
     // end of the log would not do, because a busy site always has entries that are not yet signed.
     if (complete != null
         && (readToEnd
-            || (!checked.undecided() && hasPassed(filter, to, complete.versions(), state)))) {
+            || (!checked.undecided() && !host.mayHaveEntries(filter, to, complete.versions())))) {
       next = next.advance(order.patterns(), List.of(), complete.time());
     }
     long gap = gap(slice, isGap(start, from, to, order));
@@ -174,20 +173,6 @@ public final class Sender {
     }
     page.addAllLanes(next.lanes()).setGap(gap).setRestarted(checked.restarted());
     return new Reading(page.build(), from, !readToEnd);
-  }
-
-  /** Whether no selected entry lies between a cursor and an end, not even one that was cut. */
-  private boolean hasPassed(
-      EntryFilter filter, VersionVector cursor, VersionVector end, ReplicaState state) {
-    for (Map.Entry<Origin, Long> rest : end.above(cursor).entrySet()) {
-      Origin origin = rest.getKey();
-      long after = cursor.get(origin);
-      if (after < state.of(origin).pruning().cutVersion()
-          || !host.localIndex().headers(filter, origin, after, end.get(origin), 1).isEmpty()) {
-        return false;
-      }
-    }
-    return true;
   }
 
   /**
@@ -230,17 +215,15 @@ public final class Sender {
    */
   private boolean isWorthPassing(
       EntryFilter filter, VersionVector from, VersionVector to, Slice slice, ReplicaState state) {
-    if (!slice.entries.isEmpty()) {
+    if (!slice.entries.isEmpty() || host.mayHaveEntries(filter, from, to)) {
       return true;
     }
     for (Map.Entry<Origin, Long> end : to.above(from).entrySet()) {
       Origin origin = end.getKey();
       long after = from.get(origin);
       OriginState log = state.of(origin);
-      if (after < log.pruning().cutVersion()
-          || !host.localIndex().headers(filter, origin, after, end.getValue(), 1).isEmpty()
-          || (end.getValue() - after > IDLE_ENTRIES
-              && marks.sizeAt(log, end.getValue()) - marks.sizeAt(log, after) > IDLE_ENTRIES)) {
+      if (end.getValue() - after > IDLE_ENTRIES
+          && marks.sizeAt(log, end.getValue()) - marks.sizeAt(log, after) > IDLE_ENTRIES) {
         return true;
       }
     }
@@ -276,9 +259,7 @@ public final class Sender {
       if (correction != null && SentCorrections.returns(host, correction, order.receiver())) {
         continue;
       }
-      Absence absence = entry.absence();
-      boolean erased =
-          erasures.covers(entry) || (absence != null && absence.cause() == Absence.Cause.ERASED);
+      boolean erased = erasures.covers(entry) || ExpiredCopies.isErased(entry);
       boolean isAside = !aside.isEmpty() && aside.contains(RefusedEntry.name(entry));
       // An erased event is only reported. An erased correction is sent as a header, because it must
       // still void its event. Any other entry without a body, and one that an administrator has set
@@ -342,7 +323,7 @@ public final class Sender {
       // one.
       if (cut == null
           || !cut.mayInclude(expiry.name())
-          || host.first(Position.filter(stream)).get(origin) <= had.getVersion()) {
+          || host.log().first(Position.filter(stream)).get(origin) <= had.getVersion()) {
         continue;
       }
       // The range ends at the cut, or at the last expired entry if that is earlier. It begins after

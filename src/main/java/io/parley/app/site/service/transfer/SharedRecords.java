@@ -1,4 +1,4 @@
-package io.parley.app.site.exchange;
+package io.parley.app.site.service.transfer;
 
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
@@ -100,6 +100,12 @@ public final class SharedRecords {
       slot.values = values;
     }
     return (Values<M>) values;
+  }
+
+  /** The latest value of a record, through the cache; {@code absent} if it was never written. */
+  @SuppressWarnings("unchecked") // A message's parser makes messages of its type.
+  public <M extends MessageLite> M latest(String name, M absent) {
+    return get(name, (Parser<M>) absent.getParserForType()).latest().orElse(absent);
   }
 
   /** Whether a cell holds a record. */

@@ -1,18 +1,21 @@
-package io.parley.app.site.exchange;
+package io.parley.app.site.service.transfer;
 
 import io.parley.app.site.Wire;
 import io.parley.app.site.proto.KeyErasure;
 import io.parley.entry.Original;
 import io.parley.replica.CellKinds;
+import io.parley.replica.Entry;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.Stamp;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.StatementStreams;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * ({@link ErasureCell}). An erasure of a key covers all entries with that key, such as a
  * customer's, that were written before a time.
  */
-record KeyErasures(ExchangeHost host) {
+record KeyErasures(Host host) {
   /**
    * Whether this cluster has recorded an erasure of the key up to {@code time}, by the sender's
    * clock. An ordinary record has its time by this cluster's clock, so the skew is subtracted. A
@@ -61,7 +64,7 @@ record KeyErasures(ExchangeHost host) {
   }
 
   /** An erasure record that is never stored, and only tests which entries the erasure covers. */
-  static ErasureCell probe(ExchangeHost host, KeyErasure erasure, long time) {
+  static ErasureCell probe(Host host, KeyErasure erasure, long time) {
     // The stamp is a dummy. Its timestamp is the greatest, so that only the given time limits it.
     Stamp last = new Stamp(host.state().current(), 1, Long.MAX_VALUE);
     return cell(erasure, last, "search", null, erasure.getExceptList(), time);
@@ -71,7 +74,7 @@ record KeyErasures(ExchangeHost host) {
    * Records headquarters' erasures of keys as this site's own, except in locked streams. Returns
    * how many entries the locks have kept.
    */
-  int erase(Source source, List<KeyErasure> erasures, String reason, Search search) {
+  int erase(Source source, List<KeyErasure> erasures, String reason) {
     if (erasures.isEmpty()) {
       return 0;
     }
@@ -84,14 +87,18 @@ record KeyErasures(ExchangeHost host) {
               erasures.forEach(
                   one -> stage(batch, one, reason, by, locked, one.getTime() - source.skew()));
               return locked;
-            });
+            },
+            0);
+    return (int) covered(source, erasures, locks).count();
+  }
+
+  /** The entries of some streams that were written here before one of the sender's erasures. */
+  Stream<Entry> covered(Source source, List<KeyErasure> erasures, Collection<String> patterns) {
     List<ErasureCell> probes =
         erasures.stream().map(one -> probe(host, one, one.getTime() - source.skew())).toList();
-    return (int)
-        search.withKeys(probes.stream().map(ErasureCell::target).toList(), locks).stream()
-            .flatMap(ref -> search.withBody(ref).stream())
-            .filter(entry -> probes.stream().anyMatch(one -> one.covers(entry)))
-            .count();
+    return new Search(host)
+        .withKeys(probes.stream().map(ErasureCell::target).toList(), patterns)
+        .filter(entry -> probes.stream().anyMatch(one -> one.covers(entry)));
   }
 
   /** Adds the record of an erasure to a batch, unless an existing record covers as much. */

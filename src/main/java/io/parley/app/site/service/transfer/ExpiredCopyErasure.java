@@ -1,5 +1,6 @@
-package io.parley.app.site.exchange;
+package io.parley.app.site.service.transfer;
 
+import io.parley.app.sink.SinkDefinition;
 import io.parley.app.site.Wire;
 import io.parley.app.site.proto.EntryErasure;
 import io.parley.app.site.proto.ErasedContent;
@@ -12,6 +13,8 @@ import io.parley.crdt.Origin;
 import io.parley.entry.ErasureReach;
 import io.parley.entry.Original;
 import io.parley.merkle.Hash;
+import io.parley.node.erasure.IncompleteSearches;
+import io.parley.node.erasure.IncompleteSearches.Cause;
 import io.parley.replica.CellKinds;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
@@ -70,7 +73,7 @@ final class ExpiredCopyErasure {
    */
   private record PendingErasure(CellFactory factory, @Nullable EntryErasure relayed) {}
 
-  private final ExchangeHost host;
+  private final Host host;
   private final Source source;
   private final String reason;
   private final String by;
@@ -84,11 +87,7 @@ final class ExpiredCopyErasure {
    * @param patterns the streams that the sender has sent
    */
   ExpiredCopyErasure(
-      ExchangeHost host,
-      Source source,
-      String reason,
-      ErasureBatch erasures,
-      Set<String> patterns) {
+      Host host, Source source, String reason, ErasureBatch erasures, Set<String> patterns) {
     this.host = host;
     this.source = source;
     this.reason = reason;
@@ -117,15 +116,15 @@ final class ExpiredCopyErasure {
    * Whether rows or totals may outlive their entries here. A sink makes that possible even if
    * nothing has expired, because its table keeps the rows of entries that a restore has lost.
    */
-  private static boolean mayHaveRowsWithoutBodies(ExchangeHost host) {
-    return host.hasSinks() || hasExpiries(host);
+  private static boolean mayHaveRowsWithoutBodies(Host host) {
+    return !host.views().definitions().all(SinkDefinition.KIND).isEmpty() || hasExpiries(host);
   }
 
-  static boolean hasExpiries(ExchangeHost host) {
+  static boolean hasExpiries(Host host) {
     return host.removals().expiries().latest(one -> true) > 0;
   }
 
-  static boolean hasExpiries(ExchangeHost host, List<String> streams) {
+  static boolean hasExpiries(Host host, List<String> streams) {
     return host.removals().expiries().latest(one -> Patterns.anyCovers(streams, one.name())) > 0;
   }
 
@@ -189,10 +188,8 @@ final class ExpiredCopyErasure {
         named.stream().map(one -> Wire.hash(one.getSubject())).collect(Collectors.toSet());
     Map<Optional<Hash>, List<Entry>> copiesByIdentity =
         new Search(host)
-            .withIdentities(identities, patterns).stream()
-                .flatMap(ref -> host.entry(ref, EntryFilter.ALL).stream())
-                .collect(
-                    Collectors.groupingBy(one -> Optional.ofNullable(one.header().identity())));
+            .withIdentities(identities, patterns)
+            .collect(Collectors.groupingBy(one -> Optional.ofNullable(one.header().identity())));
     for (EntryErasure one : named) {
       Hash identity = Wire.hash(one.getSubject());
       ExpiredCopies copies =
@@ -243,9 +240,9 @@ final class ExpiredCopyErasure {
             Correction.identityOf(Wire.hash(erasure.getSubject())).hash(stream),
             Originals.identity(source.name(), there).hash(stream));
     long written = erasure.getWritten().getTime();
-    Search search = new Search(host);
-    search.withIdentities(identities, patterns).stream()
-        .flatMap(ref -> search.withBody(ref).stream())
+    new Search(host)
+        .withIdentities(identities, patterns)
+        .filter(Entry::hasBody)
         .filter(one -> Correction.in(one).filter(event -> event.appended() < written).isPresent())
         .max(Comparator.comparingLong(Entry::timestamp))
         .ifPresent(one -> doubtful.add(one.origin() + "/" + one.sequence()));
@@ -335,7 +332,7 @@ final class ExpiredCopyErasure {
     Origin origin = Origin.parse(erasure.getOriginal().getOrigin());
     EntryRef ref = new EntryRef(origin, erasure.getOriginal().getVersion());
     Hash digest = Wire.hash(erasure.getOriginalDigest());
-    Optional<Entry> header = host.entry(ref, EntryFilter.ALL);
+    Optional<Entry> header = host.log().entry(ref, EntryFilter.ALL);
     header
         .filter(one -> one.digest().equals(digest))
         .ifPresent(original -> addHeader(original, erasure));
@@ -352,12 +349,12 @@ final class ExpiredCopyErasure {
   /** Writes the erasures for which the log has no entry to name, and waits for that. */
   void commit() {
     if (!pendingErasures.isEmpty() || !doubtful.isEmpty()) {
-      host.commit(this::stage);
+      host.apply(this::stage);
     }
   }
 
-  private boolean stage(WriteBatch batch) {
-    doubtful.forEach(one -> host.reportDoubtful(batch, one));
+  private void stage(WriteBatch batch) {
+    doubtful.forEach(one -> IncompleteSearches.add(batch, host.now(), Cause.REPEAT, one));
     List<String> locks =
         union(CellKinds.locks(host.store(), batch.changes().put()).locks(), List.of());
     for (PendingErasure pending : pendingErasures) {
@@ -370,7 +367,6 @@ final class ExpiredCopyErasure {
             .ifPresent(entry -> RelaySender.storeRequest(batch, next, entry));
       }
     }
-    return true;
   }
 
   /** Identifies the sender's request, however often it is applied. */

@@ -1,4 +1,4 @@
-package io.parley.app.site.exchange;
+package io.parley.app.site.service.transfer;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
@@ -32,7 +32,7 @@ final class Slice {
    */
   private static final long MAX_BYTES = 128L << 20;
 
-  private final ExchangeHost host;
+  private final Host host;
   private final HeadsState signed;
   private final ReplicaState state;
   private final EntryFilter filter;
@@ -55,7 +55,7 @@ final class Slice {
    * @param bytes it ends at the last boundary before this size, or else at the first after it
    */
   Slice(
-      ExchangeHost host,
+      Host host,
       HeadsState signed,
       ReplicaState state,
       EntryFilter filter,
@@ -86,7 +86,14 @@ final class Slice {
     while (true) {
       Feed feed =
           Feed.read(
-              host.store(), host.index(), state, next, filter, host.lostWrites(), ENTRIES, bytes);
+              host.store(),
+              host.index(),
+              state,
+              next,
+              filter,
+              host.writer().lostWrites(),
+              ENTRIES,
+              bytes);
       entries.addAll(feed.entries());
       next = feed.next();
       more = feed.more();

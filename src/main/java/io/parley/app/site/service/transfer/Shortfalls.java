@@ -1,4 +1,4 @@
-package io.parley.app.site.exchange;
+package io.parley.app.site.service.transfer;
 
 import io.parley.app.site.MissedEntries;
 import io.parley.app.site.Position;

@@ -1,4 +1,4 @@
-package io.parley.app.site.exchange;
+package io.parley.app.site.service.transfer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

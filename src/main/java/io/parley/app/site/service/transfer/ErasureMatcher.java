@@ -1,4 +1,4 @@
-package io.parley.app.site.exchange;
+package io.parley.app.site.service.transfer;
 
 import com.google.protobuf.ByteString;
 import io.parley.app.site.Position;
@@ -39,7 +39,7 @@ import java.util.stream.Stream;
  * in different logs, so an erasure is matched by the hashes of the entry's identity, key or
  * content. {@link ErasureReceiver} decides which of these searches a batch needs.
  */
-record ErasureMatcher(ExchangeHost host, Search search) {
+record ErasureMatcher(Host host, Search search) {
   /**
    * At a site: the corrections of erased events whose first entry is cut, so that not even its
    * header is left here. The corrections of other events are found through that header.
@@ -52,7 +52,7 @@ record ErasureMatcher(ExchangeHost host, Search search) {
         EntryRef ref =
             new EntryRef(
                 Origin.parse(one.getOriginal().getOrigin()), one.getOriginal().getVersion());
-        if (host.entry(ref, EntryFilter.ALL).isEmpty()) {
+        if (host.log().entry(ref, EntryFilter.ALL).isEmpty()) {
           originals.add(ref);
           streams.add(one.getStream());
         }
@@ -100,8 +100,7 @@ record ErasureMatcher(ExchangeHost host, Search search) {
         .withIdentities(
             contents.stream().map(one -> Wire.hash(one.getIdentity())).collect(Collectors.toSet()),
             described.stream().map(EntryErasure::getStream).collect(Collectors.toSet()))
-        .stream()
-        .flatMap(ref -> search.withBody(ref).stream())
+        .filter(Entry::hasBody)
         .flatMap(
             entry ->
                 described.stream()
@@ -168,8 +167,9 @@ record ErasureMatcher(ExchangeHost host, Search search) {
       FirstCopy firstCopy, List<EntryErasure> erasures, Set<String> patterns) {
     Map<Hash, List<EntryErasure>> byIdentity =
         erasures.stream().collect(Collectors.groupingBy(one -> Wire.hash(one.getSubject())));
-    return search.withIdentities(byIdentity.keySet(), patterns).stream()
-        .flatMap(ref -> search.withBody(ref).stream())
+    return search
+        .withIdentities(byIdentity.keySet(), patterns)
+        .filter(Entry::hasBody)
         .flatMap(
             copy -> {
               Entry first = firstCopy.of(copy).orElse(null);
@@ -209,19 +209,21 @@ record ErasureMatcher(ExchangeHost host, Search search) {
         erasures.stream()
             .map(one -> KeyErasures.probe(host, one, one.getTime()))
             .collect(Collectors.groupingBy(ErasureCell::target));
-    List<ErasedEntry> found = new ArrayList<>();
-    for (EntryRef ref : search.withKeys(byKey.keySet(), patterns)) {
-      Entry copy = search.withBody(ref).orElse(null);
-      Entry sent = copy == null ? null : firstCopy.of(copy).orElse(null);
-      String key = copy == null ? null : copy.attributes().key();
-      if (copy != null && sent != null && key != null) {
-        Entry first = FirstWrite.at(copy, Objects.requireNonNull(sent.attributes().from()).time());
-        if (byKey.getOrDefault(ErasureCell.hashOf(key), List.of()).stream()
-            .anyMatch(one -> one.covers(first))) {
-          found.add(ErasedEntry.byKey(copy));
-        }
-      }
-    }
-    return found;
+    return search
+        .withKeys(byKey.keySet(), patterns)
+        .filter(
+            copy -> {
+              Entry sent = firstCopy.of(copy).orElse(null);
+              String key = copy.attributes().key();
+              if (sent == null || key == null) {
+                return false;
+              }
+              Entry first =
+                  FirstWrite.at(copy, Objects.requireNonNull(sent.attributes().from()).time());
+              return byKey.getOrDefault(ErasureCell.hashOf(key), List.of()).stream()
+                  .anyMatch(one -> one.covers(first));
+            })
+        .map(ErasedEntry::byKey)
+        .toList();
   }
 }

@@ -1,4 +1,4 @@
-package io.parley.app.site.exchange;
+package io.parley.app.site.service.transfer;
 
 import io.parley.app.site.proto.KeyErasure;
 import io.parley.entry.FirstWrite;
@@ -12,21 +12,18 @@ import java.util.Set;
  * The corrections of headquarters that a site's erasures of keys reach. What headquarters has
  * written in place of a site's entries belongs to that site too.
  */
-record ErasedReplacements(ExchangeHost host, Source source) {
+record ErasedReplacements(Host host, Source source) {
   /**
    * Finds the corrections that headquarters has written itself for this site's events, and that one
    * of the erasures covers. They are no copies, so they have no {@code from}, but their bodies name
    * the site.
    */
   List<Entry> find(List<KeyErasure> erasures, Set<String> patterns) {
-    Search search = new Search(host);
-    List<ErasureCell> probes = erasures.stream().map(this::probe).toList();
-    return search.withKeys(probes.stream().map(ErasureCell::target).toList(), patterns).stream()
-        .flatMap(ref -> search.withBody(ref).stream())
+    return new KeyErasures(host)
+        .covered(source, erasures, patterns)
         .filter(
             entry ->
                 entry.attributes().from() == null && source.name().equals(FirstWrite.site(entry)))
-        .filter(entry -> probes.stream().anyMatch(one -> one.covers(entry)))
         .toList();
   }
 
@@ -37,25 +34,20 @@ record ErasedReplacements(ExchangeHost host, Source source) {
    */
   void reportIncomplete(List<KeyErasure> erasures, List<Entry> found) {
     for (KeyErasure erasure : erasures) {
-      List<Entry> covered = found.stream().filter(probe(erasure)::covers).toList();
+      ErasureCell probe = KeyErasures.probe(host, erasure, erasure.getTime() - source.skew());
+      List<Entry> covered = found.stream().filter(probe::covers).toList();
       if (!covered.isEmpty()
-          && host.isCutOffFromSite(
-              Objects.requireNonNull(covered.get(0).attributes().key()), covered)) {
-        host.commit(
+          && host.data()
+              .retention()
+              .targets()
+              .isCutOffFromSite(
+                  Objects.requireNonNull(covered.get(0).attributes().key()), covered)) {
+        host.apply(
             batch -> {
               host.reportCutOff(batch, erasure);
               SiteFeedback.addIncomplete(batch, source.name(), erasure);
-              return true;
             });
       }
     }
-  }
-
-  /**
-   * An erasure record that is never stored, and only tests which entries the site's erasure covers.
-   * Its time is converted from the site's clock to this cluster's.
-   */
-  private ErasureCell probe(KeyErasure erasure) {
-    return KeyErasures.probe(host, erasure, erasure.getTime() - source.skew());
   }
 }

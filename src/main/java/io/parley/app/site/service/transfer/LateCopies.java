@@ -1,4 +1,4 @@
-package io.parley.app.site.exchange;
+package io.parley.app.site.service.transfer;
 
 import io.parley.app.site.Position;
 import io.parley.crdt.Origin;
@@ -17,7 +17,7 @@ import java.util.List;
  * it. Such a copy was appended after the erasure, although its original was written before, so it
  * needs an erasure of its own.
  */
-public record LateCopies(ExchangeHost host) {
+public record LateCopies(Host host) {
 
   /**
    * Erases the late copies in the logs whose nodes are not peers, which includes this node's own.
@@ -31,7 +31,7 @@ public record LateCopies(ExchangeHost host) {
     if (erasure.entry() != null || erasure.scope() != null || patterns.isEmpty()) {
       return true;
     }
-    if (!host.isStable(erasure.stamp())) {
+    if (!host.reports().isStable(erasure.stamp())) {
       return false;
     }
     Search search = new Search(host);
@@ -41,7 +41,7 @@ public record LateCopies(ExchangeHost host) {
     List<ErasedEntry> late = new ArrayList<>();
     for (Origin origin : host.state().origins().keySet()) {
       // A registered peer checks its own logs, so a new node need not read the whole log.
-      if (!host.isPeer(origin.node())) {
+      if (!host.reports().isPeer(origin.node())) {
         search.scan(
             host.index(),
             later,

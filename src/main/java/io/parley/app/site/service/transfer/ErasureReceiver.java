@@ -1,6 +1,6 @@
-package io.parley.app.site.exchange;
+package io.parley.app.site.service.transfer;
 
-import static io.parley.app.site.exchange.ErasureMatcher.sentBy;
+import static io.parley.app.site.service.transfer.ErasureMatcher.sentBy;
 
 import io.parley.app.site.Position;
 import io.parley.app.site.Wire;
@@ -43,7 +43,7 @@ import java.util.Set;
  * <p>{@link ErasureMatcher} finds the entries, and {@link KeyErasures} records erasures of keys.
  * Thread-safe.
  */
-public record ErasureReceiver(ExchangeHost host) {
+public record ErasureReceiver(Host host) {
   /**
    * Applies a batch, or does nothing while it waits for the nodes. The sender repeats it until the
    * progress has its mark.
@@ -68,7 +68,10 @@ public record ErasureReceiver(ExchangeHost host) {
     // find them.
     if (secondPass
         && !keepsCopies
-        && !host.eraseRows(ExpiredCopyErasure.queries(source, erasures), reason(source), by)) {
+        && !host.data()
+            .retention()
+            .expiredRows()
+            .erase(ExpiredCopyErasure.queries(source, erasures), reason(source), by, 0)) {
       return;
     }
     // An empty batch has nothing for a second pass to apply. It needs no barrier, unless its mark
@@ -78,7 +81,7 @@ public record ErasureReceiver(ExchangeHost host) {
             || (erasures.getKeysCount() + erasures.getEntriesCount() + erasures.getRelayedCount()
                     == 0
                 && !before.hasErasing());
-    host.commit(
+    host.apply(
         batch -> {
           Progress.Builder next = Received.from(batch, source.name()).progress().toBuilder();
           // The mark is not stored if another pass has begun or ended since this call began.
@@ -91,7 +94,7 @@ public record ErasureReceiver(ExchangeHost host) {
             Origin own = batch.current();
             next.setErasing(mark).setBarrier(Wire.ref(own, batch.version(own) + 1));
           }
-          return Received.store(batch, source.name(), next.build());
+          Received.store(batch, source.name(), next.build());
         });
   }
 
@@ -133,7 +136,7 @@ public record ErasureReceiver(ExchangeHost host) {
     // A fork's resolution may have moved the barrier's write, so that its origin never reaches that
     // version. The origin's last version is then awaited instead.
     long version = Math.min(barrier.getVersion(), host.state().version(origin));
-    return version == 0 || host.isStable(new Stamp(origin, version, 0));
+    return version == 0 || host.reports().isStable(new Stamp(origin, version, 0));
   }
 
   private static String reason(Source source) {
@@ -173,7 +176,7 @@ public record ErasureReceiver(ExchangeHost host) {
                       .ifPresent(entry -> found.add(ErasedEntry.namedBy(one, entry))));
       found.addAll(matcher.equalToOriginals(source, erasures.getEntriesList()));
       found.addAll(matcher.relayed(erasures.getRelayedList()));
-      spared = new KeyErasures(host).erase(source, erasures.getKeysList(), reason, search);
+      spared = new KeyErasures(host).erase(source, erasures.getKeysList(), reason);
     }
     ExpiredCopyErasure expired = new ExpiredCopyErasure(host, source, reason, erasures, patterns);
     found.addAll(expired.headers());

@@ -1,4 +1,4 @@
-package io.parley.app.site.exchange;
+package io.parley.app.site.service.transfer;
 
 import io.parley.app.site.LinkException;
 import io.parley.app.site.proto.DownRequest;
@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * pages that {@link RegisterSender} makes. If the hashes of the two ends still differ afterwards,
  * it asks for a full listing, and deletes the registers that the listing lacks.
  */
-public record RegisterReceiver(ExchangeHost host, RegisterIndex index) {
+public record RegisterReceiver(Host host, RegisterIndex index) {
   private static final String STATE = "link/registers";
   private static final String PREFIXES = "link/prefixes";
   private static final int DELETIONS = 2048;
@@ -51,11 +51,7 @@ public record RegisterReceiver(ExchangeHost host, RegisterIndex index) {
   }
 
   private List<String> texts(String record) {
-    return host.records()
-        .get(record, Prefixes.parser())
-        .latest()
-        .<List<String>>map(Prefixes::getAllList)
-        .orElse(List.of());
+    return host.records().latest(record, Prefixes.getDefaultInstance()).getAllList();
   }
 
   /** Takes over prefixes, unless that would replace the site's own registers. */
@@ -83,7 +79,7 @@ public record RegisterReceiver(ExchangeHost host, RegisterIndex index) {
           "Headquarters sends the registers %s, but this site has its own there, such as \"%s\". Delete those, or send another prefix"
               .formatted(prefixes, own.iterator().next()));
     }
-    host.commit(
+    host.apply(
         batch -> {
           // The cursor is dropped, because it says nothing about new prefixes. The writes that the
           // site has seen stay, so that no node of headquarters sends it older values.
@@ -93,8 +89,7 @@ public record RegisterReceiver(ExchangeHost host, RegisterIndex index) {
             List<String> texts = former.stream().map(Former::text).toList();
             SharedRecords.write(batch, FORMER, Prefixes.newBuilder().addAllAll(texts).build());
           }
-          return SharedRecords.write(
-              batch, PREFIXES, Prefixes.newBuilder().addAllAll(prefixes).build());
+          SharedRecords.write(batch, PREFIXES, Prefixes.newBuilder().addAllAll(prefixes).build());
         });
   }
 
@@ -111,10 +106,7 @@ public record RegisterReceiver(ExchangeHost host, RegisterIndex index) {
   }
 
   private RegisterState state() {
-    return host.records()
-        .get(STATE, RegisterState.parser())
-        .latest()
-        .orElse(RegisterState.getDefaultInstance());
+    return host.records().latest(STATE, RegisterState.getDefaultInstance());
   }
 
   /** Says in a request what the site has. */
@@ -154,7 +146,7 @@ public record RegisterReceiver(ExchangeHost host, RegisterIndex index) {
       if (gone.isEmpty()) {
         break;
       }
-      host.commit(batch -> gone.stream().map(batch::delete).toList());
+      host.apply(batch -> gone.forEach(batch::delete));
     }
     host.commit(
         batch -> {
@@ -163,8 +155,7 @@ public record RegisterReceiver(ExchangeHost host, RegisterIndex index) {
         },
         page.getSerializedSize());
     if (!page.getListed() && index.summary(prefixes, request.getTime()).hash() != page.getHash()) {
-      host.commit(
-          batch -> SharedRecords.write(batch, STATE, next.toBuilder().setListing(true).build()));
+      host.put(STATE, next.toBuilder().setListing(true).build());
     }
   }
 
@@ -181,7 +172,9 @@ public record RegisterReceiver(ExchangeHost host, RegisterIndex index) {
         || !item.getMediaType().equals(present.mediaType())
         || !Arrays.equals(value, present.value())
         || item.getExpires() != present.expires()) {
-      host.copyRegister(batch, item.getName(), item.getMediaType(), value, item.getExpires());
+      host.data()
+          .registers()
+          .copy(batch, item.getName(), item.getMediaType(), value, item.getExpires());
     }
   }
 }

@@ -1,4 +1,4 @@
-package io.parley.app.site.exchange;
+package io.parley.app.site.service.transfer;
 
 import io.parley.app.site.Position;
 import io.parley.app.site.Wire;
@@ -52,12 +52,12 @@ public final class ErasureSender {
   /** The erasures in the log's order, and the mark of all. */
   private record Sorted(RemovalSet.Erasures of, List<ErasureCell> all, ErasureMark mark) {}
 
-  private final ExchangeHost host;
+  private final Host host;
   private final ErasedContents contents;
   private volatile Sorted sorted =
       new Sorted(RemovalSet.Erasures.NONE, List.of(), ErasureMark.getDefaultInstance());
 
-  public ErasureSender(ExchangeHost host) {
+  public ErasureSender(Host host) {
     this.host = host;
     this.contents = new ErasedContents(host);
   }

@@ -1,8 +1,9 @@
-package io.parley.app.site.exchange;
+package io.parley.app.site.service.transfer;
 
 import io.parley.app.site.Position;
 import io.parley.app.site.StoredSpans;
 import io.parley.app.site.proto.Lane;
+import io.parley.app.site.proto.Mark;
 import io.parley.app.site.proto.Progress;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.NamedCell;
@@ -11,6 +12,7 @@ import io.parley.replica.WriteBatch;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * This cluster's replicated record of what it has received from one sender, which is a site or
@@ -100,6 +102,10 @@ public record Received(Progress progress, VersionVector writes) {
 
   public Position position() {
     return Position.of(progress.getLanesList());
+  }
+
+  Stream<Mark> marks() {
+    return Position.marks(progress.getLanesList());
   }
 
   /** The bytes that the sender has used of its quota on the day, in UTC, of this time. */
