@@ -17,6 +17,7 @@ import io.parley.node.DataServices;
 import io.parley.node.Platform;
 import io.parley.node.config.Settings;
 import io.parley.node.writer.Write;
+import io.parley.outbound.HttpProxy;
 import io.parley.persistence.Address;
 import io.parley.persistence.log.JpaLogTiles;
 import io.parley.postgres.PostgresServer;
@@ -65,7 +66,7 @@ final class SinkBenchmark {
   }
 
   private final CleanedNode node;
-  private final HttpPoster poster = new HttpPoster(Thread::new);
+  private final HttpPoster poster = new HttpPoster(Thread::new, HttpProxy.SYSTEM);
   private final HttpServer server;
   private final String url;
   private final DataServices data;

@@ -45,6 +45,26 @@ public interface Target {
     public static final Stale NONE = new Stale(List.of(), false, false);
   }
 
+  /**
+   * What the cluster has recorded about a sink's deliveries.
+   *
+   * @param epoch the time at which the sink was created or last rewound
+   * @param firstStart the earliest start over all rewinds. The sink was never asked to deliver an
+   *     entry with a smaller timestamp
+   * @param delivered how far a table was filled before a rewind to a later start, or empty. The
+   *     older entries will not come again. So if the table no longer reaches this cursor, as after
+   *     it was dropped or restored from a backup, {@link #open} fails as {@link
+   *     TargetException.Kind#EMPTIED}, and the caller fills it again
+   * @param doubts those to add to the ones that a table's database holds
+   * @param beforeFilling runs before a table that has had no entries is filled
+   */
+  record History(
+      long epoch,
+      long firstStart,
+      VersionVector delivered,
+      Doubts doubts,
+      Runnable beforeFilling) {}
+
   /** The most messages of one {@link #send}. */
   int batch();
 
@@ -71,21 +91,12 @@ public interface Target {
   Corrections corrections();
 
   /**
-   * Tells a table how far it was filled before the sink was rewound to a later start. The older
-   * entries will not come again. So if the table no longer reaches this cursor, as after it was
-   * dropped or restored from a backup, {@link #open} fails as {@link TargetException.Kind#EMPTIED},
-   * and the caller fills it again. An empty cursor demands nothing.
-   */
-  default void expectEntriesUpTo(VersionVector delivered) {}
-
-  /**
    * Prepares the target for a page of entries, and returns the position in the log to continue
    * from.
    *
-   * @param epoch the time at which the sink was created or last rewound
    * @param acknowledged the position that the sink's consumer group has stored
    */
-  default VersionVector open(long epoch, VersionVector acknowledged, Past past)
+  default VersionVector open(History history, VersionVector acknowledged, Past past)
       throws TargetException {
     return acknowledged;
   }
@@ -120,15 +131,6 @@ public interface Target {
     return Stale.NONE;
   }
 
-  /**
-   * Tells the target the earliest start that the sink has had, over all its rewinds. The sink was
-   * never asked to deliver an entry with a smaller timestamp.
-   */
-  default void startedAt(long timestamp) {}
-
-  /** Sets what {@link #open} runs before it begins to fill a target that has had no entries. */
-  default void beforeFilling(Runnable action) {}
-
   /** Takes note of an entry that the group has parked, before the cursor passes it. */
   default void parked(EntryRef entry) {}
 
@@ -140,16 +142,10 @@ public interface Target {
     return Optional.empty();
   }
 
-  /** Makes {@link #open} add these doubts to those that a table's database holds. */
-  default void shareDoubts(Doubts noted) {}
-
   /** The doubts that a table had when it was last read. It does not block. */
   default Doubts doubts() {
     return Doubts.NONE;
   }
-
-  /** Deletes the rows whose entries the log has lost. */
-  default void deleteLost() throws TargetException {}
 
   /** Removes what these erasures cover, if the target keeps entries and lets that be done. */
   default void erase(Past past) throws TargetException {}

@@ -9,16 +9,8 @@ import io.parley.app.sink.service.Sinks;
 import io.parley.replica.StoreException;
 
 /** The metrics of the sinks that a caller may see, for one scrape. */
-public final class SinkMetrics {
+public record SinkMetrics(MeterRegistry registry, String sink) {
   private static final System.Logger LOG = System.getLogger(SinkMetrics.class.getName());
-
-  private final MeterRegistry registry;
-  private final String sink;
-
-  private SinkMetrics(MeterRegistry registry, String sink) {
-    this.registry = registry;
-    this.sink = sink;
-  }
 
   /** Adds nothing if the database fails, because the other metrics must then report that. */
   public static void register(MeterRegistry registry, Sinks sinks, Rights rights) {

@@ -21,6 +21,7 @@ import io.parley.app.sink.service.Sinks;
 import io.parley.crdt.InvalidInputException;
 import io.parley.node.DataServices;
 import io.parley.node.Service;
+import io.parley.node.writer.Write;
 import io.parley.replica.EntryRef;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -128,14 +129,16 @@ public class SinkResource {
   }
 
   private void setPaused(String sink, boolean paused, UriInfo uri) {
+    change(sink, sinks.get().pausing(sink, paused), List.of("sink-pause", sink, paused), uri);
+  }
+
+  /** Commits a write, and responds with the sink. */
+  private void change(String sink, Write<?> write, List<?> request, UriInfo uri) {
     Definitions definitions = new Definitions(type(sink));
     writes.respond(
-        new DataWrite<>(
-            sinks.get().pausing(sink, paused),
-            done -> Json.object(),
-            List.of("sink-pause", sink, paused)),
+        new DataWrite<>(write, _ -> Json.object(), request),
         uri,
-        none -> Responses.json(definitions.one(sink)));
+        _ -> Responses.json(definitions.one(sink)));
   }
 
   @POST
@@ -224,15 +227,8 @@ public class SinkResource {
       InputStream body,
       @Context HttpHeaders headers,
       @Context UriInfo uri) {
-    Definitions definitions = new Definitions(type(sink));
     EntryRef ref = GroupFields.ref(GroupFields.body(body, headers).read(List.of("ref")));
-    writes.respond(
-        new DataWrite<>(
-            sinks.get().settingAside(sink, ref),
-            done -> Json.object(),
-            List.of("sink-park", sink, ref)),
-        uri,
-        none -> Responses.json(definitions.one(sink)));
+    change(sink, sinks.get().settingAside(sink, ref), List.of("sink-park", sink, ref), uri);
   }
 
   @POST

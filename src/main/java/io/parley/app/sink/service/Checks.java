@@ -3,6 +3,7 @@ package io.parley.app.sink.service;
 import io.parley.app.sink.SinkDefinition;
 import io.parley.app.sink.Target;
 import io.parley.app.sink.TargetException;
+import io.parley.app.sink.sql.SqlTarget;
 import io.parley.app.sink.sql.TableCheck;
 import io.parley.app.sink.sql.TableReport;
 import io.parley.crdt.InvalidInputException;
@@ -13,34 +14,30 @@ import io.parley.node.error.ReplicationException;
 import io.parley.replica.FailedEntry;
 import java.util.Collection;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** Tests the targets of sinks from this node, and checks and repairs their tables. Thread-safe. */
 final class Checks {
   private final Sinks.Parts parts;
-  private final Targets targets;
-  private final Executor threads;
+
   private final Map<Sink, Repair> repairs = new ConcurrentHashMap<>();
 
-  Checks(Sinks.Parts parts, Targets targets, Executor threads) {
+  Checks(Sinks.Parts parts) {
     this.parts = parts;
-    this.targets = targets;
-    this.threads = threads;
   }
 
   CompletableFuture<Sinks.Tested> test(Sink sink) {
-    Setup setup = Setup.of(sink.setup().stored(), targets, parts);
+    Setup setup = Setup.of(sink.setup().stored(), parts);
     Target target = setup.target();
     if (target == null) {
       return CompletableFuture.completedFuture(
           new Sinks.Tested(false, String.valueOf(setup.refusal()), 0));
     }
-    return CompletableFuture.supplyAsync(() -> test(setup.stored().name(), target), threads);
+    return CompletableFuture.supplyAsync(
+        () -> test(setup.stored().name(), target), parts.threads());
   }
 
   private Sinks.Tested test(String name, Target target) {
@@ -57,8 +54,10 @@ final class Checks {
   }
 
   CompletableFuture<TableReport> check(Sink sink) {
-    TableCheck check = of(sink, parts, targets, false);
-    return CompletableFuture.supplyAsync(() -> run(sink.setup().stored().name(), check), threads);
+    TableCheck.Progress progress = progress(sink, parts, false);
+    SqlTarget table = sink.setup().newTable(parts);
+    return CompletableFuture.supplyAsync(
+        () -> check(sink.name(), table, progress), parts.threads());
   }
 
   /**
@@ -68,12 +67,12 @@ final class Checks {
   synchronized CompletableFuture<TableReport> repair(Sink sink, Repair.Options options) {
     Repair repair = repairs.get(sink);
     if (repair == null || repair.result.isDone()) {
-      repair = new Repair(sink, options, parts, targets);
+      repair = new Repair(sink, options, parts);
       repairs.put(sink, repair);
     } else if (!repair.options.equals(options)) {
       throw new MergeConflictException(
           "sink \"%s\": a repair with other options is under way. Wait for its end"
-              .formatted(sink.setup().stored().name()));
+              .formatted(sink.name()));
     }
     return repair.result.copy();
   }
@@ -81,7 +80,7 @@ final class Checks {
   /** Goes on with the repairs of these sinks, and ends the others. For one thread at a time. */
   void advance(Collection<Sink> sinks) {
     repairs.values().removeIf(repair -> repair.result.isDone());
-    repairs.forEach((sink, repair) -> repair.advance(sinks.contains(sink), threads));
+    repairs.forEach((sink, repair) -> repair.advance(sinks.contains(sink)));
   }
 
   /**
@@ -112,28 +111,20 @@ final class Checks {
   }
 
   /** Connects to nothing, and refuses a sink that cannot be checked. */
-  static TableCheck of(Sink sink, Sinks.Parts parts, Targets targets, boolean repairs) {
+  static TableCheck.Progress progress(Sink sink, Sinks.Parts parts, boolean repairs) {
     Group group = requireTable(sink, parts, repairs);
-    SinkDefinition definition = Objects.requireNonNull(sink.setup().definition());
+
     Partition partition = group.partition(0);
-    TableCheck.Progress progress =
-        new TableCheck.Progress(
-            parts.past().moved().correct(partition.latest().cursor()),
-            sink.notes(group).rewinds().firstStart(group),
-            partition.parked().stream().map(FailedEntry::ref).collect(Collectors.toSet()),
-            parts.lag().of(group).total().entries() > 0);
-    return new TableCheck(
-        sink.setup().stored().name(),
-        (SinkDefinition.Sql) definition.destination(),
-        definition.reads(),
-        targets.dataSources(),
-        new SinkLog(parts, definition.view()),
-        progress);
+    return new TableCheck.Progress(
+        parts.past().moved().correct(partition.latest().cursor()),
+        sink.notes(group).rewinds().firstStart(group),
+        partition.parked().stream().map(FailedEntry::ref).collect(Collectors.toSet()),
+        parts.lag().of(group).total().entries() > 0);
   }
 
-  private static TableReport run(String name, TableCheck check) {
+  private static TableReport check(String name, SqlTarget table, TableCheck.Progress progress) {
     try {
-      return check.run();
+      return table.check(progress);
     } catch (TargetException e) {
       throw new ReplicationException(
           "sink \"%s\": it cannot be checked. %s".formatted(name, e.getMessage()));

@@ -132,11 +132,14 @@ final class Delivery {
     VersionVector acknowledged = moved.correct(partition.latest().cursor());
     Rewinds rewinds = notes.rewinds();
     EarlierEpochs earlier = new EarlierEpochs(parts, group, rewinds);
-    target.expectEntriesUpTo(earlier.requiredCursor(moved));
-    target.startedAt(rewinds.firstStart(group));
-    target.shareDoubts(notes.doubts());
-    target.beforeFilling(() -> earlier.reportDroppedRows(this::reportOverrun));
-    VersionVector start = target.open(group.cell().began(), acknowledged, past);
+    Target.History history =
+        new Target.History(
+            group.cell().began(),
+            rewinds.firstStart(group),
+            earlier.requiredCursor(moved),
+            notes.doubts(),
+            () -> earlier.reportDroppedRows(this::reportOverrun));
+    VersionVector start = target.open(history, acknowledged, past);
     if (parts.writer().forked().isPresent() && !parts.writer().state().version().covers(start)) {
       // The cursor may be a position in the fork's other history, which this node does not have.
       obstacle = "It waits until a fork is resolved";

@@ -201,8 +201,7 @@ record MissedSearches(Sinks.Parts parts) {
    */
   private Optional<String> otherSite(List<String> streams, long since) {
     RemovalSet removals = parts.views().removals();
-    if (removals.erasures().latest < since
-        || removals.expiries().latest(one -> Patterns.anyCovers(streams, one.name())) == 0) {
+    if (removals.erasures().latest < since || !parts.hasExpiries(streams)) {
       return Optional.empty();
     }
     String headquarters = Original.writer(Provenance.HQ);

@@ -4,6 +4,7 @@ import io.parley.app.sink.Doubt;
 import io.parley.app.sink.Doubt.Cause;
 import io.parley.app.sink.Doubts;
 import io.parley.app.sink.TargetException;
+import io.parley.app.sink.sql.SqlTarget;
 import io.parley.app.sink.sql.TableReport;
 import io.parley.crdt.VersionVector;
 import io.parley.group.Group;
@@ -11,9 +12,7 @@ import io.parley.node.error.MergeConflictException;
 import io.parley.node.error.ReplicationException;
 import io.parley.text.internal.Warning;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -43,7 +42,6 @@ public final class Repair {
   private final Sink sink;
   private final String name;
   private final Sinks.Parts parts;
-  private final Targets targets;
 
   // The doubts and this node's versions when the repair rewound the sink, and the time of that
   // rewind. A different epoch later means that someone has rewound it again.
@@ -55,12 +53,12 @@ public final class Repair {
   private final AtomicBoolean busy = new AtomicBoolean();
 
   /** Rewinds the sink, or refuses one that cannot be repaired now. */
-  Repair(Sink sink, Options options, Sinks.Parts parts, Targets targets) {
+  Repair(Sink sink, Options options, Sinks.Parts parts) {
     this.sink = sink;
-    this.name = sink.setup().stored().name();
+    this.name = sink.name();
     this.options = options;
     this.parts = parts;
-    this.targets = targets;
+
     Group group = Checks.requireTable(sink, parts, true);
     Notes notes = sink.notes(group);
     requireRewindable(group, notes);
@@ -103,10 +101,10 @@ public final class Repair {
    *
    * @param isCurrent whether the sink still has the same definition
    */
-  void advance(boolean isCurrent, Executor threads) {
+  void advance(boolean isCurrent) {
     if (busy.compareAndSet(false, true)) {
       var _ =
-          CompletableFuture.runAsync(() -> step(isCurrent), threads)
+          CompletableFuture.runAsync(() -> step(isCurrent), parts.threads())
               .whenComplete(
                   (done, failure) -> {
                     if (failure != null) {
@@ -152,16 +150,14 @@ public final class Repair {
    * table that disagrees does not fail the result: the caller gets the report.
    */
   private void finish(Group group) {
+    SqlTarget table = sink.setup().newTable(parts);
     try {
       if (options.deleteLost()) {
-        // A target is not thread-safe, and the sink's thread uses the sink's, so this makes
-        // another.
-        Objects.requireNonNull(Setup.of(sink.setup().stored(), targets, parts).target())
-            .deleteLost();
+        table.deleteLost();
       }
       Doubts settleable =
           sink.notes(group).doubts().open().where((cause, doubt) -> canSettle(group, cause, doubt));
-      TableReport report = Checks.of(sink, parts, targets, true).run();
+      TableReport report = table.check(Checks.progress(sink, parts, true));
       if (report.agrees() && !settleable.isEmpty()) {
         parts.commit(batch -> Notes.addDoubts(batch, name, settleable.settle()));
       }

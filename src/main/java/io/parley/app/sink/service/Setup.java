@@ -2,11 +2,13 @@ package io.parley.app.sink.service;
 
 import io.parley.app.sink.SinkDefinition;
 import io.parley.app.sink.Target;
+import io.parley.app.sink.sql.SqlTarget;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.service.Views;
 import io.parley.crdt.InvalidInputException;
 import io.parley.group.Group;
 import io.parley.replica.internal.Definition;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +25,7 @@ record Setup(
     @Nullable Target target,
     @Nullable String refusal) {
 
-  static Setup of(Definition stored, Targets targets, Sinks.Parts parts) {
+  static Setup of(Definition stored, Sinks.Parts parts) {
     SinkDefinition definition;
     try {
       definition = following(SinkDefinition.read(stored.json()), parts.views());
@@ -32,7 +34,8 @@ record Setup(
       return new Setup(stored, null, null, why + e.getMessage());
     }
     try {
-      return new Setup(stored, definition, targets.of(stored.name(), definition, parts), null);
+      return new Setup(
+          stored, definition, parts.targets().of(stored.name(), definition, parts), null);
     } catch (InvalidInputException e) {
       return new Setup(stored, definition, null, e.getMessage());
     }
@@ -61,6 +64,14 @@ record Setup(
     return views.all().stream()
         .filter(one -> one.name().equals(sink.view()) && one.isServed())
         .anyMatch(one -> one.definition().forTables().equals(sink.reads()));
+  }
+
+  /**
+   * Another target for the table. A target is not thread-safe, and the sink's thread uses {@link
+   * #target}.
+   */
+  SqlTarget newTable(Sinks.Parts parts) {
+    return parts.targets().table(stored.name(), Objects.requireNonNull(definition), parts);
   }
 
   /** A definition that this node cannot read may have a table too. */

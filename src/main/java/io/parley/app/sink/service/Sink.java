@@ -11,11 +11,9 @@ import io.parley.group.Group;
 import io.parley.node.group.GroupLag;
 import io.parley.node.group.SoleLease;
 import io.parley.replica.ErasureCell;
-import io.parley.replica.internal.Patterns;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -78,7 +76,7 @@ final class Sink {
   private final AmbiguousErasures ambiguous;
   private long nextErasure;
 
-  Sink(Sinks.Parts parts, Setup setup, Executor threads) {
+  Sink(Sinks.Parts parts, Setup setup) {
     this.parts = parts;
     this.name = setup.stored().name();
     this.setup = setup;
@@ -88,9 +86,13 @@ final class Sink {
     // Readiness reports a store that fails and a node that takes no writes.
     this.task =
         new SerialTask(
-            threads,
+            parts.threads(),
             this::work,
             e -> LOG.log(System.Logger.Level.DEBUG, "Sink " + name + " will go on later", e));
+  }
+
+  String name() {
+    return name;
   }
 
   Setup setup() {
@@ -180,16 +182,7 @@ final class Sink {
     }
     return target
         .blindSpot()
-        .filter(text -> !erased.all().isEmpty() && hasExpiries(definition.patterns()));
-  }
-
-  private boolean hasExpiries(List<String> streams) {
-    return parts
-            .views()
-            .removals()
-            .expiries()
-            .latest(one -> Patterns.anyCovers(streams, one.name()))
-        > 0;
+        .filter(text -> !erased.all().isEmpty() && parts.hasExpiries(definition.patterns()));
   }
 
   /** Whether to compete for the lease. After repeated failures, the failing node waits longest. */

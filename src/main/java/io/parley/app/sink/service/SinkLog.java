@@ -10,6 +10,7 @@ import io.parley.app.view.service.Overruns;
 import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
 import io.parley.node.state.EventLog;
+import io.parley.node.state.WholeLog;
 import io.parley.replica.ArchiveStartCell;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
@@ -58,7 +59,7 @@ record SinkLog(Sinks.Parts parts, @Nullable String view) implements NodeLog {
 
   @Override
   public List<Entry> entries(Origin origin, long after, long upTo) {
-    LogIndex index = parts.groups().log().index();
+    LogIndex index = log().index();
     long start = Math.max(after, index.cuts(state(), EntryFilter.ALL).get(origin));
     return start >= upTo
         ? List.of()
@@ -97,19 +98,17 @@ record SinkLog(Sinks.Parts parts, @Nullable String view) implements NodeLog {
 
   @Override
   public Optional<Entry> header(EntryRef ref) {
-    return first(EntryFilter.ALL, ref.origin(), ref.version() - 1, ref.version());
+    return ref.isCoveredBy(state().version()) ? headerIn(log().local(), ref) : Optional.empty();
   }
 
   @Override
   public Optional<Entry> entry(EntryRef ref) {
-    return ref.isCoveredBy(state().cuts())
-        ? Optional.empty()
-        : entryIn(parts.groups().log().local(), ref);
+    return ref.isCoveredBy(state().cuts()) ? Optional.empty() : entryIn(log().local(), ref);
   }
 
   @Override
   public List<Entry> withIdentities(Set<Hash> identities) {
-    LogIndex index = parts.groups().log().local();
+    LogIndex index = log().local();
     return identities.isEmpty()
         ? List.of()
         : index.locate(identities).values().stream()
@@ -133,7 +132,7 @@ record SinkLog(Sinks.Parts parts, @Nullable String view) implements NodeLog {
         .or(
             () ->
                 Optional.ofNullable(event.original())
-                    .flatMap(ref -> entryIn(parts.groups().log().index(), ref))
+                    .flatMap(ref -> entryIn(log().index(), ref))
                     .filter(isEvent)
                     .or(
                         () ->
@@ -158,13 +157,13 @@ record SinkLog(Sinks.Parts parts, @Nullable String view) implements NodeLog {
     long start = startSince(origin, time);
     return start >= upTo || upTo > state().version(origin)
         ? Optional.empty()
-        : parts.groups().log().index().headers(later, origin, start, upTo, 1).stream().findFirst();
+        : log().index().headers(later, origin, start, upTo, 1).stream().findFirst();
   }
 
   @Override
   public long startSince(Origin origin, long time) {
     return isCutAfter(origin, time)
-        ? parts.groups().log().index().cuts(state(), EntryFilter.ALL).get(origin)
+        ? log().index().cuts(state(), EntryFilter.ALL).get(origin)
         : state().cuts().get(origin);
   }
 
@@ -188,20 +187,17 @@ record SinkLog(Sinks.Parts parts, @Nullable String view) implements NodeLog {
 
   @Override
   public Optional<Entry> anyHeader(EntryRef ref) {
-    return ref.isCoveredBy(state().cuts())
-        ? parts
-            .groups()
-            .log()
-            .index()
-            .headers(EntryFilter.ALL, ref.origin(), ref.version() - 1, ref.version(), 1)
-            .stream()
-            .findFirst()
-        : header(ref);
+    return ref.isCoveredBy(state().cuts()) ? headerIn(log().index(), ref) : header(ref);
   }
 
-  private Optional<Entry> first(EntryFilter filter, Origin origin, long after, long upTo) {
-    return after >= upTo || upTo > state().version(origin)
-        ? Optional.empty()
-        : parts.groups().log().local().headers(filter, origin, after, upTo, 1).stream().findFirst();
+  private static Optional<Entry> headerIn(LogIndex index, EntryRef ref) {
+    return index
+        .headers(EntryFilter.ALL, ref.origin(), ref.version() - 1, ref.version(), 1)
+        .stream()
+        .findFirst();
+  }
+
+  private WholeLog log() {
+    return parts.groups().log();
   }
 }

@@ -14,7 +14,6 @@ import io.parley.replica.GroupCell;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Definition;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,7 +25,7 @@ import java.util.function.Supplier;
  *
  * @param sinks the present ones, by name
  */
-record SinkWrites(Sinks.Parts parts, Targets targets, Supplier<Map<String, Sink>> sinks) {
+record SinkWrites(Sinks.Parts parts, Supplier<Map<String, Sink>> sinks) {
   /** The most sinks that can be defined. */
   private static final int MAX = 32;
 
@@ -42,26 +41,22 @@ record SinkWrites(Sinks.Parts parts, Targets targets, Supplier<Map<String, Sink>
     }
     SinkDefinition.Request request = SinkDefinition.Request.parse(json, this::view);
     SinkDefinition definition = request.definition();
-    targets.check(name, definition, parts);
+    parts.targets().check(name, definition, parts);
     requireNoConflict(name, definition);
     Write<DefinitionService.Stored> put =
         parts.views().definitions().putting(Sinks.KIND, name, definition.stored(), MAX);
-    return new Write<>(
+    return Write.together(
         batch -> {
-          List<DefinitionService.Stored> stored = new ArrayList<>();
-          batch.together(
-              () -> {
-                stored.add(put.operation().stage(batch));
-                boolean created = stored.get(0).created();
-                createGroup(batch, name, request, created);
-                MissedSearches.defined(batch, name, definition);
-                if (created) {
-                  // A deleted sink of this name may have left notes.
-                  Notes.delete(batch, name);
-                  Notes.pause(batch, name, request.paused());
-                }
-              });
-          return stored.get(0);
+          DefinitionService.Stored stored = put.operation().stage(batch);
+          boolean created = stored.created();
+          createGroup(batch, name, request, created);
+          MissedSearches.defined(batch, name, definition);
+          if (created) {
+            // A deleted sink of this name may have left notes.
+            Notes.delete(batch, name);
+            Notes.pause(batch, name, request.paused());
+          }
+          return stored;
         },
         Sinks.WEIGHT + put.bytes());
   }
@@ -94,7 +89,7 @@ record SinkWrites(Sinks.Parts parts, Targets targets, Supplier<Map<String, Sink>
   private void requireNoConflict(String name, SinkDefinition next) {
     for (Sink sink : sinks.get().values()) {
       SinkDefinition present = sink.setup().definition();
-      String other = sink.setup().stored().name();
+      String other = sink.name();
       if (present == null) {
         continue;
       }
@@ -135,8 +130,7 @@ record SinkWrites(Sinks.Parts parts, Targets targets, Supplier<Map<String, Sink>
       Groups.delete(batch, group);
     }
     // The group has one partition, so that one node delivers in order. It allows one try, so that
-    // an
-    // entry is parked at once when the sink asks for that, and keeps one checkpoint.
+    // an entry is parked at once when the sink asks for that, and keeps one checkpoint.
     Groups.Options options =
         new Groups.Options(
             request.definition().patterns(),
@@ -152,22 +146,18 @@ record SinkWrites(Sinks.Parts parts, Targets targets, Supplier<Map<String, Sink>
     Sink sink = sinks.get().get(name);
     SinkDefinition definition = sink == null ? null : sink.setup().definition();
     Write<Definition> delete = parts.views().definitions().deleting(Sinks.KIND, name);
-    return new Write<>(
+    return Write.together(
         batch -> {
-          List<Definition> deleted = new ArrayList<>();
-          batch.together(
-              () -> {
-                deleted.add(delete.operation().stage(batch));
-                Notes.delete(batch, name);
-                Optional<Group> group = Group.find(batch::named, Sinks.groupOf(name), batch.now());
-                if (definition != null) {
-                  MissedSearches.deleted(batch, name, definition, Sink.epoch(group.orElse(null)));
-                }
-                if (group.isPresent()) {
-                  Groups.delete(batch, Sinks.groupOf(name));
-                }
-              });
-          return deleted.get(0);
+          Definition deleted = delete.operation().stage(batch);
+          Notes.delete(batch, name);
+          Optional<Group> group = Group.find(batch::named, Sinks.groupOf(name), batch.now());
+          if (definition != null) {
+            MissedSearches.deleted(batch, name, definition, Sink.epoch(group.orElse(null)));
+          }
+          if (group.isPresent()) {
+            Groups.delete(batch, Sinks.groupOf(name));
+          }
+          return deleted;
         },
         Sinks.WEIGHT);
   }

@@ -6,6 +6,7 @@ import io.parley.app.sink.sql.TableReport;
 import io.parley.app.view.service.BilledPeriods;
 import io.parley.app.view.service.Views;
 import io.parley.group.Group;
+import io.parley.node.DataServices;
 import io.parley.node.Platform;
 import io.parley.node.error.MergeConflictException;
 import io.parley.node.group.GroupLag;
@@ -22,8 +23,8 @@ import io.parley.replica.PartitionCheckpoint;
 import io.parley.replica.Store;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Definition;
+import io.parley.replica.internal.Patterns;
 import io.parley.retention.internal.RowQuery;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,8 +52,9 @@ public final class Sinks {
    * What the sinks need of the node.
    *
    * @param time in microseconds since the epoch
+   * @param threads gives each task a thread at once, because a target may block it
    */
-  public record Parts(
+  record Parts(
       Views views,
       BilledPeriods reads,
       Writes writer,
@@ -60,7 +62,9 @@ public final class Sinks {
       GroupService groups,
       PollService polls,
       GroupLag lag,
-      LongSupplier time) {
+      LongSupplier time,
+      Targets targets,
+      Executor threads) {
 
     String self() {
       return writer.state().current().node();
@@ -68,6 +72,10 @@ public final class Sinks {
 
     Target.Past past() {
       return new Target.Past(Feed.moved(store::named), views.removals().erasures());
+    }
+
+    boolean hasExpiries(List<String> streams) {
+      return views.removals().expiries().latest(one -> Patterns.anyCovers(streams, one.name())) > 0;
     }
 
     CompletableFuture<?> submit(Consumer<WriteBatch> change) {
@@ -94,39 +102,31 @@ public final class Sinks {
 
   final Parts parts;
   private final DefinitionService definitions;
-  private final Targets targets;
-  private final Executor threads;
+
   private final Checks checks;
   private final SinkWrites writes;
   private volatile Map<String, Sink> sinks = Map.of();
   private volatile boolean loaded;
   private boolean stopped;
 
-  /**
-   * @param threads gives each task a thread at once, because a target may block it
-   */
-  public Sinks(Parts parts, Targets targets, Executor threads) {
-    this.parts = parts;
-    this.definitions = parts.views().definitions();
-    this.targets = targets;
-    this.threads = threads;
-    this.checks = new Checks(parts, targets, threads);
-    this.writes = new SinkWrites(parts, targets, this::refresh);
-  }
-
   public Sinks(Platform node, Views views, BilledPeriods reads, SinkPorts ports) {
-    this(
+    DataServices data = node.data();
+    this.parts =
         new Parts(
             views,
             reads,
             node.writer(),
             node.store(),
-            node.data().groups(),
-            node.data().polls(),
-            node.data().groupLag(),
-            node.time()),
-        ports.targets(),
-        ports.threads());
+            data.groups(),
+            data.polls(),
+            data.groupLag(),
+            node.time(),
+            ports.targets(),
+            ports.threads());
+    this.definitions = parts.views().definitions();
+
+    this.checks = new Checks(parts);
+    this.writes = new SinkWrites(parts, this::refresh);
   }
 
   /** The name of the consumer group that has a sink's cursor, lease and parked entries. */
@@ -154,10 +154,10 @@ public final class Sinks {
       if (sink == null
           || !sink.setup().stored().equals(one)
           || sink.setup().isOutdated(parts.views())) {
-        Setup setup = Setup.of(one, targets, parts);
+        Setup setup = Setup.of(one, parts);
         // The definition may name another table, so the applied erasures must be forgotten.
         if (sink == null || setup.mayHaveTable()) {
-          sink = new Sink(parts, setup, threads);
+          sink = new Sink(parts, setup);
         } else {
           sink.change(setup);
         }
@@ -300,21 +300,17 @@ public final class Sinks {
 
   /** The rows of expired entries that erasures ask for; empty if a table cannot be asked now. */
   public Optional<List<RowQuery.Found>> findRows(List<RowQuery> queries) {
-    return new TableSearch(parts, targets).find(refresh().values(), queries);
+    return new TableSearch(parts).find(refresh().values(), queries);
   }
 
   /** One for each sink that fails, or that this node cannot serve. It does not read the store. */
   public List<String> warnings() {
-    List<String> warnings = new ArrayList<>();
-    sinks.values().forEach(sink -> sink.warning().ifPresent(warnings::add));
-    return warnings;
+    return sinks.values().stream().flatMap(sink -> sink.warning().stream()).toList();
   }
 
   /** Begins no further request. */
   synchronized void stop() {
     stopped = true;
-    for (Sink sink : sinks.values()) {
-      sink.retire();
-    }
+    sinks.values().forEach(Sink::retire);
   }
 }

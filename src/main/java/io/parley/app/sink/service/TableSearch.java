@@ -2,8 +2,6 @@ package io.parley.app.sink.service;
 
 import io.parley.app.sink.SinkDefinition;
 import io.parley.app.sink.TargetException;
-import io.parley.app.sink.sql.RowSearch;
-import io.parley.app.view.index.RemovalSet;
 import io.parley.replica.internal.Patterns;
 import io.parley.retention.internal.RowQuery;
 import java.util.Collection;
@@ -16,17 +14,14 @@ import java.util.Set;
  * Searches the tables of all sinks for rows that an erasure must delete although their entries have
  * expired. The log has no bodies of such entries, so only the tables can tell which of them match.
  */
-record TableSearch(Sinks.Parts parts, Targets targets) {
+record TableSearch(Sinks.Parts parts) {
   /** Empty if a table cannot be asked now. It connects only if one of the streams has expiries. */
   Optional<List<RowQuery.Found>> find(Collection<Sink> sinks, List<RowQuery> all) {
     if (sinks.stream().anyMatch(sink -> mayHaveUnnoticedRestore(sink, all))) {
       return Optional.empty();
     }
-    RemovalSet.Expiries expiries = parts.views().removals().expiries();
     List<RowQuery> queries =
-        all.stream()
-            .filter(query -> expiries.latest(one -> one.name().equals(query.stream())) > 0)
-            .toList();
+        all.stream().filter(query -> parts.hasExpiries(List.of(query.stream()))).toList();
     if (!new MissedSearches(parts).record(queries)) {
       return Optional.empty();
     }
@@ -47,10 +42,9 @@ record TableSearch(Sinks.Parts parts, Targets targets) {
       if (definition == null || !sink.isUpToDate()) {
         return Optional.empty();
       }
-      SinkDefinition.Sql sql = (SinkDefinition.Sql) definition.destination();
-      String name = sink.setup().stored().name();
+
       try {
-        found.addAll(new RowSearch(name, sql, definition.reads(), targets.dataSources()).find(own));
+        found.addAll(sink.setup().newTable(parts).findRows(own));
         sink.searched(null);
       } catch (TargetException e) {
         sink.searched(e);

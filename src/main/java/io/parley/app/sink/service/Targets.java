@@ -49,8 +49,17 @@ public record Targets(
           "one in this node's setting %s, which has %s"
               .formatted(SinkSettings.DATA_SOURCES.name(), allowed.isEmpty() ? "none" : allowed));
     }
+    return table(name, definition, parts);
+  }
+
+  /** A new target for a sink with a table. */
+  SqlTarget table(String name, SinkDefinition definition, Sinks.Parts parts) {
     return new SqlTarget(
-        name, sql, definition.reads(), dataSources, new SinkLog(parts, definition.view()));
+        name,
+        (SinkDefinition.Sql) definition.destination(),
+        definition.reads(),
+        dataSources,
+        new SinkLog(parts, definition.view()));
   }
 
   /** As {@link #of}, and also reads the secret files. */

@@ -1,14 +1,13 @@
 package io.parley.app.sink.sql;
 
+import io.parley.app.sink.NoteCursors;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.CursorText;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.internal.MovedRanges;
 import java.nio.BufferUnderflowException;
-import java.nio.ByteBuffer;
 import java.sql.SQLException;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -237,7 +236,7 @@ record Positions(Session session, String table) {
    * them had reached. It is cleared once the corrections beyond it are marked as stale.
    */
   Optional<VersionVector> knownToSenders() throws SQLException {
-    String text = annex(Annex.MIRRORED).texts(List.of(KNOWN_TO_SENDERS)).get(KNOWN_TO_SENDERS);
+    String text = text(KNOWN_TO_SENDERS).orElse(null);
     return text == null ? Optional.empty() : Optional.of(decode(text));
   }
 
@@ -252,7 +251,7 @@ record Positions(Session session, String table) {
 
   /** The number of transactions that have mirrored entries of a view. */
   long mirrored() throws SQLException {
-    return Long.parseLong(annex(Annex.MIRRORED).texts(List.of(OWNER)).getOrDefault(OWNER, "0"));
+    return Long.parseLong(text(OWNER).orElse("0"));
   }
 
   void putMirrored(long count) throws SQLException {
@@ -308,7 +307,7 @@ record Positions(Session session, String table) {
 
   private static VersionVector decode(String text) throws SQLException {
     try {
-      return CursorText.decode(ByteBuffer.wrap(Base64.getUrlDecoder().decode(text)));
+      return NoteCursors.decode(text);
     } catch (IllegalArgumentException | BufferUnderflowException e) {
       throw new SQLException(
           NAME + " has an invalid cursor; delete the rows of this table there", e);

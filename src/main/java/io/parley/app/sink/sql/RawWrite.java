@@ -71,11 +71,9 @@ final class RawWrite {
       Rows.Source event = events.get(i);
       List<Stored> replaced = ids.get(i).stream().map(found::get).filter(Objects::nonNull).toList();
       if (logged.isVoided(event.entry())) {
-        table.delete(event.id());
+        table.delete(List.of(event.id()));
       } else if (replaced.stream().allMatch(Stored::isDetached)) {
-        for (Stored row : replaced) {
-          table.delete(row.id());
-        }
+        table.delete(replaced.stream().map(Stored::id).toList());
         admitted.add(event);
       }
     }

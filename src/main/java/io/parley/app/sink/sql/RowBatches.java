@@ -71,14 +71,11 @@ final class RowBatches {
     this.onDoubts = onDoubts;
   }
 
-  void startedAt(long timestamp) {
-    start = timestamp;
-  }
-
   /**
    * Call it before a page is read from the log, so that entries that expire meanwhile are noticed.
    */
-  void snapshotExpiries() {
+  void beginPage(long firstStart) {
+    start = firstStart;
     expiries = log.removals().expiries();
   }
 

@@ -3,9 +3,6 @@ package io.parley.app.sink.sql;
 import static io.parley.app.sink.sql.Session.quoted;
 
 import io.parley.app.sink.Message;
-import io.parley.app.sink.SinkDefinition;
-import io.parley.app.sink.TargetException;
-import io.parley.app.view.ViewDefinition;
 import io.parley.merkle.Hash;
 import io.parley.replica.EntryRef;
 import io.parley.retention.internal.RowQuery;
@@ -20,9 +17,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Searches one sink's table for the rows of expired entries that an erasure covers, by the hashes
- * in their columns. It changes nothing, and is for one thread.
+ * in their columns. It changes nothing.
+ *
+ * @param name the table's
  */
-public final class RowSearch {
+record RowSearch(String name, Rows rows) {
   /**
    * The only columns that a search reads, so that it still works on a table from which somebody has
    * dropped one of the view's columns.
@@ -41,28 +40,7 @@ public final class RowSearch {
 
   private static final Set<String> IDENTITY = Set.of("id", "source", "source_sequence");
 
-  private final String name;
-  private final Rows rows;
-  private final TableAccess access;
-
-  /**
-   * @param view the view that fills the table; null for a table of whole entries
-   */
-  public RowSearch(
-      String sink,
-      SinkDefinition.Sql sql,
-      @Nullable ViewDefinition view,
-      SqlTarget.DataSources sources) {
-    this.name = sql.table();
-    this.rows = new Rows(view);
-    this.access = new TableAccess(sink, sql, rows, sources);
-  }
-
-  public List<RowQuery.Found> find(List<RowQuery> queries) throws TargetException {
-    return access.connected(session -> find(session, queries));
-  }
-
-  private List<RowQuery.Found> find(Session session, List<RowQuery> queries) throws SQLException {
+  List<RowQuery.Found> find(Session session, List<RowQuery> queries) throws SQLException {
     Map<String, Schema.Found> found = Schema.read(session, name);
     // There may be no table, or one that its sink has yet to open.
     if (!found.keySet().containsAll(Rows.IDENTIFYING)) {

@@ -16,6 +16,7 @@ import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.internal.Corrections;
+import io.parley.retention.internal.RowQuery;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
@@ -62,7 +63,6 @@ public final class SqlTarget implements Target {
   private final StaleEntries staleEntries;
   private final StaleReader staleReader;
   private final RowBatches batches;
-  private Runnable beforeFilling = () -> {};
 
   private volatile long epoch;
 
@@ -72,14 +72,6 @@ public final class SqlTarget implements Target {
 
   /** Covers the entries that were parked because the table refused them. */
   private VersionVector refused = VersionVector.EMPTY;
-
-  /** How far the table was filled before a rewind; see {@link #expectEntriesUpTo}. */
-  private VersionVector deliveredEarlier = VersionVector.EMPTY;
-
-  /**
-   * The doubts that the cluster has recorded, which {@link #open} copies to the table's database.
-   */
-  private Doubts noted = Doubts.NONE;
 
   private Doubts doubts = Doubts.NONE;
 
@@ -118,35 +110,15 @@ public final class SqlTarget implements Target {
   }
 
   @Override
-  public void expectEntriesUpTo(VersionVector delivered) {
-    deliveredEarlier = delivered;
-  }
-
-  @Override
-  public void startedAt(long timestamp) {
-    batches.startedAt(timestamp);
-  }
-
-  @Override
-  public void beforeFilling(Runnable action) {
-    beforeFilling = action;
-  }
-
-  @Override
-  public void shareDoubts(Doubts noted) {
-    this.noted = noted;
-  }
-
-  @Override
   public Doubts doubts() {
     return doubts;
   }
 
   @Override
-  public VersionVector open(long epoch, VersionVector acknowledged, Past past)
+  public VersionVector open(History history, VersionVector acknowledged, Past past)
       throws TargetException {
-    this.epoch = epoch;
-    batches.snapshotExpiries();
+    epoch = history.epoch();
+    batches.beginPage(history.firstStart());
     expected =
         access.connected(
             session -> {
@@ -156,12 +128,12 @@ public final class SqlTarget implements Target {
               }
               state = upkeep.keepUp(session, state, past);
               if (state.cursors().isEmpty()) {
-                beforeFilling.run();
+                history.beforeFilling().run();
               }
               if (!state.cursors().containsKey(epoch)) {
                 // The old epoch's cursor may have postponed the check for a restored log. Run it
                 // now, because new rows would hide lost ones.
-                state = upkeep.keepUp(session, beginEpoch(session, past), past);
+                state = upkeep.keepUp(session, beginEpoch(session, history, past), past);
               }
               staleEntries.markChangedPeriods(session);
               Cursor cursor = Objects.requireNonNull(state.cursors().get(epoch));
@@ -175,7 +147,7 @@ public final class SqlTarget implements Target {
                 upkeep.countDetached(session, state);
               }
               batches.checkForCorrections(session);
-              doubts = access.shareDoubts(session, noted);
+              doubts = access.shareDoubts(session, history.doubts());
               return cursor;
             });
     refused = expected.refused();
@@ -196,7 +168,7 @@ public final class SqlTarget implements Target {
     upkeep.deleteMoved();
   }
 
-  @Override
+  /** Deletes the rows whose entries the log has lost. */
   public void deleteLost() throws TargetException {
     upkeep.deleteDetached(Table.LOST);
   }
@@ -204,7 +176,8 @@ public final class SqlTarget implements Target {
   /**
    * Replaces the cursors of earlier epochs with an empty cursor, unless another sender has done so.
    */
-  private State beginEpoch(Session session, Past past) throws SQLException, TargetException {
+  private State beginEpoch(Session session, History history, Past past)
+      throws SQLException, TargetException {
     Positions positions = access.positions(session);
     State state = access.locked(session);
     if (!state.cursors().containsKey(epoch)) {
@@ -214,7 +187,7 @@ public final class SqlTarget implements Target {
         reached = reached.merge(other.reached());
         times = times.merge(other.times());
       }
-      if (!reached.covers(deliveredEarlier)) {
+      if (!reached.covers(history.delivered())) {
         throw new TargetException(
             TargetException.Kind.EMPTIED, access.about("was dropped or restored from a backup"));
       }
@@ -312,6 +285,18 @@ public final class SqlTarget implements Target {
           }
           return true;
         });
+  }
+
+  /**
+   * See {@link TableCheck}. Fails if the database cannot be read, or as {@link NodeLog#read} does.
+   */
+  public TableReport check(TableCheck.Progress progress) throws TargetException {
+    return access.connected(new TableCheck(access, rows, log, progress)::run);
+  }
+
+  /** See {@link RowSearch}. */
+  public List<RowQuery.Found> findRows(List<RowQuery> queries) throws TargetException {
+    return access.connected(session -> new RowSearch(sql.table(), rows).find(session, queries));
   }
 
   @Override

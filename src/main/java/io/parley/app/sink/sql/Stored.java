@@ -74,12 +74,6 @@ record Stored(Map<String, @Nullable Object> values) {
     }
   }
 
-  /** Whether it was written for this entry. */
-  boolean isOf(EntryRef entry) {
-    return number(Rows.VERSION) == entry.version()
-        && entry.origin().toString().equals(text(Rows.ORIGIN));
-  }
-
   /** Empty if it is detached, or another program has changed what names its entry. */
   Optional<Stamp> stamp() {
     try {

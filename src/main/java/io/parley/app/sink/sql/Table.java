@@ -364,10 +364,6 @@ record Table(Session session, String name, List<Column> columns, Map<String, Sch
         LOST);
   }
 
-  void delete(String id) throws SQLException {
-    delete(List.of(id));
-  }
-
   void delete(Collection<String> ids) throws SQLException {
     if (ids.isEmpty()) {
       return;

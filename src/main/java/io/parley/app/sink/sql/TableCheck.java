@@ -2,12 +2,10 @@ package io.parley.app.sink.sql;
 
 import io.parley.app.sink.Message;
 import io.parley.app.sink.NodeLog;
-import io.parley.app.sink.SinkDefinition;
 import io.parley.app.sink.TargetException;
 import io.parley.app.sink.sql.Positions.State;
 import io.parley.app.sink.sql.TableReport.Example;
 import io.parley.app.sink.sql.TableReport.Findings;
-import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.index.RemovalSet;
 import io.parley.app.view.index.ViewRow;
 import io.parley.app.view.query.ResultPage;
@@ -78,49 +76,37 @@ public final class TableCheck {
   private long pending;
   private long beforeStart;
 
-  /**
-   * @param view null for a table of whole entries, whose rows are only checked for lost ones
-   */
-  public TableCheck(
-      String name,
-      SinkDefinition.Sql sql,
-      @Nullable ViewDefinition view,
-      SqlTarget.DataSources sources,
-      NodeLog log,
-      Progress progress) {
-    this.rows = new Rows(view);
-    this.access = new TableAccess(name, sql, rows, sources);
+  TableCheck(TableAccess access, Rows rows, NodeLog log, Progress progress) {
+    this.rows = rows;
+    this.access = access;
     this.log = log;
     this.progress = progress;
   }
 
-  /** Fails if the database cannot be read, or as {@link NodeLog#read} does. */
-  public TableReport run() throws TargetException {
-    return access.connected(
-        session -> {
-          Table table = access.existing(session).orElse(null);
-          if (table != null && access.positions(session).readIfCreated().isPresent()) {
-            outdated = access.outdated(session).isPresent();
-            StoredEntrySet.stale(access.positions(session)).readInto(stale);
-          }
-          if (rows.areOfView()) {
-            findEntries(table);
-          }
-          if (table != null && rows.areOfView()) {
-            findRows(table, access.positions(session));
-          } else if (table != null) {
-            findLostRows(table.withoutPayloads());
-          }
-          return new TableReport(
-              matching,
-              missing.findings(),
-              extra.findings(),
-              different.findings(),
-              expired,
-              parked,
-              pending,
-              beforeStart);
-        });
+  /** A table of whole entries is only checked for lost rows. */
+  TableReport run(Session session) throws SQLException, TargetException {
+    Table table = access.existing(session).orElse(null);
+    if (table != null && access.positions(session).readIfCreated().isPresent()) {
+      outdated = access.outdated(session).isPresent();
+      StoredEntrySet.stale(access.positions(session)).readInto(stale);
+    }
+    if (rows.areOfView()) {
+      findEntries(table);
+    }
+    if (table != null && rows.areOfView()) {
+      findRows(table, access.positions(session));
+    } else if (table != null) {
+      findLostRows(table.withoutPayloads());
+    }
+    return new TableReport(
+        matching,
+        missing.findings(),
+        extra.findings(),
+        different.findings(),
+        expired,
+        parked,
+        pending,
+        beforeStart);
   }
 
   private boolean awaitsRewriting(EntryRef entry) {

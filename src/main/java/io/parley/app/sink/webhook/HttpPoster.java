@@ -15,18 +15,8 @@ import java.util.concurrent.ThreadFactory;
 public final class HttpPoster implements Poster, Closeable {
   private final HttpCalls calls;
 
-  public HttpPoster(ThreadFactory threads) {
-    this(threads, HttpProxy.SYSTEM);
-  }
-
   public HttpPoster(ThreadFactory threads, HttpProxy proxy) {
     this.calls = new HttpCalls(threads, null, proxy);
-  }
-
-  @Override
-  public Response post(URI url, Map<String, String> headers, byte[] body, Duration timeout)
-      throws IOException {
-    return post(url, headers, body, timeout, RESPONSE_BYTES);
   }
 
   @Override

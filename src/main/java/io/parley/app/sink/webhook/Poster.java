@@ -22,14 +22,8 @@ public interface Poster {
    * Posts a body, and follows no redirect.
    *
    * @param timeout for the whole exchange
+   * @param maxBytes at least so many bytes of the response's body are read, if it has them
    */
-  Response post(URI url, Map<String, String> headers, byte[] body, Duration timeout)
+  Response post(URI url, Map<String, String> headers, byte[] body, Duration timeout, int maxBytes)
       throws IOException;
-
-  /** As above, and reads at least so many bytes of the response's body, if it has them. */
-  default Response post(
-      URI url, Map<String, String> headers, byte[] body, Duration timeout, int maxBytes)
-      throws IOException {
-    return post(url, headers, body, timeout);
-  }
 }

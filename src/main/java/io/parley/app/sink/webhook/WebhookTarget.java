@@ -109,12 +109,12 @@ public final class WebhookTarget implements Target {
   }
 
   @Override
-  public VersionVector open(long epoch, VersionVector acknowledged, Past past) {
+  public VersionVector open(History history, VersionVector acknowledged, Past past) {
     // Each page reads the files again, so a rotation needs no restart.
     endpoint.forgetSecrets();
     page = List.of();
-    if (epoch != this.epoch) {
-      this.epoch = epoch;
+    if (history.epoch() != epoch) {
+      epoch = history.epoch();
       arrived.clear();
     }
     return acknowledged;

@@ -108,7 +108,8 @@ public class SiteResource {
     RequestBody.none(body, headers);
     Secret token = sites.get().newToken(site);
     writes.respond(
-        action("site-token", site, sites.get().replacing(token)),
+        new DataWrite<>(
+            sites.get().replacing(token), _ -> Json.object(), List.of("site-token", site)),
         uri,
         none -> Responses.json(withToken(token)));
   }
@@ -121,10 +122,7 @@ public class SiteResource {
       @Context HttpHeaders headers,
       @Context UriInfo uri) {
     RequestBody.none(body, headers);
-    writes.respond(
-        action("site-revoke", site, sites.get().revoking(site)),
-        uri,
-        none -> Responses.json(json(site)));
+    change(site, sites.get().revoking(site), List.of("site-revoke", site), uri);
   }
 
   @POST
@@ -135,10 +133,7 @@ public class SiteResource {
       @Context HttpHeaders headers,
       @Context UriInfo uri) {
     RequestBody.none(body, headers);
-    writes.respond(
-        action("site-resync", site, sites.get().resyncing(site)),
-        uri,
-        none -> Responses.json(json(site)));
+    change(site, sites.get().resyncing(site), List.of("site-resync", site), uri);
   }
 
   @POST
@@ -149,13 +144,8 @@ public class SiteResource {
       @Context HttpHeaders headers,
       @Context UriInfo uri) {
     EntryName entry = RefusedEntry.parse(TextBody.text(RequestBody.json(body, headers)));
-    writes.respond(
-        new DataWrite<>(
-            sites.get().settingAside(site, entry),
-            done -> Json.object(),
-            List.of("site-set-aside", site, RefusedEntry.text(entry))),
-        uri,
-        none -> Responses.json(json(site)));
+    List<?> request = List.of("site-set-aside", site, RefusedEntry.text(entry));
+    change(site, sites.get().settingAside(site, entry), request, uri);
   }
 
   @GET
@@ -172,8 +162,10 @@ public class SiteResource {
     return Response.ok(policy.getBytes(UTF_8), SignedLogs.TEXT).build();
   }
 
-  private static DataWrite<?> action(String name, String site, Write<?> write) {
-    return new DataWrite<>(write, done -> Json.object(), List.of(name, site));
+  /** Commits a write, and responds with the site. */
+  private void change(String site, Write<?> write, List<?> request, UriInfo uri) {
+    writes.respond(
+        new DataWrite<>(write, _ -> Json.object(), request), uri, _ -> Responses.json(json(site)));
   }
 
   /**

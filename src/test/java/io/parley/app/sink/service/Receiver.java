@@ -36,7 +36,8 @@ final class Receiver implements Poster {
   }
 
   @Override
-  public Response post(URI url, Map<String, String> headers, byte[] body, Duration timeout)
+  public Response post(
+      URI url, Map<String, String> headers, byte[] body, Duration timeout, int maxBytes)
       throws IOException {
     String text = new String(body, UTF_8);
     List<JsonObject> items;

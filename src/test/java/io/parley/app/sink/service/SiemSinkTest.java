@@ -11,6 +11,7 @@ import io.parley.api.text.Json;
 import io.parley.app.sink.webhook.HttpPoster;
 import io.parley.app.sink.webhook.Poster;
 import io.parley.local.LocalNetwork;
+import io.parley.outbound.HttpProxy;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonReader;
 import java.io.IOException;
@@ -19,10 +20,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.concurrent.ConcurrentHashMap;
@@ -43,7 +42,7 @@ class SiemSinkTest {
   private record Reply(int status, String body) {}
 
   private final LocalNetwork network = new LocalNetwork(1_800_000_000_000_000L, 1);
-  private final HttpPoster http = new HttpPoster(Thread::new);
+  private final HttpPoster http = new HttpPoster(Thread::new, HttpProxy.SYSTEM);
   private final List<JsonObject> indexed = new CopyOnWriteArrayList<>();
   private final Set<String> ids = ConcurrentHashMap.newKeySet();
 
@@ -63,20 +62,7 @@ class SiemSinkTest {
     server.start();
     URI local = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
     Poster poster =
-        new Poster() {
-          @Override
-          public Response post(URI url, Map<String, String> headers, byte[] body, Duration timeout)
-              throws IOException {
-            return http.post(local, headers, body, timeout);
-          }
-
-          @Override
-          public Response post(
-              URI url, Map<String, String> headers, byte[] body, Duration timeout, int maxBytes)
-              throws IOException {
-            return http.post(local, headers, body, timeout, maxBytes);
-          }
-        };
+        (_, headers, body, timeout, maxBytes) -> http.post(local, headers, body, timeout, maxBytes);
     node = new SinkNode("a", network, secrets, poster, null);
     network.settle();
   }

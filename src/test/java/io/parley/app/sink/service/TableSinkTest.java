@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.app.sink.Doubts;
 import io.parley.app.sink.Message;
 import io.parley.app.sink.SinkDefinition;
 import io.parley.app.sink.Target;
@@ -446,8 +447,9 @@ class TableSinkTest {
               null,
               name -> database.source,
               new SinkLog(a.parts, null));
+      Target.History history = new Target.History(1, 0, VersionVector.EMPTY, Doubts.NONE, () -> {});
       Target.Past before = new Target.Past(MovedRanges.NONE, RemovalSet.Erasures.NONE);
-      target.open(1, VersionVector.EMPTY, before);
+      target.open(history, VersionVector.EMPTY, before);
       VersionVector read = a.node.state().version();
       target.send(List.of(new Message(common, false), new Message(givenUp, false)), read, before);
 
@@ -457,7 +459,8 @@ class TableSinkTest {
       MovedRanges moved =
           new MovedRanges(List.of(new MovedRanges.Recorded(new Origin("a", 7), range)));
       assertEquals(
-          moved.correct(read), target.open(1, read, new Target.Past(moved, before.erasures())));
+          moved.correct(read),
+          target.open(history, read, new Target.Past(moved, before.erasures())));
       assertEquals(List.of("1", "2"), payloads(), "a copy may yet take the row over");
       target.caughtUp();
       assertEquals(List.of("1"), payloads());

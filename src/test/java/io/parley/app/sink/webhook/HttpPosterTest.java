@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.parley.outbound.HttpProxy;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -27,7 +28,7 @@ class HttpPosterTest {
   private static final Duration SHORT = Duration.ofMillis(700);
   private static final Duration LONG = Duration.ofMinutes(2);
 
-  private final HttpPoster poster = new HttpPoster(Thread::new);
+  private final HttpPoster poster = new HttpPoster(Thread::new, HttpProxy.SYSTEM);
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final AtomicInteger connections = new AtomicInteger();
   private ServerSocket server;
@@ -70,7 +71,7 @@ class HttpPosterTest {
   }
 
   private Poster.Response post(URI url, Duration timeout) throws IOException {
-    return poster.post(url, Map.of(), new byte[] {'$'}, timeout);
+    return poster.post(url, Map.of(), new byte[] {'$'}, timeout, Poster.RESPONSE_BYTES);
   }
 
   @ParameterizedTest

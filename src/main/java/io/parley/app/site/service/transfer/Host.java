@@ -24,7 +24,6 @@ import io.parley.replica.Stamp;
 import io.parley.replica.Store;
 import io.parley.replica.WriteBatch;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -102,13 +101,7 @@ public record Host(
 
   /** A write of all that a change stages, or of nothing. */
   public static <T> Write<T> atomic(Function<WriteBatch, T> change, int bytes) {
-    return new Write<>(
-        batch -> {
-          List<T> result = new ArrayList<>();
-          batch.together(() -> result.add(change.apply(batch)));
-          return result.get(0);
-        },
-        WEIGHT + bytes);
+    return Write.together(change, WEIGHT + bytes);
   }
 
   public <T> CompletableFuture<T> submit(Write<T> write) {
