@@ -2,7 +2,9 @@ package io.parley.app.site.service.transfer;
 
 import io.parley.app.site.Wire;
 import io.parley.app.site.proto.KeyErasure;
+import io.parley.crdt.VersionVector;
 import io.parley.entry.Original;
+import io.parley.entry.PendingSearch;
 import io.parley.replica.CellKinds;
 import io.parley.replica.Entry;
 import io.parley.replica.ErasureCell;
@@ -129,6 +131,8 @@ record KeyErasures(Host host) {
                         && except.containsAll(one.except()));
     if (!known) {
       batch.write(record);
+      // No request has searched this site for the entries that lack the key.
+      PendingSearch.add(batch, VersionVector.EMPTY);
     }
   }
 }

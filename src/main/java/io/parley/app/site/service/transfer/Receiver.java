@@ -15,6 +15,7 @@ import io.parley.app.view.index.RemovalSet;
 import io.parley.crdt.Origin;
 import io.parley.entry.FirstWrite;
 import io.parley.entry.Original;
+import io.parley.entry.PendingSearch;
 import io.parley.merkle.Hash;
 import io.parley.node.error.LimitReachedException;
 import io.parley.node.error.ParleyException;
@@ -206,6 +207,13 @@ public record Receiver(
         kept.add(one);
       }
     }
+    // An erased customer's entry may lack the key, and only a search can then tell whose it is.
+    long earliest = kept.stream().mapToLong(Receiver::firstWritten).min().orElse(Long.MAX_VALUE);
+    if (earliest < erasures.latest
+        && erasures.all().stream()
+            .anyMatch(one -> one.entry() == null && earliest < one.absence().time())) {
+      PendingSearch.add(batch, host.state().version());
+    }
     EventLog.Copied copied =
         copy(batch, source, corrections.arrange(batch, kept, covered, dropped));
     List<Entry> doubts = arrivals.doubts();
@@ -251,10 +259,13 @@ public record Receiver(
 
   /** A copy is later than the erasures here, so they are tested with its original's time. */
   private static boolean isErased(Arrival one, RemovalSet.Erasures erasures) {
-    Provenance from = Objects.requireNonNull(one.copy().attributes().from());
     return !erasures.all().isEmpty()
-        && erasures.covers(
-            FirstWrite.at(one.original(), Originals.firstWritten(one.original(), from)));
+        && erasures.covers(FirstWrite.at(one.original(), firstWritten(one)));
+  }
+
+  private static long firstWritten(Arrival one) {
+    Provenance from = Objects.requireNonNull(one.copy().attributes().from());
+    return Originals.firstWritten(one.original(), from);
   }
 
   /**

@@ -68,6 +68,30 @@ class SiteErasuresTest {
   }
 
   @Test
+  void rowsWithoutTheKeyGoAtBothEndsWhenASiteReturns() {
+    // Only headquarters can tell whose the sales are, and only the shop has the notes.
+    hq.node.define("v", "{'streams':'sales.*','key':'/who'}");
+    berlin.node.define("v", "{'streams':'local','key':'/who'}");
+    company.run(8);
+    company.offline.add("berlin");
+    berlin.node.append("sales.berlin", null, null, "{'who':'ann'}");
+    berlin.node.append("sales.berlin", null, null, "{'who':'bob'}");
+    berlin.node.append("local", null, null, "{'who':'ann'}");
+    company.run(2);
+    hq.node.erase("ann");
+    company.run(10);
+    berlin.node.append("sales.berlin", null, null, "{'who':'ann','new':1}");
+
+    company.offline.clear();
+    company.settle();
+    Stream.of(hq, berlin)
+        .forEach(one -> one.node.apps.components().work().get("late rows").getAsBoolean());
+    company.settle();
+    List<String> left = List.of("{\"who\":\"ann\",\"new\":1}", "{\"who\":\"bob\"}");
+    assertEquals(List.of(left, left, List.of()), everywhere());
+  }
+
+  @Test
   void aCopyThatAnotherNodeTookMeanwhileIsErased() {
     company.run(8);
     company.hq.network.split(List.of(Set.of("n1")));
