@@ -32,14 +32,10 @@ public record History(ViewDefinition view, Chain chain, List<Statement> lacking,
     long entriesOf(Statement statement, String key);
 
     /** Whether an entry without an identity has lost its body. No statement lists such an entry. */
-    default boolean isGoneUnlisted(EntryRef entry) {
-      return false;
-    }
+    boolean isGoneUnlisted(EntryRef entry);
 
     /** Whether an entry is known to have its body, in the log or in the archive. */
-    default boolean hasBody(EntryRef entry) {
-      return false;
-    }
+    boolean hasBody(EntryRef entry);
   }
 
   /** Some rows, which can be read more than once. */
@@ -150,15 +146,13 @@ public record History(ViewDefinition view, Chain chain, List<Statement> lacking,
     chunks.forEach(
         chunk -> {
           Map<Key, List<ViewRow>> copies = rows.copies(chunk);
+          Predicate<ViewRow> counts =
+              row ->
+                  billing.judge(row, copies.getOrDefault(row.identity(), List.of())).status()
+                      == Status.COUNTED;
           chunk.stream()
               .filter(row -> billing.isReadBy(statement, row))
-              .filter(
-                  row ->
-                      known.test(row)
-                          || billing
-                                  .judge(row, copies.getOrDefault(row.identity(), List.of()))
-                                  .status()
-                              == Status.COUNTED)
+              .filter(known.or(counts))
               .forEach(action);
         });
   }

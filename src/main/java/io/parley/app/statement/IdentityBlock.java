@@ -14,7 +14,6 @@ import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -162,11 +161,12 @@ public final class IdentityBlock {
     return find(blocks, kind, event).stream().flatMap(one -> Stream.ofNullable(one.sighting()));
   }
 
-  IdentityBlock filter(LongPredicate wanted) {
+  /** The part of this block whose identities are in a set. */
+  public IdentityBlock among(IdentitySet wanted) {
     return of(
         kind,
         IntStream.range(0, hashes.length)
-            .filter(at -> wanted.test(hashes[at]))
+            .filter(at -> wanted.has(hashes[at]))
             .mapToObj(this::get)
             .toList());
   }

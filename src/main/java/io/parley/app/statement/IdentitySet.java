@@ -28,7 +28,7 @@ public final class IdentitySet {
     return has(hash(identity));
   }
 
-  private boolean has(long hash) {
+  boolean has(long hash) {
     return slots[slotOf(hash)] != 0;
   }
 
@@ -46,11 +46,6 @@ public final class IdentitySet {
       }
     }
     return false;
-  }
-
-  /** Returns the part of a block whose identities are in this set. */
-  public IdentityBlock among(IdentityBlock block) {
-    return block.filter(this::has);
   }
 
   public void add(Key identity) {

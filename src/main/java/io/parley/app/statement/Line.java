@@ -4,6 +4,7 @@ import io.parley.app.view.Measure;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.index.Cell;
 import io.parley.app.view.index.Sums;
+import io.parley.replica.Entry;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -109,6 +111,12 @@ public record Line(
 
   private static JsonValue credits(JsonObject json) {
     return json.getOrDefault("credits", JsonValue.EMPTY_JSON_ARRAY);
+  }
+
+  /** Empty unless the entry is a line of this statement, and has its body. */
+  public static Optional<Line> in(Entry entry, Summary statement) {
+    return Records.in(
+        entry, Records.LINE, statement, json -> parse(statement.heading().definition(), json));
   }
 
   /** Call it within {@link Records#read}. */

@@ -3,8 +3,10 @@ package io.parley.app.statement;
 import io.parley.app.view.EventTime;
 import io.parley.app.view.Period;
 import io.parley.text.internal.Warning;
+import jakarta.json.JsonObject;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -36,35 +38,34 @@ public final class ProducerProgress {
    */
   public static Stream<Warning> warnings(String stream, byte[] value, Period period, long now) {
     return Stream.concat(
-        behind(stream, value, Math.min(now, period.end()), now)
-            .map(text -> new Warning("producer-behind", text))
-            .stream(),
+        read(value, json -> behind(stream, json, period, now)).stream(),
         deadLetters(stream, value, period.start()).stream());
   }
 
-  private static Optional<String> behind(String stream, byte[] value, long periodEnd, long now) {
+  private static Optional<Warning> read(
+      byte[] value, Function<JsonObject, Optional<Warning>> form) {
     try {
-      return Records.read(
-          value,
-          json -> {
-            Instant until = Instant.parse(Records.name(json, UNTIL));
-            Instant due = Instant.parse(Records.name(json, DUE));
-            boolean overdue = EventTime.micros(due) < now;
-            boolean behind = overdue || EventTime.micros(until) < periodEnd;
-            return Optional.of(
-                    "the producer of stream \"%s\" %s%s, so events may still follow in a supplement. See the register %s"
-                        .formatted(
-                            stream,
-                            overdue ? "has been overdue since " + due + " and " : "",
-                            until.equals(Instant.EPOCH)
-                                ? "has not caught up yet"
-                                : "is complete only until " + until,
-                            registerOf(stream)))
-                .filter(text -> behind);
-          });
+      return Records.read(value, form);
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }
+  }
+
+  private static Optional<Warning> behind(String stream, JsonObject json, Period period, long now) {
+    Instant until = Instant.parse(Records.name(json, UNTIL));
+    Instant due = Instant.parse(Records.name(json, DUE));
+    boolean overdue = EventTime.micros(due) < now;
+    String text =
+        "the producer of stream \"%s\" %s%s, so events may still follow in a supplement. See the register %s"
+            .formatted(
+                stream,
+                overdue ? "has been overdue since " + due + " and " : "",
+                until.equals(Instant.EPOCH)
+                    ? "has not caught up yet"
+                    : "is complete only until " + until,
+                registerOf(stream));
+    return Optional.of(new Warning("producer-behind", text))
+        .filter(_ -> overdue || EventTime.micros(until) < Math.min(now, period.end()));
   }
 
   /**
@@ -72,25 +73,22 @@ public final class ProducerProgress {
    * register has only their number, they may be of any period.
    */
   public static Optional<Warning> deadLetters(String stream, byte[] value, long periodStart) {
-    try {
-      // A last time of 0 means that no record is unaccounted, so the bound is at least 1.
-      boolean concerned =
-          Records.read(
-              value,
-              json ->
-                  json.containsKey(UNTIL)
-                      && (json.containsKey(UNACCOUNTED)
-                          ? EventTime.micros(Instant.parse(Records.name(json, UNACCOUNTED)))
-                              >= Math.max(1, periodStart)
-                          : json.getInt(DEAD_LETTERS, 0) != 0));
-      return Optional.of(
-              new Warning(
-                  "producer-dead-letters",
-                  "the producer of stream \"%s\" has dead letters that may belong to this period, and are in no account. See the register %s, and count them with the producer's command wait PERIOD"
-                      .formatted(stream, registerOf(stream))))
-          .filter(warning -> concerned);
-    } catch (IllegalArgumentException e) {
-      return Optional.empty();
-    }
+    Warning warning =
+        new Warning(
+            "producer-dead-letters",
+            "the producer of stream \"%s\" has dead letters that may belong to this period, and are in no account. See the register %s, and count them with the producer's command wait PERIOD"
+                .formatted(stream, registerOf(stream)));
+    return read(
+        value,
+        json ->
+            Optional.of(warning)
+                .filter(_ -> json.containsKey(UNTIL) && hasDeadLetters(json, periodStart)));
+  }
+
+  private static boolean hasDeadLetters(JsonObject json, long since) {
+    // A last time of 0 means that no record is unaccounted, so the bound is at least 1.
+    return json.containsKey(UNACCOUNTED)
+        ? EventTime.micros(Instant.parse(Records.name(json, UNACCOUNTED))) >= Math.max(1, since)
+        : json.getInt(DEAD_LETTERS, 0) != 0;
   }
 }

@@ -1,9 +1,11 @@
 package io.parley.app.statement;
 
+import static io.parley.json.JsonLibrary.PROVIDER;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.parley.app.view.Measure;
-import io.parley.json.JsonLibrary;
+import io.parley.replica.Entry;
+import io.parley.replica.internal.StatementStreams;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonBuilderFactory;
 import jakarta.json.JsonException;
@@ -13,13 +15,13 @@ import jakarta.json.JsonReader;
 import jakarta.json.JsonReaderFactory;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
-import jakarta.json.spi.JsonProvider;
 import java.io.ByteArrayInputStream;
 import java.time.DateTimeException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -46,9 +48,6 @@ public final class Records {
   /** Says that no rival can replace the statement any more. Any node may write it. */
   public static final String SEAL = "seal";
 
-  /** Cached, because looking up the provider scans the class path. */
-  private static final JsonProvider PROVIDER = JsonLibrary.PROVIDER;
-
   private static final JsonBuilderFactory BUILDERS = PROVIDER.createBuilderFactory(Map.of());
   private static final JsonReaderFactory READERS = PROVIDER.createReaderFactory(Map.of());
 
@@ -66,6 +65,21 @@ public final class Records {
   /** Whether the JSON is of an entry of this type and statement. */
   public static boolean is(JsonObject json, String type, String statement) {
     return type.equals(text(json, "type")) && statement.equals(text(json, "statement"));
+  }
+
+  /** Whether a node has written an entry. An earlier release let users append to these streams. */
+  public static boolean isOwn(Entry entry) {
+    return entry.hasBody() && StatementStreams.WRITER.equals(entry.attributes().writer());
+  }
+
+  /** Reads an entry if it is of this type and statement, and has its body. */
+  public static <T> Optional<T> in(
+      Entry entry, String type, Summary statement, Function<JsonObject, T> form) {
+    return isOwn(entry)
+        ? read(
+            entry.payload(),
+            json -> Optional.of(json).filter(one -> is(one, type, statement.id())).map(form))
+        : Optional.empty();
   }
 
   public static byte[] bytes(JsonObjectBuilder json) {

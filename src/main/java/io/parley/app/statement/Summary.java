@@ -48,7 +48,15 @@ public record Summary(
     @Nullable String by) {
 
   /** A log up to a version, which has so many entries and this Merkle root. */
-  public record Log(Origin origin, long version, long size, Hash root) {}
+  public record Log(Origin origin, long version, long size, Hash root) {
+    public JsonObjectBuilder json() {
+      return Records.object()
+          .add("origin", origin.toString())
+          .add("version", version)
+          .add("size", size)
+          .add("root", root.hex());
+    }
+  }
 
   /**
    * Where the other entries are.
@@ -61,11 +69,7 @@ public record Summary(
    *     A summary cannot be erased, so it does not store that text itself
    */
   public record Place(
-      EntryRef opening, long opened, long linesAfter, Hash hash, Map<String, Long> latestIn) {
-    public Place(EntryRef opening, long opened, long linesAfter, Hash hash) {
-      this(opening, opened, linesAfter, hash, Map.of());
-    }
-  }
+      EntryRef opening, long opened, long linesAfter, Hash hash, Map<String, Long> latestIn) {}
 
   /**
    * What all lines add up to.
@@ -85,18 +89,7 @@ public record Summary(
       long repeats,
       long earliest,
       List<@Nullable String> values,
-      long credited) {
-    /** Of a statement without credits. */
-    public Figures(
-        long entries,
-        long keys,
-        long rejected,
-        long repeats,
-        long earliest,
-        List<@Nullable String> values) {
-      this(entries, keys, rejected, repeats, earliest, values, 0);
-    }
-  }
+      long credited) {}
 
   /** As in the member {@code statement} of its entries. */
   public String id() {
@@ -148,14 +141,7 @@ public record Summary(
     // The texts of latest values are blanked, because they must stay erasable with their lines.
     Figures stored = withTexts((line, value) -> Optional.empty()).figures;
     JsonArrayBuilder all = Records.array();
-    for (Log log : logs) {
-      all.add(
-          Records.object()
-              .add("origin", log.origin().toString())
-              .add("version", log.version())
-              .add("size", log.size())
-              .add("root", log.root().hex()));
-    }
+    logs.forEach(log -> all.add(log.json()));
     JsonObjectBuilder versions = Records.object();
     if (erasers != null) {
       erasers.asMap().forEach((origin, version) -> versions.add(origin.toString(), version));

@@ -45,16 +45,12 @@ import org.jspecify.annotations.Nullable;
  * that were billed before. For one thread.
  */
 public final class Unbilled {
-  /** Gets each row that the statement bills. */
+  /** Gets each row that the statement bills, leaves out, or is the first to see voided. */
   @FunctionalInterface
   public interface Observer {
-    void accept(ViewRow row);
+    Observer NONE = (row, status) -> {};
 
-    /** Gets each row that the statement is the first to see voided. */
-    default void voided(ViewRow row) {}
-
-    /** Gets each row that the statement records as rejected or as a conflict. */
-    default void leftOut(ViewRow row) {}
+    void accept(ViewRow row, Status status);
   }
 
   /**
@@ -78,13 +74,10 @@ public final class Unbilled {
   private final Billing billing;
 
   /**
+   * Reads only the rows of a slice. Its account still has all entries that are gone.
+   *
    * @param upTo the cursor of the next statement
    */
-  public Unbilled(History history, PeriodRows rows, Period period, VersionVector upTo) {
-    this(history, rows, period, upTo, Slice.ALL);
-  }
-
-  /** Reads only the rows of a slice. Its account still has all entries that are gone. */
   public Unbilled(
       History history, PeriodRows rows, Period period, VersionVector upTo, Slice slice) {
     this.slice = slice;
@@ -116,16 +109,15 @@ public final class Unbilled {
     return slice.has(row.reading().key(), row.site());
   }
 
-  /** Gives an observer the rows that count, and accounts for all others. */
-  public Found forEach(Observer observer) {
-    return forEach(observer, row -> {});
+  /** Passes on the rows that the statement bills and credits, and accounts for all others. */
+  public Found forEach(Consumer<ViewRow> bills, Consumer<ViewRow> credits) {
+    return forEach(bills, credits, Observer.NONE);
   }
 
-  /** As {@link #forEach(Observer)}, and gives another the rows that the statement credits. */
-  public Found forEach(Observer observer, Consumer<ViewRow> credits) {
+  public Found forEach(Consumer<ViewRow> bills, Consumer<ViewRow> credits, Observer observer) {
     Account goneBefore = goneEntries();
     Account.Builder account = new Account.Builder().add(goneBefore);
-    Scan scan = new Scan(account, observer);
+    Scan scan = new Scan(account, bills, observer);
     chunks.forEach(scan::add);
     long[] credited = {0};
     history.forEachVoided(
@@ -137,7 +129,7 @@ public final class Unbilled {
             return;
           }
           if (before != Status.DUPLICATE) {
-            observer.voided(row);
+            observer.accept(row, Status.VOIDED);
             // The row leaves the count under which an earlier statement has recorded it.
             Fate was = before == Status.COUNTED ? Fate.BILLED : before.fate();
             account.add(row.site(), Fates.of(was, -1).plus(Fates.of(Fate.VOIDED, 1)));
@@ -174,6 +166,7 @@ public final class Unbilled {
 
   private final class Scan {
     private final Account.Builder account;
+    private final Consumer<ViewRow> bills;
     private final Observer observer;
 
     /** The identities of the counted rows that have copies. */
@@ -184,7 +177,8 @@ public final class Unbilled {
 
     private long repeats;
 
-    Scan(Account.Builder account, Observer observer) {
+    Scan(Account.Builder account, Consumer<ViewRow> bills, Observer observer) {
+      this.bills = bills;
       this.account = account;
       this.observer = observer;
     }
@@ -195,18 +189,17 @@ public final class Unbilled {
         if (billing.isNew(row)) {
           List<ViewRow> copies = all.getOrDefault(row.identity(), List.of());
           Billing.Verdict verdict = billing.judge(row, copies);
-          if (verdict.status() != Status.CORRECTION) {
-            account.add(row.site(), Fates.of(verdict.status().fate(), 1));
-          }
-          if (verdict.status() == Status.VOIDED) {
-            observer.voided(row);
-          } else if (verdict.status().isListed()) {
-            observer.leftOut(row);
+          Status status = verdict.status();
+          if (status != Status.CORRECTION) {
+            account.add(row.site(), Fates.of(status.fate(), 1));
           }
           repeats += verdict.elsewhere() ? 1 : 0;
-          if (verdict.status() == Status.COUNTED) {
+          if (status == Status.COUNTED) {
             requireSameCopies(row, copies);
-            observer.accept(row);
+            bills.accept(row);
+          }
+          if (status == Status.COUNTED || status == Status.VOIDED || status.isListed()) {
+            observer.accept(row, status);
           }
         }
       }
@@ -241,32 +234,13 @@ public final class Unbilled {
   /**
    * Makes one pass.
    *
-   * @param observer gets every row that counts, whatever its key
+   * @param observer gets the rows of all keys
    */
   public Pass tally(@Nullable String after, int maxKeys, Observer observer) {
     ViewDefinition view = history.view().at(period);
     List<Statement> earlier = history.chain().of(period);
     Tally tally = new Tally(view, after, maxKeys);
-    Found found =
-        forEach(
-            new Observer() {
-              @Override
-              public void accept(ViewRow row) {
-                observer.accept(row);
-                tally.add(row);
-              }
-
-              @Override
-              public void voided(ViewRow row) {
-                observer.voided(row);
-              }
-
-              @Override
-              public void leftOut(ViewRow row) {
-                observer.leftOut(row);
-              }
-            },
-            tally::credit);
+    Found found = forEach(tally::add, tally::credit, observer);
     if (earlier.isEmpty()
         || view.values().stream().noneMatch(value -> value.kind() == Measure.Kind.UNIQUE)) {
       return new Pass(tally, tally.lines(key -> 0), found);
@@ -313,9 +287,7 @@ public final class Unbilled {
     if (row.status() != Status.VOIDED) {
       return row.status() == Status.COUNTED;
     }
-    List<ViewRow> alone = List.of(row);
-    return revisedBilling.statusWhenRead(
-            row, rows.copies(alone).getOrDefault(row.identity(), List.of()))
-        == Status.COUNTED;
+    List<ViewRow> copies = rows.copies(List.of(row)).getOrDefault(row.identity(), List.of());
+    return revisedBilling.statusWhenRead(row, copies) == Status.COUNTED;
   }
 }

@@ -57,7 +57,7 @@ final class LoggedStatements {
   private void note(SignedLog.Item item) {
     Entry entry = item.entry();
     hasGaps |= item.gap() != null;
-    if (!isOwn(entry)) {
+    if (!Records.isOwn(entry)) {
       return;
     }
     JsonObject json = read(entry, same -> same);
@@ -92,13 +92,6 @@ final class LoggedStatements {
     return log != null
         && read.size() <= log.size()
         && log.rootAt(read.size()).filter(root -> !root.equals(read.root())).isPresent();
-  }
-
-  /**
-   * Whether a node has written the entry. An earlier release let users append to the stream too.
-   */
-  static boolean isOwn(Entry entry) {
-    return entry.hasBody() && StatementStreams.WRITER.equals(entry.attributes().writer());
   }
 
   static <T> T read(Entry entry, Function<JsonObject, T> form) {

@@ -80,7 +80,7 @@ final class StoredStatement {
     } else if (!entry.hasBody()) {
       goneAmongLines++;
       withGoneLines.update(entry.digest().bytes());
-    } else if (LoggedStatements.isOwn(entry)
+    } else if (Records.isOwn(entry)
         && LoggedStatements.read(entry, json -> add(entry, json, blocks))) {
       ofPresent.update(entry.digest().bytes());
       withGoneLines.update(entry.digest().bytes());

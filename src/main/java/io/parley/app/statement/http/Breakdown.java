@@ -17,6 +17,7 @@ import io.parley.app.view.query.TotalsQuery;
 import io.parley.node.state.EventLog;
 import io.parley.replica.EntryFilter;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -37,8 +38,10 @@ import org.jspecify.annotations.Nullable;
  */
 record Breakdown(
     ViewDefinition view, List<Integer> by, Selection sites, Columns shown, List<Measure> values) {
-  private static final Comparator<@Nullable String> TEXTS =
-      Comparator.nullsFirst(Comparator.naturalOrder());
+
+  /** Null comes first. */
+  private static final Comparator<List<@Nullable String>> GROUPS =
+      (one, other) -> Arrays.compare(one.toArray(String[]::new), other.toArray(String[]::new));
 
   /** What an item takes in a page besides its texts. */
   private static final int ITEM_BYTES = 128;
@@ -135,7 +138,7 @@ record Breakdown(
   }
 
   private Map<List<@Nullable String>, Sums> sums(Line line, List<Cell> cells) {
-    Map<List<@Nullable String>, Sums> groups = new TreeMap<>(Breakdown::compare);
+    Map<List<@Nullable String>, Sums> groups = new TreeMap<>(GROUPS);
     for (Cell cell : cells) {
       if (!sites.matchesSite(cell.site())) {
         continue;
@@ -174,14 +177,6 @@ record Breakdown(
       groups = longer;
     }
     return groups;
-  }
-
-  private static int compare(List<@Nullable String> one, List<@Nullable String> other) {
-    int order = 0;
-    for (int i = 0; order == 0 && i < one.size(); i++) {
-      order = TEXTS.compare(one.get(i), other.get(i));
-    }
-    return order;
   }
 
   private static RequestException tooDetailed(Line line, String consequence) {

@@ -101,7 +101,8 @@ public final class CustomerFile {
     }
     this.key = requireKey(query.key());
     this.statement = query.find(period, number);
-    StatementReader.StoredLine line = query.line(statement, key).orElseThrow(this::noLine);
+    StatementReader.StoredLine line =
+        query.read(() -> query.books().signedLine(statement, key)).orElseThrow(this::noLine);
     this.readable = readable(line.line());
     VisibleBooks entries = query.books();
     add("opening", entries.opening(statement));
@@ -114,7 +115,7 @@ public final class CustomerFile {
     if (withEntries && !(line.line().entries() > BATCH && areLogsSigned())) {
       Map<Origin, Long> last = new HashMap<>();
       Consumer<ViewRow> note = row -> last.merge(row.stamp().origin(), row.sequence(), Math::max);
-      query.forEachEntry(statement, key, note);
+      forEachEntry(note);
       forEachCredit(note);
       if (withCorrections) {
         forEachCause(one -> last.merge(one.origin(), one.sequence(), Math::max));
@@ -230,16 +231,20 @@ public final class CustomerFile {
   /** The whole file in memory. */
   public byte[] bytes() {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    try {
-      writeTo(out);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    write(out);
     return out.toByteArray();
   }
 
-  /** If signatures are missing, it fails before it writes anything. */
   void writeTo(OutputStream out) throws IOException {
+    try {
+      write(out);
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+  }
+
+  /** If signatures are missing, it fails before it writes anything. */
+  private void write(OutputStream out) {
     Map<String, String> proofs = new LinkedHashMap<>();
     receipts.forEach((part, request) -> proofs.put(part, proof(part, request)));
     lastEntries.forEach(ReceiptRequest::requireSigned);
@@ -259,7 +264,7 @@ public final class CustomerFile {
     }
     write(out, "\n  }");
     if (withEntries) {
-      writeEntries(out, "entryReceipts", action -> query.forEachEntry(statement, key, action));
+      writeEntries(out, "entryReceipts", this::forEachEntry);
       if (readable.containsKey("credited")) {
         writeEntries(out, "creditReceipts", this::forEachCredit);
         if (withCorrections) {
@@ -270,8 +275,12 @@ public final class CustomerFile {
     write(out, "\n}\n");
   }
 
+  private void forEachEntry(Consumer<ViewRow> action) {
+    query.scan(books -> books.forEachEntry(statement, key, action));
+  }
+
   private void forEachCredit(Consumer<ViewRow> action) {
-    query.forEachCredit(statement, key, credit -> action.accept(credit.row));
+    query.scan(books -> books.forEachCredit(statement, key, credit -> action.accept(credit.row)));
   }
 
   /**
@@ -280,7 +289,8 @@ public final class CustomerFile {
   private void forEachCause(Consumer<Entry> action) {
     Function<ViewRow, Optional<Entry>> entries =
         row -> logs.entries().entry(row.stamp().origin(), row.sequence());
-    query.forEachCredit(statement, key, credit -> credit.cause(entries).ifPresent(action));
+    query.scan(
+        books -> books.forEachCredit(statement, key, one -> one.cause(entries).ifPresent(action)));
   }
 
   /**
@@ -295,8 +305,7 @@ public final class CustomerFile {
         .ifPresent(proof -> writeItem(out, proof));
   }
 
-  private void writeEntries(OutputStream out, String member, Consumer<Consumer<ViewRow>> rows)
-      throws IOException {
+  private void writeEntries(OutputStream out, String member, Consumer<Consumer<ViewRow>> rows) {
     List<ViewRow> batch = new ArrayList<>();
     writeList(
         out,
@@ -314,14 +323,10 @@ public final class CustomerFile {
         });
   }
 
-  private void writeList(OutputStream out, String member, Runnable items) throws IOException {
+  private void writeList(OutputStream out, String member, Runnable items) {
     write(out, ",\n  \"" + member + "\": [");
     separator = "\n    ";
-    try {
-      items.run();
-    } catch (UncheckedIOException e) {
-      throw e.getCause();
-    }
+    items.run();
     write(out, "\n  ]");
   }
 
@@ -341,11 +346,7 @@ public final class CustomerFile {
   }
 
   private void writeItem(OutputStream out, String proof) {
-    try {
-      write(out, separator, Json.PROVIDER.createValue(proof));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    write(out, separator, Json.PROVIDER.createValue(proof));
     separator = ",\n    ";
   }
 
@@ -361,12 +362,15 @@ public final class CustomerFile {
     }
   }
 
-  private static void write(OutputStream out, String before, JsonValue value) throws IOException {
-    write(out, before);
-    out.write(Json.bytes(value));
+  private static void write(OutputStream out, String before, JsonValue value) {
+    write(out, before + new String(Json.bytes(value), UTF_8));
   }
 
-  private static void write(OutputStream out, String text) throws IOException {
-    out.write(text.getBytes(UTF_8));
+  private static void write(OutputStream out, String text) {
+    try {
+      out.write(text.getBytes(UTF_8));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 }

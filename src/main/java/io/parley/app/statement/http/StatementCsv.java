@@ -18,18 +18,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** All pages of a statement, or of what is unbilled, as one table. It reads when it is written. */
-public final class StatementCsv {
+public record StatementCsv(StatementQuery query) {
   private static final List<String> OWN_COLUMNS =
       List.of("period", "number", "status", "start", "end", "key");
 
   /** They tell apart two statements with one number. No field or value has a dot in its name. */
   private static final List<String> ID_COLUMNS = List.of("statement.id", "statement.opened");
-
-  private final StatementQuery query;
-
-  public StatementCsv(StatementQuery query) {
-    this.query = query;
-  }
 
   /** A line that is gone leaves a row with the status {@code erased}, and no key or value. */
   public CsvRequest.Table statement(String period, String number) {

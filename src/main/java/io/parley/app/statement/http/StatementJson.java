@@ -146,16 +146,8 @@ record StatementJson(Slice slice) {
             slice.isAll()
                 ? view.json()
                 : ScopedJson.definition(view, slice.columns(), showsPayloads).build())
-        .add("logs", Json.array(statement.summary().logs(), StatementJson::log))
+        .add("logs", Json.array(statement.summary().logs(), Summary.Log::json))
         .add("hash", statement.summary().place().hash().hex());
-  }
-
-  private static JsonObjectBuilder log(Summary.Log log) {
-    return Json.object()
-        .add("origin", log.origin().toString())
-        .add("version", log.version())
-        .add("size", log.size())
-        .add("root", log.root().hex());
   }
 
   static JsonObjectBuilder item(Breakdown breakdown, Period period, Breakdown.Item item) {

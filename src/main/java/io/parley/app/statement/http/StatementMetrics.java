@@ -7,20 +7,14 @@ import io.parley.app.statement.service.PeriodStatus;
 import io.parley.app.statement.service.Statements;
 import io.parley.app.view.Fate;
 import io.parley.app.view.Fates;
+import io.parley.app.view.ViewRights;
 import io.parley.app.view.service.View;
 import io.parley.app.view.service.Views;
 import io.parley.replica.EntryFilter;
 import java.util.List;
 
 /** The metrics of the periods that a caller may read, for one scrape. They cost no query. */
-public final class StatementMetrics {
-  private final MeterRegistry registry;
-  private final String view;
-
-  private StatementMetrics(MeterRegistry registry, String view) {
-    this.registry = registry;
-    this.view = view;
-  }
+public record StatementMetrics(MeterRegistry registry, String view) {
 
   /**
    * Registers the metrics of each view whose statements the caller may read.
@@ -30,7 +24,7 @@ public final class StatementMetrics {
   public static void register(
       MeterRegistry registry, Views views, Statements statements, EntryFilter rights) {
     for (View view : views.known()) {
-      if (view.hasPeriods() && StatementRights.cover(rights, view.definition())) {
+      if (view.hasPeriods() && ViewRights.covers(rights, view.definition())) {
         List<PeriodStatus> periods = statements.reviewed(view.name());
         if (periods.stream().allMatch(one -> StatementRights.cover(rights, one.statements()))) {
           new StatementMetrics(registry, view.name()).add(periods);

@@ -19,7 +19,6 @@ import io.parley.app.statement.service.AccountWarnings;
 import io.parley.app.statement.service.Books;
 import io.parley.app.statement.service.ClosingNotes;
 import io.parley.app.statement.service.ClosingRefusedException;
-import io.parley.app.statement.service.Credit;
 import io.parley.app.statement.service.Gaps;
 import io.parley.app.statement.service.IncompleteException;
 import io.parley.app.statement.service.PeriodStatus;
@@ -30,9 +29,9 @@ import io.parley.app.view.Omissions;
 import io.parley.app.view.Period;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.ViewLimits;
+import io.parley.app.view.ViewRights;
 import io.parley.app.view.http.OmissionsJson;
 import io.parley.app.view.http.ViewType;
-import io.parley.app.view.index.ViewRow;
 import io.parley.app.view.query.PageToken;
 import io.parley.app.view.query.ResultPage;
 import io.parley.app.view.query.Slice;
@@ -117,7 +116,7 @@ public final class StatementQuery {
     this.slice = type.slice(view, parameters);
     this.json = new StatementJson(slice);
     this.parameters = parameters;
-    StatementRights.require(StatementRights.cover(rights, view.definition()), name);
+    StatementRights.require(ViewRights.covers(rights, view.definition()), name);
   }
 
   /** A page of the periods that have entries or statements, the latest first. */
@@ -318,22 +317,11 @@ public final class StatementQuery {
         part.items(), 0, omissions, last == null ? null : Cursor.encode(UNBILLED, last));
   }
 
-  Optional<StatementReader.StoredLine> line(Statement statement, String key) {
-    return read(() -> books().signedLine(statement, key));
-  }
-
-  void forEachEntry(Statement statement, String key, Consumer<ViewRow> action) {
+  /** Runs a read that has no result. */
+  void scan(Consumer<VisibleBooks> action) {
     read(
         () -> {
-          books().forEachEntry(statement, key, action);
-          return true;
-        });
-  }
-
-  void forEachCredit(Statement statement, String key, Consumer<Credit> action) {
-    read(
-        () -> {
-          books().forEachCredit(statement, key, action);
+          action.accept(books());
           return true;
         });
   }
@@ -448,7 +436,7 @@ public final class StatementQuery {
         .orElse(null);
   }
 
-  private <T> T read(Supplier<T> query) {
+  <T> T read(Supplier<T> query) {
     return type.caughtUp(query);
   }
 }

@@ -3,7 +3,6 @@ package io.parley.app.statement.http;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
 import io.parley.app.statement.Statement;
-import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.ViewRights;
 import io.parley.replica.EntryFilter;
 import java.util.List;
@@ -15,14 +14,10 @@ import java.util.List;
 final class StatementRights {
   private StatementRights() {}
 
-  /** Whether the rights cover every stream that a definition can match. */
-  static boolean cover(EntryFilter rights, ViewDefinition definition) {
-    return ViewRights.covers(rights, definition);
-  }
-
   /** A view that was deleted and defined again may have statements about other streams. */
   static boolean cover(EntryFilter rights, List<Statement> statements) {
-    return statements.stream().allMatch(one -> cover(rights, one.heading().definition()));
+    return statements.stream()
+        .allMatch(one -> ViewRights.covers(rights, one.heading().definition()));
   }
 
   static void require(boolean covered, String view) {

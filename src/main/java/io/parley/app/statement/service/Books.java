@@ -21,6 +21,7 @@ import io.parley.node.error.UnknownNameException;
 import io.parley.replica.Entry;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -33,16 +34,13 @@ import org.jspecify.annotations.Nullable;
  * io.parley.app.view.service.ViewBehindException}.
  */
 public final class Books implements VisibleBooks {
-  private final Statements.Parts parts;
+
   private final Ledger ledger;
   private final Chain chain;
-  private final StatementReader reader;
 
-  Books(Statements.Parts parts, Ledger ledger, Chain chain, StatementReader reader) {
-    this.parts = parts;
+  Books(Ledger ledger, Chain chain) {
     this.ledger = ledger;
     this.chain = chain;
-    this.reader = reader;
   }
 
   @Override
@@ -60,11 +58,11 @@ public final class Books implements VisibleBooks {
   }
 
   public ClosingNotes notes() {
-    return new ClosingNotes(ledger, chain, parts);
+    return new ClosingNotes(ledger, chain);
   }
 
   public StatementReader reader() {
-    return reader;
+    return ledger.reader;
   }
 
   @Override
@@ -86,7 +84,7 @@ public final class Books implements VisibleBooks {
         rows ->
             ledger
                 .reviewer
-                .review(rows, ledger.view.cursor(), chain, now(), unreachable())
+                .review(rows, ledger.view.cursor(), chain, ledger.parts.now(), unreachable())
                 .periods());
   }
 
@@ -109,7 +107,7 @@ public final class Books implements VisibleBooks {
 
   @Override
   public StatementReader.Lines lines(Statement statement, long after, int limit) {
-    return reader.lines(statement, after, limit);
+    return ledger.reader.lines(statement, after, limit);
   }
 
   @Override
@@ -119,23 +117,24 @@ public final class Books implements VisibleBooks {
 
   @Override
   public Optional<StatementReader.StoredLine> signedLine(Statement statement, String key) {
-    return reader.line(statement, key);
+    return ledger.reader.line(statement, key);
   }
 
   @Override
   public Optional<Entry> opening(Statement statement) {
-    return reader.opening(statement);
+    return ledger.reader.opening(statement);
   }
 
   @Override
   public Optional<Entry> seal(Statement statement) {
-    return reader.seal(statement);
+    return ledger.reader.seal(statement);
   }
 
   @Override
   public PeriodStatus status(Period period) {
     return read(
-        period.end(), rows -> ledger.reviewer.status(rows, chain, period, now(), unreachable()));
+        period.end(),
+        rows -> ledger.reviewer.status(rows, chain, period, ledger.parts.now(), unreachable()));
   }
 
   @Override
@@ -148,7 +147,8 @@ public final class Books implements VisibleBooks {
     return read(
         period.end(),
         rows -> {
-          Unbilled.Pass pass = unread(rows, period, slice).tally(after, limit, row -> {});
+          Unbilled.Pass pass =
+              unread(rows, period, slice).tally(after, limit, Unbilled.Observer.NONE);
           // The rows are already those of the slice. Taking its part still removes the unique
           // values if the slice names sites. In a supplement, those would depend on what other
           // sites have billed.
@@ -179,32 +179,58 @@ public final class Books implements VisibleBooks {
     if (obstacle != null) {
       throw new InvalidInputException("entries: they cannot be found, because " + obstacle);
     }
+    forEachEntry(statement, key, (rows, row) -> true, action);
+  }
+
+  void forEachEntry(
+      Statement statement,
+      String key,
+      BiPredicate<PeriodRows, ViewRow> shown,
+      Consumer<ViewRow> action) {
     readClosed(
-        rows -> {
-          ledger.history(chain).forEachBilled(new PeriodRows(rows), statement, key, action);
-          return true;
-        });
+        rows ->
+            ledger
+                .history(chain)
+                .forEachBilled(
+                    rows,
+                    statement,
+                    key,
+                    row -> {
+                      if (shown.test(rows, row)) {
+                        action.accept(row);
+                      }
+                    }));
   }
 
   @Override
   public void forEachCredit(Statement statement, String key, Consumer<Credit> action) {
+    forEachCredit(statement, key, (rows, row) -> true, action);
+  }
+
+  void forEachCredit(
+      Statement statement,
+      String key,
+      BiPredicate<PeriodRows, ViewRow> shown,
+      Consumer<Credit> action) {
     readClosed(
-        index -> {
-          PeriodRows rows = new PeriodRows(index);
-          ledger
-              .history(chain)
-              .forEachCredited(
-                  rows,
-                  statement,
-                  row -> key.equals(row.reading().key()),
-                  row -> action.accept(new Credit(row, rows, statement)));
-          return true;
-        });
+        rows ->
+            ledger
+                .history(chain)
+                .forEachCredited(
+                    rows,
+                    statement,
+                    row -> key.equals(row.reading().key()) && shown.test(rows, row),
+                    row -> action.accept(new Credit(row, rows, statement))));
   }
 
   /** Runs a query that reads only closed periods. */
-  <T> T readClosed(Function<ViewReader, T> query) {
-    return read(Long.MIN_VALUE, query);
+  private void readClosed(Consumer<PeriodRows> query) {
+    read(
+        Long.MIN_VALUE,
+        rows -> {
+          query.accept(new PeriodRows(rows));
+          return true;
+        });
   }
 
   /** Runs a query on rows that follow the statements, and that are right before {@code until}. */
@@ -212,11 +238,7 @@ public final class Books implements VisibleBooks {
     return ledger.read(chain, false, Tolerance.before(until), query).value();
   }
 
-  private long now() {
-    return parts.time().getAsLong();
-  }
-
   private List<String> unreachable() {
-    return parts.reports().unreachable();
+    return ledger.parts.reports().unreachable();
   }
 }

@@ -15,20 +15,16 @@ import io.parley.app.view.index.ViewRow;
 import io.parley.app.view.query.ResultPage;
 import io.parley.app.view.query.Selection;
 import io.parley.app.view.service.View;
-import io.parley.app.view.service.Views;
 import io.parley.crdt.VersionVector;
-import io.parley.head.LogTiles;
 import io.parley.head.PrunedException;
 import io.parley.merkle.Hash;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.state.WholeLog;
-import io.parley.node.writer.Writes;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;
 import io.parley.replica.Feed;
 import io.parley.replica.ReplicaState;
-import io.parley.replica.Store;
 import io.parley.replica.internal.MovedRanges;
 import io.parley.replica.internal.StatementStreams;
 import jakarta.json.JsonObject;
@@ -40,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -63,11 +60,8 @@ final class Catalog {
    */
   private record Found(@Nullable Summary summary, @Nullable String seals) {}
 
-  private final Views views;
-  private final Writes writer;
-  private final Store store;
+  private final Statements.Parts parts;
   private final WholeLog log;
-  private final LogTiles tiles;
   private @Nullable Version version;
 
   /** The parsed summaries and seals by their digests, so that a reload reads only new entries. */
@@ -78,12 +72,9 @@ final class Catalog {
   /** The values of the lines that summaries refer to, by their digests. */
   private Map<Hash, Line> referencedLines = Map.of();
 
-  Catalog(Views views, Writes writer, Store store, WholeLog log, LogTiles tiles) {
-    this.views = views;
-    this.writer = writer;
-    this.store = store;
-    this.log = log;
-    this.tiles = tiles;
+  Catalog(Statements.Parts parts) {
+    this.parts = parts;
+    this.log = parts.log();
   }
 
   /**
@@ -92,7 +83,8 @@ final class Catalog {
    * @throws io.parley.app.view.service.ViewBehindException if they cannot be found in time
    */
   Map<String, Chain> chains() {
-    return views
+    return parts
+        .views()
         .ofStatements()
         .map(index -> index.read(false, ANY_RELEASE, reader -> chains(index, reader)).value())
         .orElse(Map.of());
@@ -108,7 +100,7 @@ final class Catalog {
             index,
             index.status(stream -> true).counts(),
             log.local().generation(),
-            Feed.moved(store::named));
+            Feed.moved(parts.store()::named));
     if (!now.equals(version)) {
       Map<String, Chain> loaded = load(reader, now.moved());
       // The index was replaced during the load, so the result is not cached.
@@ -131,11 +123,11 @@ final class Catalog {
     // Seals are read first, so that the later search finds the summary of each. The search gives
     // the newest first, so of a statement's several seals the earliest is kept.
     Map<String, EntryRef> seals = new HashMap<>();
-    for (ViewRow row : search(reader, ofType(Records.SEAL))) {
+    for (ViewRow row : search(reader, ofType(stream -> true, Records.SEAL))) {
       Optional.ofNullable(read.apply(row).seals()).ifPresent(id -> seals.put(id, row.ref()));
     }
     Map<String, List<Statement>> all = new HashMap<>();
-    for (ViewRow row : search(reader, ofType(Records.SUMMARY))) {
+    for (ViewRow row : search(reader, ofType(stream -> true, Records.SUMMARY))) {
       Summary summary = read.apply(row).summary();
       if (summary != null) {
         boolean intact =
@@ -167,32 +159,32 @@ final class Catalog {
         (line, value) ->
             reader.rowsAt(List.of(line)).stream()
                 .findFirst()
-                .map(
-                    row ->
-                        used.computeIfAbsent(
-                            row.digest(),
-                            digest ->
-                                referencedLines.containsKey(digest)
-                                    ? referencedLines.get(digest)
-                                    : valuesOf(summary, line)))
+                .map(row -> used.computeIfAbsent(row.digest(), key -> valuesOf(summary, line, key)))
                 .map(one -> one.values().get(value)));
   }
 
   /** A line stripped to its values, so that the cache holds no groups; null if it is gone. */
-  private @Nullable Line valuesOf(Summary summary, EntryRef line) {
+  private @Nullable Line valuesOf(Summary summary, EntryRef line, Hash digest) {
+    if (referencedLines.containsKey(digest)) {
+      return referencedLines.get(digest);
+    }
     return entry(line)
-        .filter(Catalog::isOwn)
-        .map(entry -> Records.read(entry.payload(), json -> json))
-        .filter(json -> Records.is(json, Records.LINE, summary.id()))
-        .map(json -> Line.parse(summary.heading().definition(), json))
+        .flatMap(entry -> Line.in(entry, summary))
         .map(whole -> new Line(null, 0, whole.values(), Line.Detail.NONE, List.of(), 0, List.of()))
         .orElse(null);
   }
 
   /** Selects the entries of one type, which is field 0 of the built-in view. */
-  private static Selection ofType(String type) {
-    return new Selection(
-        stream -> true, EventTime.MIN, EventTime.MAX, null, Map.of(0, type), Set.of());
+  private static Selection ofType(Predicate<String> streams, String type) {
+    return new Selection(streams, EventTime.MIN, EventTime.MAX, null, Map.of(0, type), Set.of());
+  }
+
+  private List<ViewRow> search(Selection selection) {
+    return parts
+        .views()
+        .ofStatements()
+        .map(index -> index.read(false, ANY_RELEASE, reader -> search(reader, selection)).value())
+        .orElse(List.of());
   }
 
   private static List<ViewRow> search(ViewReader reader, Selection selection) {
@@ -216,21 +208,15 @@ final class Catalog {
                     new ReplicationException(
                         "Entry %s of a statement cannot be read now; try again in a moment"
                             .formatted(row.ref())));
-    return isOwn(entry) ? Records.read(entry.payload(), Catalog::found) : new Found(null, null);
+    return Records.isOwn(entry)
+        ? Records.read(entry.payload(), Catalog::found)
+        : new Found(null, null);
   }
 
   private static Found found(JsonObject json) {
     return Records.SEAL.equals(Records.text(json, "type"))
         ? new Found(null, Records.text(json, "statement"))
         : new Found(Summary.parse(json), null);
-  }
-
-  /**
-   * Whether Parley itself has written an entry. An earlier release let users append to the streams
-   * of statements.
-   */
-  static boolean isOwn(Entry entry) {
-    return entry.hasBody() && StatementStreams.WRITER.equals(entry.attributes().writer());
   }
 
   /** Empty if it has no body. */
@@ -247,7 +233,7 @@ final class Catalog {
       return true;
     }
     VersionVector cursor = summary.cursor();
-    ReplicaState state = writer.state();
+    ReplicaState state = parts.writer().state();
     return moved.all().stream()
         .filter(one -> one.affects(cursor))
         .flatMap(
@@ -258,7 +244,7 @@ final class Catalog {
 
   private boolean hasRoot(Summary.Log read) {
     try {
-      return log.tiles(tiles).tree(read.origin(), read.size()).root().equals(read.root());
+      return log.tiles(parts.tiles()).tree(read.origin(), read.size()).root().equals(read.root());
     } catch (PrunedException e) {
       // No entry below a cut can be billed any more.
       return true;
@@ -282,13 +268,7 @@ final class Catalog {
             keyless ? null : key,
             keyless ? Map.of(0, Records.LINE) : Map.of(),
             keyless ? Set.of(Selection.KEY) : Set.of());
-    return views
-        .ofStatements()
-        .map(index -> index.read(false, ANY_RELEASE, reader -> search(reader, selection)).value())
-        .orElse(List.of())
-        .stream()
-        .map(ViewRow::ref)
-        .toList();
+    return search(selection).stream().map(ViewRow::ref).toList();
   }
 
   /**
@@ -304,20 +284,9 @@ final class Catalog {
       definitions.add(one.heading().definition());
       finished.add(one.summary().place().opening());
     }
-    Selection openings =
-        new Selection(
-            StatementStreams.of(view)::equals,
-            EventTime.MIN,
-            EventTime.MAX,
-            null,
-            Map.of(0, Records.OPENING),
-            Set.of());
-    views.ofStatements().stream()
-        .flatMap(
-            index ->
-                index.read(false, ANY_RELEASE, reader -> search(reader, openings)).value().stream())
+    search(ofType(StatementStreams.of(view)::equals, Records.OPENING)).stream()
         .filter(row -> !finished.contains(row.ref()))
-        .flatMap(row -> entry(row.ref()).filter(Catalog::isOwn).stream())
+        .flatMap(row -> entry(row.ref()).filter(Records::isOwn).stream())
         .forEach(
             entry -> definitions.add(Records.read(entry.payload(), Heading::parse).definition()));
     return definitions;

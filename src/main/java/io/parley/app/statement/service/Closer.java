@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -80,7 +81,7 @@ final class Closer {
 
   /** Returns whether it can go on at once. An exception ends the order. */
   boolean step(Ledger ledger, Chain chain, Reports reports) {
-    long now = parts.time().getAsLong();
+    long now = parts.now();
     if (writtenId != null) {
       Statement own =
           chain.all().stream().filter(one -> one.id().equals(writtenId)).findFirst().orElse(null);
@@ -106,7 +107,7 @@ final class Closer {
       if (barrier == null
           && !reports.hasLivePeer()
           && ledger.sites().stream().noneMatch(SiteReports.Sent::connected)
-          && !ledger.awaitsManifest(now)
+          && !parts.sites().awaitsManifest(ledger.definition(), now)
           && isClosed(ledger, chain, now)) {
         return unchanged(chain);
       }
@@ -144,20 +145,14 @@ final class Closer {
         && ledger
             .view
             .reach(parts.writer().state().version())
-            .map(
-                rows ->
-                    !ledger
-                        .reviewer
-                        .status(rows, chain, order.period(), now, List.of())
-                        .pending()
-                        .needsStatement())
-            .orElse(false);
+            .map(rows -> ledger.reviewer.status(rows, chain, order.period(), now, List.of()))
+            .filter(status -> !status.pending().needsStatement())
+            .isPresent();
   }
 
   /** Ends the order with the period's last statement. It returns false, for {@link #step}. */
   private boolean unchanged(Chain chain) {
-    List<Statement> closed = chain.of(order.period());
-    Statement last = closed.get(closed.size() - 1);
+    Statement last = chain.of(order.period()).getLast();
     result.complete(new Closed(last, false, chain.issuedWith(last)));
     return false;
   }
@@ -191,7 +186,8 @@ final class Closer {
       boolean reporting =
           sent.stream()
               .anyMatch(one -> one.connected() && (one.complete() < due || one.answered() < asked));
-      if (now < deadline && (unstable || reporting || ledger.awaitsManifest(asked))) {
+      if (now < deadline
+          && (unstable || reporting || parts.sites().awaitsManifest(ledger.definition(), asked))) {
         return null;
       }
       nodes = unstable ? reports.lacking(barrier) : nodes;
@@ -244,18 +240,10 @@ final class Closer {
       }
       return false;
     }
+    BooleanSupplier sameWrites = () -> parts.log().local().generation() == generation;
     writtenId =
-        Closing.run(
-                parts,
-                ledger,
-                chain,
-                order,
-                target.state(),
-                rows,
-                without,
-                () -> parts.log().local().generation() == generation)
-            .orElse(null);
-    deadline = parts.time().getAsLong() + SEAL_TIMEOUT;
+        Closing.run(ledger, chain, order, target.state(), rows, without, sameWrites).orElse(null);
+    deadline = parts.now() + SEAL_TIMEOUT;
     return writtenId != null || unchanged(chain);
   }
 }

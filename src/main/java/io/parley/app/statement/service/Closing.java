@@ -21,7 +21,6 @@ import io.parley.app.view.index.ViewRow;
 import io.parley.crdt.VersionVector;
 import io.parley.node.error.MergeConflictException;
 import io.parley.node.error.ReplicationException;
-import io.parley.node.writer.Writes;
 import io.parley.replica.Entry;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.ReplicaState;
@@ -52,7 +51,6 @@ final class Closing implements Unbilled.Observer {
    */
   record Order(String view, Period period, boolean force, boolean partial, @Nullable String by) {}
 
-  private final Writes writer;
   private final Ledger ledger;
   private final Chain chain;
   private final Order order;
@@ -64,9 +62,7 @@ final class Closing implements Unbilled.Observer {
   private @Nullable StatementWriter output;
   private long earliest = Long.MAX_VALUE;
 
-  private Closing(
-      Statements.Parts parts, Ledger ledger, Chain chain, Order order, ViewReader rows) {
-    this.writer = parts.writer();
+  private Closing(Ledger ledger, Chain chain, Order order, ViewReader rows) {
     this.ledger = ledger;
     this.chain = chain;
     this.order = order;
@@ -76,9 +72,9 @@ final class Closing implements Unbilled.Observer {
             order.view(),
             ledger.definition().at(order.period()).withoutGrace(),
             order.period(),
-            earlier.isEmpty() ? 1 : earlier.get(earlier.size() - 1).heading().number() + 1,
+            earlier.isEmpty() ? 1 : earlier.getLast().heading().number() + 1,
             rows.hasRevisedRows(order.period()) ? Heading.CORRECTION_RULES : Heading.LENIENT_RULES);
-    this.forgotten = new Forgotten(ledger, parts.store(), chain, order.force());
+    this.forgotten = new Forgotten(ledger, chain, order.force());
   }
 
   /**
@@ -92,7 +88,6 @@ final class Closing implements Unbilled.Observer {
    * @return the statement's id; empty if the period is closed and nothing is new
    */
   static Optional<String> run(
-      Statements.Parts parts,
       Ledger ledger,
       Chain chain,
       Order order,
@@ -110,7 +105,7 @@ final class Closing implements Unbilled.Observer {
 
     for (Period period : order.partial() ? List.<Period>of() : periods) {
       PeriodStatus status =
-          ledger.reviewer.status(rows, chain, period, parts.time().getAsLong(), List.of());
+          ledger.reviewer.status(rows, chain, period, ledger.parts.now(), List.of());
       String gaps = Gaps.ofClosing(ledger, rows, chain, status).orElse(null);
       if (gaps != null) {
         throw new IncompleteException(gaps);
@@ -119,14 +114,9 @@ final class Closing implements Unbilled.Observer {
     Chain extended = chain;
     for (Period period : periods) {
       // A supplement for owed credits can concern a period that has not ended yet.
-      boolean forced = order.force() || parts.time().getAsLong() < period.end();
-      Closing closing =
-          new Closing(
-              parts,
-              ledger,
-              extended,
-              new Order(order.view(), period, forced, order.partial(), order.by()),
-              rows);
+      boolean forced = order.force() || ledger.parts.now() < period.end();
+      Order its = new Order(order.view(), period, forced, order.partial(), order.by());
+      Closing closing = new Closing(ledger, extended, its, rows);
       Summary summary = closing.write(state, rows, missing).orElse(null);
       if (summary == null && period.equals(order.period())) {
         return Optional.empty();
@@ -174,7 +164,7 @@ final class Closing implements Unbilled.Observer {
     long keys = writeLines(pass, total, credits);
     // Keys that did not fit into memory take further passes. The identities are listed already.
     while (pass.tally().next() != null) {
-      pass = unbilled.tally(pass.tally().next(), Integer.MAX_VALUE, row -> {});
+      pass = unbilled.tally(pass.tally().next(), Integer.MAX_VALUE, Unbilled.Observer.NONE);
       keys += writeLines(pass, total, credits);
     }
     // The account is from the first pass, and the lines are from all passes. They differ if rows
@@ -210,7 +200,15 @@ final class Closing implements Unbilled.Observer {
   }
 
   @Override
-  public void accept(ViewRow row) {
+  public void accept(ViewRow row, ViewRow.Status status) {
+    if (status == ViewRow.Status.COUNTED) {
+      bill(row);
+    } else if (status == ViewRow.Status.VOIDED) {
+      list(row.correction() == null ? Kind.VOIDED : Kind.VOIDED_REPLACEMENTS, row);
+    }
+  }
+
+  private void bill(ViewRow row) {
     if (earlier.isEmpty() && forgotten.mayHold(row)) {
       throw new MergeConflictException(
           "view \"%s\": statements that may hold entries of %s have expired, so closing could bill"
@@ -223,11 +221,6 @@ final class Closing implements Unbilled.Observer {
     } else if (row.correction() != null) {
       list(Kind.REPLACEMENTS, row);
     }
-  }
-
-  @Override
-  public void voided(ViewRow row) {
-    list(row.correction() == null ? Kind.VOIDED : Kind.VOIDED_REPLACEMENTS, row);
   }
 
   private void list(Kind kind, ViewRow row) {
@@ -256,7 +249,9 @@ final class Closing implements Unbilled.Observer {
   /** Opens the statement when it has something to write. */
   private StatementWriter output() {
     if (output == null) {
-      output = new StatementWriter(writer, heading, chain.all().isEmpty(), forgotten::opened);
+      output =
+          new StatementWriter(
+              ledger.parts.writer(), heading, chain.all().isEmpty(), forgotten::opened);
     }
     return output;
   }

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -57,8 +58,8 @@ public final class ClosingNotes {
   /** The time of the latest restore or import, or 0. */
   private final long restored;
 
-  ClosingNotes(Ledger ledger, Chain chain, Statements.Parts parts) {
-    this.parts = parts;
+  ClosingNotes(Ledger ledger, Chain chain) {
+    this.parts = ledger.parts;
     this.restored = new Restores(parts).latest();
     this.ledger = ledger;
     this.chain = chain;
@@ -68,16 +69,15 @@ public final class ClosingNotes {
   /** The values of a period's next statement over all keys. It blocks as {@link Books} does. */
   public List<@Nullable String> unbilledValues(Period period) {
     List<Measure> values = ledger.definition().at(period).values();
-    return ledger
-        .read(
-            chain,
-            false,
-            Tolerance.EXPIRED,
-            rows ->
-                chain.of(period).isEmpty()
-                    ? totals(rows, period, values)
-                    : supplement(rows, period, values))
-        .value();
+    return read(
+        rows ->
+            chain.of(period).isEmpty()
+                ? totals(rows, period, values)
+                : supplement(rows, period, values));
+  }
+
+  private <T> T read(Function<ViewReader, T> query) {
+    return ledger.read(chain, false, Tolerance.EXPIRED, query).value();
   }
 
   /** A first statement bills the period's totals, which are far quicker to read than its rows. */
@@ -111,14 +111,8 @@ public final class ClosingNotes {
    * Announces the {@link OwedCredits} that a closing would issue. It blocks as {@link Books} does.
    */
   public List<Warning> supplements(Period period) {
-    return ledger
-        .read(
-            chain,
-            false,
-            Tolerance.EXPIRED,
-            rows ->
-                new OwedCredits(ledger.history(chain), rows, ledger.view.cursor()).before(period))
-        .value()
+    return read(rows -> new OwedCredits(ledger.history(chain), rows, ledger.view.cursor()))
+        .before(period)
         .stream()
         .map(
             owing ->
@@ -201,8 +195,7 @@ public final class ClosingNotes {
             : period.start() <= loss.latest();
     boolean first =
         chain.of(period).stream().noneMatch(one -> one.summary().place().opened() < opened);
-    return concerned
-        && (first || Math.min(opened, parts.time().getAsLong()) < loss.noticed() + RESENDING);
+    return concerned && (first || Math.min(opened, parts.now()) < loss.noticed() + RESENDING);
   }
 
   /**
@@ -259,7 +252,7 @@ public final class ClosingNotes {
   }
 
   private Stream<Warning> producers(Period period) {
-    long now = parts.time().getAsLong();
+    long now = parts.now();
     return Gaps.producers(parts, ledger.definition())
         .flatMap(one -> ProducerProgress.warnings(one.getKey(), one.getValue(), period, now));
   }

@@ -61,9 +61,6 @@ final class ClosingWork {
   private final Restores restores;
   private final Queue<Closer> orders = new LinkedBlockingQueue<>(MAX_ORDERS);
 
-  /** When the pause after a ledger's last review ends. A redefined view starts without one. */
-  private final Map<Ledger, Long> nextReview = new HashMap<>();
-
   /** By view, the time before which no automatic order follows a failure. */
   private final Map<String, Long> nextTry = new HashMap<>();
 
@@ -116,7 +113,7 @@ final class ClosingWork {
     Map<String, Ledger> ledgers = current.get();
     problems.keySet().retainAll(ledgers.keySet());
     nextTry.keySet().retainAll(ledgers.keySet());
-    nextReview.keySet().retainAll(ledgers.values());
+
     restores.review(ledgers.values());
     if (ledgers.isEmpty() && orders.isEmpty()) {
       return false;
@@ -140,7 +137,7 @@ final class ClosingWork {
     }
     // New seals have outdated the chains and the reviews, so start again.
     if (more) {
-      nextReview.clear();
+      ledgers.values().forEach(ledger -> ledger.nextReview = 0);
       return true;
     }
     for (Ledger ledger : ledgers.values()) {
@@ -193,41 +190,37 @@ final class ClosingWork {
    * Ledger#reviewed}, and orders a period that is due.
    */
   private void review(Ledger ledger, Chain chain, Reports reports) {
-    long now = parts.time().getAsLong();
+    long now = parts.now();
     String view = ledger.view.name();
     // After a review, the view gets a pause in which it only follows its statements. A view with a
     // problem is left alone altogether until the pause ends.
-    boolean pausing = now < nextReview.getOrDefault(ledger, 0L);
+    boolean pausing = now < ledger.nextReview;
     if (pausing && problems.containsKey(view)) {
       return;
     }
     try {
       ledger.keepBounds(chain);
       VersionVector read = ledger.view.cursor();
-      ledger
-          .view
-          .reached(read)
-          .ifPresent(
-              rows -> {
-                // This runs even in a pause, or the next query would have to compare all new rows.
-                ledger.follow(rows, chain, true);
-                if (pausing) {
-                  return;
-                }
-                PeriodReviewer.Review review =
-                    ledger.reviewer.review(rows, read, chain, now, reports.unreachable());
-                // Retention acts on the published review, and may then delete entries such as
-                // repeats. Their rows must be committed before that.
-                ledger.view.secure(rows);
-                if (rows.isCurrent()) {
-                  ledger.reviewed = review;
-                  nextReview.put(ledger, now + review.work() * MICROS_PER_ROW);
-                  List<PeriodStatus> due = dueWithoutGaps(ledger, rows, chain, now);
-                  if (!awaitsAdministrator(ledger)) {
-                    orderDue(view, due, reports, now);
-                  }
-                }
-              });
+      ViewReader rows = ledger.view.reached(read).orElse(null);
+      if (rows != null) {
+        // This runs even in a pause, or the next query would have to compare all new rows.
+        ledger.follow(rows, chain, true);
+      }
+      if (rows != null && !pausing) {
+        PeriodReviewer.Review review =
+            ledger.reviewer.review(rows, read, chain, now, reports.unreachable());
+        // Retention acts on the published review, and may then delete entries such as repeats.
+        // Their rows must be committed before that.
+        ledger.view.secure(rows);
+        if (rows.isCurrent()) {
+          ledger.reviewed = review;
+          ledger.nextReview = now + review.work() * MICROS_PER_ROW;
+          List<PeriodStatus> due = dueWithoutGaps(ledger, rows, chain, now);
+          if (!awaitsAdministrator(ledger)) {
+            orderDue(view, due, reports, now);
+          }
+        }
+      }
       String obstacle = Catalog.obstacle(chain, ledger.definition());
       if (obstacle != null) {
         problems.put(view, obstacle);
@@ -238,7 +231,7 @@ final class ClosingWork {
       LOG.log(System.Logger.Level.DEBUG, "The periods will be reviewed again", e);
     } catch (RuntimeException e) {
       failed(view, e);
-      nextReview.put(ledger, now + RETRY);
+      ledger.nextReview = now + RETRY;
     }
   }
 
@@ -265,9 +258,8 @@ final class ClosingWork {
   }
 
   /**
-   * Orders the earliest of these periods that is due at this node. The periods come latest first,
-   * so that is the last match. The order reuses the last barrier if that was written after the
-   * period was due.
+   * Orders the earliest of these periods that is due at this node. The periods come latest first.
+   * The order reuses the last barrier if that was written after the period was due.
    */
   private void orderDue(String view, List<PeriodStatus> due, Reports reports, long now) {
     if (!reports.isWritable()
@@ -278,20 +270,16 @@ final class ClosingWork {
     }
     // The rank is this node's place among the node ids, so the lowest node gets the first turn.
     long turn = now - TURN * reports.rank(parts.writer().state().current().node());
-    due.stream()
-        .filter(one -> one.due().getAsLong() <= turn)
-        .reduce((later, earlier) -> earlier)
-        .ifPresent(
-            one ->
-                orders.offer(
-                    new Closer(
-                        parts,
-                        new Closing.Order(view, one.period(), false, false, null),
-                        barrier != null
-                                && barrier.timestamp() >= one.due().getAsLong()
-                                && reports.isStable(barrier)
-                            ? barrier
-                            : null)));
+    for (PeriodStatus one : due.reversed()) {
+      long since = one.due().getAsLong();
+      if (since <= turn) {
+        boolean reusable =
+            barrier != null && barrier.timestamp() >= since && reports.isStable(barrier);
+        var order = new Closing.Order(view, one.period(), false, false, null);
+        orders.offer(new Closer(parts, order, reusable ? barrier : null));
+        return;
+      }
+    }
   }
 
   /**
@@ -333,19 +321,19 @@ final class ClosingWork {
           && !closer.result.isCompletedExceptionally()) {
         // A user's successful closing ends the view's hold after a restore.
         restores.confirm(ledger.view);
-        nextReview.remove(ledger);
+        ledger.nextReview = 0;
       }
       // The next period may be due as well.
       more = !closer.result.isCompletedExceptionally() && closer.result.join().created();
     }
-    if (more) {
-      nextReview.remove(ledger);
+    if (more && ledger != null) {
+      ledger.nextReview = 0;
     }
     return more;
   }
 
   private void failed(String view, RuntimeException e) {
-    nextTry.put(view, parts.time().getAsLong() + RETRY);
+    nextTry.put(view, parts.now() + RETRY);
     // A node that is stopping takes no commit, and readiness reports a failing store.
     boolean expected =
         e instanceof ReplicationException

@@ -7,7 +7,6 @@ import io.parley.app.view.service.Views;
 import io.parley.node.state.DefinitionService;
 import io.parley.replica.CellKinds;
 import io.parley.replica.Entry;
-import io.parley.replica.Store;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.StatementStreams;
 
@@ -29,7 +28,7 @@ final class Forgotten {
   /** The greatest timestamp of an expired entry in the view's stream of statements; or 0. */
   private final long expired;
 
-  Forgotten(Ledger ledger, Store store, Chain chain, boolean force) {
+  Forgotten(Ledger ledger, Chain chain, boolean force) {
     String stream = StatementStreams.of(ledger.view.name());
     this.recordName = "first." + ledger.view.name();
     this.expired = ledger.views.removals().expiries().latest(one -> one.name().equals(stream));
@@ -38,7 +37,9 @@ final class Forgotten {
     // evidence only if the stream has the policy that a first statement gives it, and the closing
     // is not forced.
     boolean hadNone =
-        expired == 0 || force || CellKinds.policies(store::named, stream).own(stream) == null;
+        expired == 0
+            || force
+            || CellKinds.policies(ledger.parts.store()::named, stream).own(stream) == null;
     this.firstOpened =
         ledger.views.closingRecords().stream()
             .filter(one -> one.name().equals(recordName))

@@ -125,7 +125,7 @@ public final class Gaps {
    * found only if the view names it.
    */
   static Stream<Map.Entry<String, byte[]>> producers(Statements.Parts parts, ViewDefinition view) {
-    long now = parts.time().getAsLong();
+    long now = parts.now();
     return Stream.concat(
             view.streams().stream().map(StreamPattern::text),
             parts.log().local().streams().keySet().stream().filter(view::reads))

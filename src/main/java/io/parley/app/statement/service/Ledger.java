@@ -15,6 +15,7 @@ import io.parley.app.view.index.PeriodRows;
 import io.parley.app.view.index.RemovalSet.Expiries;
 import io.parley.app.view.index.Tolerance;
 import io.parley.app.view.index.ViewReader;
+import io.parley.app.view.query.Slice;
 import io.parley.app.view.service.SiteReports;
 import io.parley.app.view.service.SiteReports.Shortfall;
 import io.parley.app.view.service.View;
@@ -64,6 +65,9 @@ final class Ledger {
   /** The result of the last background review, which retention and metrics read without a query. */
   volatile Review reviewed = Review.NONE;
 
+  /** When the pause after the last review ends. Only the background work uses it. */
+  long nextReview;
+
   /** What keeps the earliest due period from closing by itself, as of that review. */
   volatile @Nullable String gaps;
 
@@ -90,7 +94,7 @@ final class Ledger {
   void reloaded(long current) {
     if (generation != current) {
       generation = current;
-      reviewer.clearCache();
+      reviewer.backlogs.clear();
       reviewed = Review.NONE;
     }
   }
@@ -173,7 +177,7 @@ final class Ledger {
    * upTo}.
    */
   Unbilled unbilled(ViewReader rows, Chain chain, Period period, VersionVector upTo) {
-    return new Unbilled(history(chain), new PeriodRows(rows), period, upTo);
+    return new Unbilled(history(chain), new PeriodRows(rows), period, upTo, Slice.ALL);
   }
 
   /** The sites that feed the view. */
@@ -186,10 +190,6 @@ final class Ledger {
     return parts.sites().shortfalls(definition());
   }
 
-  boolean awaitsManifest(long asked) {
-    return parts.sites().awaitsManifest(definition(), asked);
-  }
-
   /**
    * The greatest timestamp of an expired entry in those of the view's streams that are selected.
    */
@@ -200,7 +200,7 @@ final class Ledger {
   /** The entries that belong in the accounts of statements, but have no row in the view. */
   Unseen unseen(ViewReader rows, Chain chain) {
     return new Unseen(
-        views, view, new PeriodRows(rows).traces(), shortfalls(), expiredBefore(chain));
+        views, view, new PeriodRows(rows).traces(), shortfalls(), expiredBefore(chain), true);
   }
 
   /**

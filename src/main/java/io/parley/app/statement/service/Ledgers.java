@@ -4,10 +4,10 @@ import io.parley.app.view.service.View;
 import io.parley.crdt.InvalidInputException;
 import io.parley.crdt.VersionVector;
 import io.parley.node.error.ReplicationException;
-import io.parley.replica.Changes;
 import io.parley.replica.Entry;
 import io.parley.replica.internal.StatementStreams;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +21,7 @@ import java.util.TreeMap;
 final class Ledgers {
   private final Statements.Parts parts;
   private final StatementReader reader;
-  private final UnreviewedCorrections unreviewed = new UnreviewedCorrections();
+  final UnreviewedCorrections unreviewed = new UnreviewedCorrections();
 
   /** The store's generation at the last {@link #refresh}. Guarded by this. */
   private long generation = -1;
@@ -75,25 +75,15 @@ final class Ledgers {
                     "view \"%s\": it has changed; try again".formatted(view.name())));
   }
 
-  /** The names of the views, as of the last {@link #refresh}. */
-  Set<String> names() {
-    return ledgers.keySet();
+  /** As of the last {@link #refresh}. */
+  Collection<Ledger> known() {
+    return ledgers.values();
   }
 
   /** A view's periods as of its last background review, the latest first. */
   List<PeriodStatus> reviewedPeriods(String view) {
     Ledger ledger = ledgers.get(view);
     return ledger == null ? List.of() : ledger.reviewed.periods();
-  }
-
-  /** See {@link Ledger#gaps}. */
-  Optional<String> gaps(String view) {
-    return Optional.ofNullable(ledgers.get(view)).map(ledger -> ledger.gaps);
-  }
-
-  /** Takes note of the corrections in a commit, whose events must be kept until the next review. */
-  void committed(Changes changes) {
-    unreviewed.committed(changes);
   }
 
   void forgetReviewedCorrections() {
@@ -113,16 +103,13 @@ final class Ledgers {
   List<String> viewsHolding(Entry entry, Set<String> corrected) {
     List<String> holding = new ArrayList<>();
     if (!StatementStreams.includes(entry.stream())) {
-      refresh()
-          .forEach(
-              (name, ledger) -> {
-                PeriodReviewer.Review review = ledger.reviewed;
-                if (ledger.definition().reads(entry.stream())
-                    && (review.needs(entry)
-                        || unreviewed.mayConcern(entry, review.read(), corrected))) {
-                  holding.add(name);
-                }
-              });
+      for (Ledger ledger : refresh().values()) {
+        PeriodReviewer.Review review = ledger.reviewed;
+        if (ledger.definition().reads(entry.stream())
+            && (review.needs(entry) || unreviewed.mayConcern(entry, review.read(), corrected))) {
+          holding.add(ledger.view.name());
+        }
+      }
     }
     return holding;
   }

@@ -16,13 +16,8 @@ final class Missing {
 
   /**
    * The sites that have not sent everything up to the period's end, or cannot be asked whether they
-   * have loaded more since.
+   * have loaded more since, or have not answered a closing which asked at this time.
    */
-  static List<String> sites(List<SiteReports.Sent> all, Period period) {
-    return sites(all, period, 0);
-  }
-
-  /** The same, and those that have not answered a closing which asked at this time. */
   static List<String> sites(List<SiteReports.Sent> all, Period period, long asked) {
     return all.stream()
         .filter(one -> one.complete() < period.end() || !one.connected() || one.answered() < asked)

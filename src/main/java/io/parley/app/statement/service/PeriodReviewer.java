@@ -69,15 +69,11 @@ final class PeriodReviewer {
   }
 
   private final Ledger ledger;
-  private final UnbilledCache backlogs;
+  final UnbilledCache backlogs;
 
   PeriodReviewer(Ledger ledger) {
     this.ledger = ledger;
     this.backlogs = new UnbilledCache(ledger);
-  }
-
-  void clearCache() {
-    backlogs.clear();
   }
 
   /**
@@ -190,7 +186,9 @@ final class PeriodReviewer {
         waits
             ? Stream.concat(
                     around.unreachable().stream(),
-                    needsStatement ? Missing.sites(around.sent(), period).stream() : Stream.empty())
+                    needsStatement
+                        ? Missing.sites(around.sent(), period, 0).stream()
+                        : Stream.empty())
                 .toList()
             : List.of());
   }

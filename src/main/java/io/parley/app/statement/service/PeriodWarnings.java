@@ -3,7 +3,6 @@ package io.parley.app.statement.service;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Words the warnings in a node's status about a view whose billing periods do not close. */
@@ -16,37 +15,42 @@ final class PeriodWarnings {
    * Returns the warnings of one view. Of several overdue periods, only the earliest is named.
    *
    * @param problem why the view's periods cannot be closed; null if they can
-   * @param periods the view's periods, the latest first
-   * @param time gives the current time in microseconds since the epoch
    */
-  static List<String> of(
-      String view, @Nullable String problem, List<PeriodStatus> periods, LongSupplier time) {
+  static List<String> of(Ledger ledger, @Nullable String problem) {
+
+    List<PeriodStatus> periods = ledger.reviewed.periods();
     List<String> warnings = new ArrayList<>();
     if (problem != null) {
-      warnings.add("view \"%s\": its periods cannot be closed: %s".formatted(view, problem));
+      warnings.add("its periods cannot be closed: " + problem);
     }
     periods.stream()
-        .filter(one -> one.holdsEntries() && one.period().start() - FAR_AHEAD > time.getAsLong())
+        .filter(one -> one.holdsEntries() && one.period().start() - FAR_AHEAD > ledger.parts.now())
         .findFirst()
-        .ifPresent(
+        .map(
             one ->
-                warnings.add(
-                    ("view \"%s\": period %s is over a year ahead, but has entries. Later entries of their"
-                            + " streams cannot expire until you erase them or force its closing")
-                        .formatted(view, one.period().name())));
-    periods.stream()
+                "period %s is over a year ahead, but has entries. Later entries of their streams cannot expire until you erase them or force its closing"
+                    .formatted(one.period().name()))
+        .ifPresent(warnings::add);
+    periods.reversed().stream()
         .filter(PeriodStatus::overdue)
-        .reduce((later, earlier) -> earlier)
-        .ifPresent(
-            one ->
-                warnings.add(
-                    "view \"%s\": a statement of period %s is overdue%s"
-                        .formatted(
-                            view,
-                            one.period().name(),
-                            one.missing().isEmpty()
-                                ? ""
-                                : ", and waits for " + Missing.text(one.missing()))));
-    return warnings;
+        .findFirst()
+        .map(PeriodWarnings::overdue)
+        .ifPresent(warnings::add);
+    String gaps = ledger.gaps;
+    if (gaps != null) {
+      warnings.add(
+          "a period does not close by itself. %s To accept a partial statement, close the period with parley close --partial"
+              .formatted(gaps));
+    }
+    return warnings.stream()
+        .map(text -> "view \"%s\": %s".formatted(ledger.view.name(), text))
+        .toList();
+  }
+
+  private static String overdue(PeriodStatus status) {
+    String text = "a statement of period %s is overdue".formatted(status.period().name());
+    return status.missing().isEmpty()
+        ? text
+        : text + ", and waits for " + Missing.text(status.missing());
   }
 }

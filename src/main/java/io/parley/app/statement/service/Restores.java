@@ -25,15 +25,12 @@ final class Restores {
   private static final String CONFIRMED = "confirmed.";
 
   private final Statements.Parts parts;
-  private volatile List<String> warnings = List.of();
+
+  /** As of the last {@link #review}. */
+  volatile List<String> warnings = List.of();
 
   Restores(Statements.Parts parts) {
     this.parts = parts;
-  }
-
-  /** As of the last {@link #review}. */
-  List<String> warnings() {
-    return warnings;
   }
 
   /** One warning for each view that is held. It may read the store. */

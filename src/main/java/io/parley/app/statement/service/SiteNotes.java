@@ -14,6 +14,7 @@ import io.parley.app.view.service.SiteReports;
 import io.parley.app.view.trace.Trace;
 import io.parley.crdt.VersionVector;
 import io.parley.text.internal.Warning;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -33,16 +34,8 @@ import org.jspecify.annotations.Nullable;
  * totals then differ from the statement, and an audit will ask why.
  */
 @NullMarked
-final class SiteNotes {
+record SiteNotes(Ledger ledger, Chain chain) {
   private static final int SHOWN = 10;
-
-  private final Ledger ledger;
-  private final Chain chain;
-
-  SiteNotes(Ledger ledger, Chain chain) {
-    this.ledger = ledger;
-    this.chain = chain;
-  }
 
   /**
    * The warnings for one statement of a period. It does not wait for the view.
@@ -111,16 +104,15 @@ final class SiteNotes {
    */
   private Set<String> sitesWithErased(PeriodRows rows, Period period) {
     Set<String> sites = new HashSet<>();
-    Stream.of(Trace.Kind.UNSETTLED, Trace.Kind.CREDIT, Trace.Kind.ERASED)
-        .flatMap(
-            kind ->
-                rows.traces()
-                    .groups(kind)
-                    .map(group -> group.facts())
-                    .filter(facts -> kind == Trace.Kind.ERASED || facts.fate() == Fate.ERASED))
-        .filter(facts -> facts.period().equals(period.name()))
-        .flatMap(facts -> Stream.ofNullable(facts.site()))
-        .forEach(sites::add);
+    for (Trace.Kind kind : List.of(Trace.Kind.UNSETTLED, Trace.Kind.CREDIT, Trace.Kind.ERASED)) {
+      rows.traces()
+          .groups(kind)
+          .map(group -> group.facts())
+          .filter(facts -> kind == Trace.Kind.ERASED || facts.fate() == Fate.ERASED)
+          .filter(facts -> facts.period().equals(period.name()))
+          .flatMap(facts -> Stream.ofNullable(facts.site()))
+          .forEach(sites::add);
+    }
     for (Statement one : chain.of(period)) {
       one.summary().account().bySite().entrySet().stream()
           .filter(site -> site.getValue().count(Fate.ERASED) > 0)
@@ -161,16 +153,10 @@ final class SiteNotes {
                       .filter(last -> isByHeadquarters(last) && !last.ref().isCoveredBy(after))
                       .ifPresent(last -> bySite.merge(site, 1L, Long::sum)));
         });
-    List<String> parts =
-        bySite.entrySet().stream()
-            .map(
-                one ->
-                    "%s %s of site %s"
-                        .formatted(
-                            one.getValue(),
-                            one.getValue() == 1 ? "entry" : "entries",
-                            one.getKey()))
-            .toList();
+    List<String> parts = new ArrayList<>();
+    bySite.forEach(
+        (site, count) ->
+            parts.add(count + (count == 1 ? " entry" : " entries") + " of site " + site));
     return parts.isEmpty()
         ? Optional.empty()
         : Optional.of(

@@ -37,16 +37,7 @@ import org.jspecify.annotations.Nullable;
  * Narrows {@link Books} to a {@link Slice}: the keys or sites that a restricted caller may see.
  * Periods and statements in which the slice has no part are left out.
  */
-final class SlicedBooks implements VisibleBooks {
-  private final Books books;
-  private final Ledger ledger;
-  private final Slice slice;
-
-  SlicedBooks(Books books, Ledger ledger, Slice slice) {
-    this.books = books;
-    this.ledger = ledger;
-    this.slice = slice;
-  }
+record SlicedBooks(Books books, Ledger ledger, Slice slice) implements VisibleBooks {
 
   @Override
   public ViewDefinition definition() {
@@ -157,7 +148,8 @@ final class SlicedBooks implements VisibleBooks {
         period.end(),
         rows -> {
           long[] count = {0};
-          long credits = books.unread(rows, period, slice).forEach(row -> count[0]++).credits();
+          long credits =
+              books.unread(rows, period, slice).forEach(row -> count[0]++, row -> {}).credits();
           return Fates.of(Fate.UNBILLED, count[0]).plus(Fates.of(Fate.BILLED, -credits));
         });
   }
@@ -264,39 +256,12 @@ final class SlicedBooks implements VisibleBooks {
       throw new InvalidInputException(
           "entries: they cannot be found, because the view no longer fits its statements");
     }
-    books.readClosed(
-        reader -> {
-          PeriodRows rows = new PeriodRows(reader);
-          ledger
-              .history(books.chain())
-              .forEachBilled(
-                  rows,
-                  whole(statement),
-                  key,
-                  row -> {
-                    if (mayShowReceipt(rows, row)) {
-                      action.accept(row);
-                    }
-                  });
-          return true;
-        });
+    books.forEachEntry(whole(statement), key, this::mayShowReceipt, action);
   }
 
   @Override
   public void forEachCredit(Statement statement, String key, Consumer<Credit> action) {
-    Statement whole = whole(statement);
-    books.readClosed(
-        reader -> {
-          PeriodRows rows = new PeriodRows(reader);
-          ledger
-              .history(books.chain())
-              .forEachCredited(
-                  rows,
-                  whole,
-                  row -> key.equals(row.reading().key()) && mayShowReceipt(rows, row),
-                  row -> action.accept(new Credit(row, rows, whole)));
-          return true;
-        });
+    books.forEachCredit(whole(statement), key, this::mayShowReceipt, action);
   }
 
   private Statement whole(Statement part) {

@@ -1,5 +1,7 @@
 package io.parley.app.statement.service;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.parley.app.statement.History;
 import io.parley.app.statement.IdentityBlock;
 import io.parley.app.statement.IdentitySet;
@@ -7,7 +9,7 @@ import io.parley.app.statement.Line;
 import io.parley.app.statement.Records;
 import io.parley.app.statement.Statement;
 import io.parley.app.statement.Summary;
-import io.parley.app.view.index.RemovalSet;
+import io.parley.app.view.service.Views;
 import io.parley.merkle.Hash;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.state.EventLog;
@@ -18,20 +20,16 @@ import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;
 import io.parley.replica.StreamPattern;
 import io.parley.replica.internal.StatementStreams;
-import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Reads the entries of statements from the log and the archive. It may block. Thread-safe. */
@@ -50,27 +48,27 @@ public final class StatementReader implements History.Source {
   public record Lines(List<StoredLine> items, int removed, OptionalLong next) {}
 
   /** The last 32 bits of each hash of the {@link IdentityBlock} at a version. */
-  private record Hashes(long version, int[] endings) {}
+  private record Hashes(long version, int[] endings) {
+    Hashes(long version, IdentityBlock block) {
+      this(version, Arrays.stream(block.hashes()).mapToInt(one -> (int) one).toArray());
+    }
+  }
 
   /**
    * Caches the hash endings of each statement, by {@link Summary.Place#hash}. They tell which
    * blocks are worth reading. That matters for a view without a time, which looks up every new row.
    */
-  private final Map<Hash, SoftReference<List<Hashes>>> hashes = new ConcurrentHashMap<>();
-
-  /**
-   * A large statement's hashes are costly to read and to hold, so threads do not read them twice.
-   */
-  private final Object readingHashes = new Object();
+  private final Cache<Hash, List<Hashes>> hashes =
+      Caffeine.newBuilder().softValues().executor(Runnable::run).build();
 
   private final Catalog catalog;
   private final WholeLog log;
-  private final Supplier<RemovalSet> removals;
+  private final Views views;
 
-  StatementReader(Catalog catalog, WholeLog log, Supplier<RemovalSet> removals) {
-    this.removals = removals;
+  StatementReader(Catalog catalog, Statements.Parts parts) {
     this.catalog = catalog;
-    this.log = log;
+    this.log = parts.log();
+    this.views = parts.views();
   }
 
   /**
@@ -82,21 +80,17 @@ public final class StatementReader implements History.Source {
     List<StoredLine> lines = new ArrayList<>();
     int[] removed = {0};
     long[] bytes = {0};
-    // The statement's stamp is that of its summary, and the lines end just before it.
-    long end = statement.stamp().version() - 1;
-    long reached =
-        read(
+    OptionalLong next =
+        readLines(
             statement,
-            Math.max(after, statement.summary().place().linesAfter()),
-            end,
+            after,
             entry -> {
               removed[0] += entry.hasBody() ? 0 : 1;
               bytes[0] += entry.hasBody() ? entry.header().size() : 0;
               line(statement, entry).ifPresent(lines::add);
               return lines.size() < limit && bytes[0] < EventLog.PAGE_BYTES;
             });
-    return new Lines(
-        lines, removed[0], reached < end ? OptionalLong.of(reached) : OptionalLong.empty());
+    return new Lines(lines, removed[0], next);
   }
 
   /** The lines that it has of these keys, in its own order. */
@@ -109,19 +103,14 @@ public final class StatementReader implements History.Source {
 
   /** Gives the lines after a version to an action, until it returns false. */
   void whileLines(Statement statement, long after, Predicate<StoredLine> action) {
-    read(
-        statement,
-        Math.max(after, statement.summary().place().linesAfter()),
-        statement.stamp().version() - 1,
-        entry -> line(statement, entry).map(action::test).orElse(true));
+    readLines(statement, after, entry -> line(statement, entry).map(action::test).orElse(true));
   }
 
   /** The entries that were erased or have expired go to {@code removed}. */
   void forEachLine(Statement statement, Consumer<Line> action, Consumer<Entry> removed) {
-    read(
+    readLines(
         statement,
-        statement.summary().place().linesAfter(),
-        statement.stamp().version() - 1,
+        0,
         entry -> {
           if (!entry.hasBody()) {
             removed.accept(entry);
@@ -144,15 +133,7 @@ public final class StatementReader implements History.Source {
   }
 
   private static Optional<StoredLine> line(Statement statement, Entry entry) {
-    return !Catalog.isOwn(entry)
-        ? Optional.empty()
-        : Records.read(
-            entry.payload(),
-            json ->
-                Records.is(json, Records.LINE, statement.id())
-                    ? Optional.of(
-                        new StoredLine(Line.parse(statement.heading().definition(), json), entry))
-                    : Optional.empty());
+    return Line.in(entry, statement.summary()).map(line -> new StoredLine(line, entry));
   }
 
   /** The statement's first entry; empty if that has expired. */
@@ -184,7 +165,7 @@ public final class StatementReader implements History.Source {
   }
 
   private boolean isGone(Entry header) {
-    return (header.absence() != null && !header.isArchived()) || removals.get().mayCover(header);
+    return (header.absence() != null && !header.isArchived()) || views.removals().mayCover(header);
   }
 
   @Override
@@ -196,13 +177,14 @@ public final class StatementReader implements History.Source {
   public List<IdentityBlock> identitiesAmong(Statement statement, IdentitySet candidates) {
     List<IdentityBlock> found = new ArrayList<>();
     if (candidates.size() > 0) {
-      for (Hashes one : hashesOf(statement)) {
+      for (Hashes one :
+          hashes.get(statement.summary().place().hash(), _ -> readHashes(statement))) {
         if (candidates.mayHaveAny(one.endings())) {
           forEachBlock(
               statement,
               one.version() - 1,
               one.version(),
-              (version, block) -> found.add(candidates.among(block)));
+              (version, block) -> found.add(block.among(candidates)));
         }
       }
     }
@@ -210,31 +192,14 @@ public final class StatementReader implements History.Source {
     return found;
   }
 
-  private List<Hashes> hashesOf(Statement statement) {
+  private List<Hashes> readHashes(Statement statement) {
     Summary.Place place = statement.summary().place();
-    Supplier<Optional<List<Hashes>>> known =
-        () -> Optional.ofNullable(hashes.get(place.hash())).map(SoftReference::get);
-    return known
-        .get()
-        .orElseGet(
-            () -> {
-              synchronized (readingHashes) {
-                return known.get().orElseGet(() -> readHashes(statement, place));
-              }
-            });
-  }
-
-  private List<Hashes> readHashes(Statement statement, Summary.Place place) {
     List<Hashes> all = new ArrayList<>();
     forEachBlock(
         statement,
         place.opening().version(),
         place.linesAfter(),
-        (version, block) ->
-            all.add(
-                new Hashes(
-                    version, Arrays.stream(block.hashes()).mapToInt(one -> (int) one).toArray())));
-    hashes.put(place.hash(), new SoftReference<>(all));
+        (version, block) -> all.add(new Hashes(version, block)));
     return all;
   }
 
@@ -245,13 +210,19 @@ public final class StatementReader implements History.Source {
         after,
         upTo,
         entry -> {
-          if (Catalog.isOwn(entry)) {
-            Optional.of(Records.read(entry.payload(), json -> json))
-                .filter(json -> Records.is(json, Records.IDENTITIES, statement.id()))
-                .ifPresent(json -> action.accept(entry.version(), IdentityBlock.parse(json)));
-          }
+          Records.in(entry, Records.IDENTITIES, statement.summary(), IdentityBlock::parse)
+              .ifPresent(block -> action.accept(entry.version(), block));
           return true;
         });
+  }
+
+  /** As {@link #read}, among the lines. The result is empty if none is left. */
+  private OptionalLong readLines(Statement statement, long after, Predicate<Entry> action) {
+    // The statement's stamp is that of its summary, and the lines end just before it.
+    long end = statement.stamp().version() - 1;
+    long reached =
+        read(statement, Math.max(after, statement.summary().place().linesAfter()), end, action);
+    return reached < end ? OptionalLong.of(reached) : OptionalLong.empty();
   }
 
   /** Gives entries to an action until it returns false, and returns the last version passed. */

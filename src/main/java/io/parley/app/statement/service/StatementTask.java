@@ -30,8 +30,8 @@ public final class StatementTask {
     StatementTask task = new StatementTask(statements, node.executor());
     return new Component("statements")
         .metrics(all -> register(all, views, statements))
-        .committed(statements::committed)
-        .tick(task::tick)
+        .committed(statements.ledgers.unreviewed::committed)
+        .tick(task.task::ask)
         .work(statements::advance)
         .holds(statements)
         .warnings("closing-problem", statements::warnings)
@@ -42,10 +42,6 @@ public final class StatementTask {
     if (statements.advance()) {
       task.ask();
     }
-  }
-
-  private void tick() {
-    task.ask();
   }
 
   private void stop(Duration deadline) {

@@ -22,7 +22,6 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletionException;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -88,15 +87,7 @@ final class StatementWriter {
 
   /** Waits for the commit. */
   static <T> T commit(Writes writer, Operation<T> operation) {
-    return commit(writer, operation, WEIGHT);
-  }
-
-  private static <T> T commit(Writes writer, Operation<T> operation, int bytes) {
-    try {
-      return writer.submit(operation, bytes).join();
-    } catch (CompletionException e) {
-      throw e.getCause() instanceof RuntimeException cause ? cause : e;
-    }
+    return writer.commit(operation, WEIGHT);
   }
 
   long opened() {
@@ -158,8 +149,7 @@ final class StatementWriter {
 
   private List<Entry> append(List<NewEntry> entries, BooleanSupplier valid, int bytes) {
     Origin origin = opening.origin();
-    return commit(
-        writer,
+    return writer.commit(
         batch -> {
           // All entries of a statement must be in one log, so a new incarnation of the node ends
           // it.

@@ -27,7 +27,6 @@ import io.parley.node.error.ReplicationException;
 import io.parley.node.state.WholeLog;
 import io.parley.node.writer.Reports;
 import io.parley.node.writer.Writes;
-import io.parley.replica.Changes;
 import io.parley.replica.Entry;
 import io.parley.replica.Store;
 import io.parley.replica.StreamPattern;
@@ -92,6 +91,10 @@ public final class Statements implements BilledPeriods, StatementHolds {
     Reports reports() {
       return new Reports(writer.status(), minNodes);
     }
+
+    long now() {
+      return time.getAsLong();
+    }
   }
 
   /**
@@ -108,15 +111,14 @@ public final class Statements implements BilledPeriods, StatementHolds {
   private final StatementReader reader;
   private final Restores restores;
   private final ClosingWork work;
-  private final Ledgers ledgers;
+  final Ledgers ledgers;
   private volatile Runnable onOrder = () -> {};
 
   /** Reads nothing before its first use. */
   public Statements(Parts parts) {
     this.parts = parts;
-    this.catalog =
-        new Catalog(parts.views(), parts.writer(), parts.store(), parts.log(), parts.tiles());
-    this.reader = new StatementReader(catalog, parts.log(), parts.views()::removals);
+    this.catalog = new Catalog(parts);
+    this.reader = new StatementReader(catalog, parts);
     this.restores = new Restores(parts);
     this.work = new ClosingWork(parts, catalog, restores);
     this.ledgers = new Ledgers(parts, reader);
@@ -131,7 +133,7 @@ public final class Statements implements BilledPeriods, StatementHolds {
    */
   public Books books(View view) {
     Ledger ledger = ledgers.of(view);
-    return new Books(parts, ledger, loadChainAndKeepBounds(ledger), reader);
+    return new Books(ledger, loadChainAndKeepBounds(ledger));
   }
 
   @Override
@@ -312,10 +314,6 @@ public final class Statements implements BilledPeriods, StatementHolds {
     return more;
   }
 
-  void committed(Changes changes) {
-    ledgers.committed(changes);
-  }
-
   /** Whether a closing is under way, which may need time to pass. */
   public boolean isClosing() {
     return work.hasOrders();
@@ -342,17 +340,9 @@ public final class Statements implements BilledPeriods, StatementHolds {
 
   /** Why periods do not close. It costs no query. */
   public List<String> warnings() {
-    List<String> warnings = new ArrayList<>(restores.warnings());
-    for (String view : ledgers.names()) {
-      warnings.addAll(
-          PeriodWarnings.of(view, work.problems().get(view), reviewed(view), parts.time()));
-      ledgers
-          .gaps(view)
-          .ifPresent(
-              gaps ->
-                  warnings.add(
-                      "view \"%s\": a period does not close by itself. %s To accept a partial statement, close the period with parley close --partial"
-                          .formatted(view, gaps)));
+    List<String> warnings = new ArrayList<>(restores.warnings);
+    for (Ledger ledger : ledgers.known()) {
+      warnings.addAll(PeriodWarnings.of(ledger, work.problems().get(ledger.view.name())));
     }
     return warnings;
   }

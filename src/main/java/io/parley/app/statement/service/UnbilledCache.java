@@ -11,11 +11,10 @@ import io.parley.app.view.index.PeriodRows.Span;
 import io.parley.app.view.index.ViewReader;
 import io.parley.app.view.index.ViewRow;
 import io.parley.crdt.VersionVector;
+import io.parley.replica.Stamp;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
-import java.util.function.ObjLongConsumer;
 
 /**
  * Finds what the next statement of a period would bill or credit: the period's <b>backlog</b>.
@@ -111,36 +110,19 @@ final class UnbilledCache {
       return known;
     }
     long[] earliest = {Long.MAX_VALUE};
-    // A row is needed since its append, or, if it is voided, since the correction.
-    ObjLongConsumer<ViewRow> hold =
-        (row, since) -> {
-          earliest[0] = Math.min(earliest[0], since);
+    Unbilled.Observer hold =
+        (row, status) -> {
+          // A row is needed since its append, or, if it is voided, since the correction.
+          Stamp since = status == ViewRow.Status.VOIDED ? row.voidedBy().getFirst() : row.stamp();
+          earliest[0] = Math.min(earliest[0], since.timestamp());
           needed.add(row.stamp().origin(), row.stream(), row.stamp().version());
         };
-    Consumer<ViewRow> holdVoided = row -> hold.accept(row, row.voidedBy().get(0).timestamp());
     // The spans may include rows beyond the view's cursor. The result is cached for these spans, so
     // the scan must reach their ends too.
     Unbilled.Found found =
         ledger
             .unbilled(rows, chain, period, ledger.view.cursor().merge(ends))
-            .forEach(
-                new Unbilled.Observer() {
-                  @Override
-                  public void accept(ViewRow row) {
-                    hold.accept(row, row.stamp().timestamp());
-                  }
-
-                  @Override
-                  public void voided(ViewRow row) {
-                    holdVoided.accept(row);
-                  }
-
-                  @Override
-                  public void leftOut(ViewRow row) {
-                    hold.accept(row, row.stamp().timestamp());
-                  }
-                },
-                holdVoided);
+            .forEach(row -> {}, row -> {}, hold);
     Backlog read = new Backlog(last, spans, corrections, found.account(), needed, earliest[0]);
     if (rows.isCurrent()) {
       cached.put(period, read);

@@ -37,6 +37,7 @@ final class UnreviewedCorrections {
     bySubject.clear();
   }
 
+  /** Takes note of the corrections in a commit, whose events must be kept until the next review. */
   void committed(Changes changes) {
     for (Entry entry : changes.entries()) {
       Correction.in(entry).ifPresent(correction -> add(correction.subject(), entry));

@@ -36,29 +36,22 @@ import java.util.List;
  * write another supplement. Times are in microseconds since the epoch.
  *
  * @param expiredBefore the greatest timestamp of an entry that expired before the view was defined
+ * @param countsSites whether the counts that sites have reported can be exact
  */
 record Unseen(
-    Views views, View view, Traces traces, List<Shortfall> shortfalls, long expiredBefore) {
+    Views views,
+    View view,
+    Traces traces,
+    List<Shortfall> shortfalls,
+    long expiredBefore,
+    boolean countsSites) {
 
   /**
-   * The same with the sites' counts unknown (-1). A statement that was forced without some nodes
-   * needs this, because those nodes may have entries that a site has reported as gone.
+   * The same with the sites' counts unknown. A statement that was forced without some nodes needs
+   * this, because those nodes may have entries that a site has reported as gone.
    */
   Unseen withoutSiteCounts() {
-    List<Shortfall> uncounted =
-        shortfalls.stream()
-            .map(
-                one ->
-                    new Shortfall(
-                        one.site(),
-                        one.cause(),
-                        -1,
-                        one.from(),
-                        one.to(),
-                        one.reported(),
-                        one.mayCorrect()))
-            .toList();
-    return new Unseen(views, view, traces, uncounted, expiredBefore);
+    return new Unseen(views, view, traces, shortfalls, expiredBefore, false);
   }
 
   /**
@@ -90,7 +83,6 @@ record Unseen(
       }
     }
 
-    boolean timeFromPayload = view.definition().time() != null;
     // A node that the last statement has left out may have known of any site's shortfall.
     boolean lastLeftOutNode = allNodesHeard < lastOpened;
     for (Shortfall one : shortfalls) {
@@ -101,7 +93,8 @@ record Unseen(
         Fate fate = one.cause() == SiteReports.Cause.LOST ? Fate.LOST : Fate.ERASED;
         // The count is exact only if all the entries certainly belong to this unclosed period.
         boolean exact =
-            !timeFromPayload
+            countsSites
+                && view.definition().time() == null
                 && last == null
                 && one.count() >= 0
                 && period.has(one.from())

@@ -33,14 +33,7 @@ import java.util.stream.Stream;
  * events, so the view still leaves it out. The same holds for a billed event that comes back with
  * other content, which the view takes for a conflict.
  */
-public final class VoidedEvents {
-  private final Views views;
-  private final Statements statements;
-
-  public VoidedEvents(Views views, Statements statements) {
-    this.views = views;
-    this.statements = statements;
-  }
+public record VoidedEvents(Views views, Statements statements) {
 
   /**
    * The warnings about some entries that are not appended yet, by their sequences. They name no
@@ -65,13 +58,11 @@ public final class VoidedEvents {
             findVoided(books, rows, warnings);
           }
         } catch (ViewBehindException | ReplicationException | ArchiveException e) {
-          entries
-              .get()
-              .forEach(
-                  entry ->
-                      warnings.putIfAbsent(
-                          entry.sequence(),
-                          "the statements cannot be read now. If one has this event as voided, its view will not count it"));
+          for (Entry entry : entries.get()) {
+            warnings.putIfAbsent(
+                entry.sequence(),
+                "the statements cannot be read now. If one has this event as voided, its view will not count it");
+          }
         }
       }
     }
