@@ -264,24 +264,21 @@ final class Binding {
           "a view has changed or is no longer set, which would not reach the events so far (a new price belongs in parley.view.PERIOD, at every instance)");
     }
     // The key "" is that of parley.view. The others are the views for later periods.
-    settings
-        .views
-        .tailMap("", false)
-        .forEach(
-            (from, view) -> {
-              if (before.views().containsKey(from)) {
-                return;
-              }
-              if (mayHaveEvents(view.periodNamed(from))) {
-                changes.add(
-                    "parley.view.%s is new, but would not reach the events that this period or a later one has had"
-                        .formatted(from));
-              } else if (!before.knowsAhead()) {
-                warnings.add(
-                    "parley.view.%s is new, and it is unknown whether an earlier run has read events of this period or a later one. They would keep the earlier view, so check that Parley has no older roll-ups there"
-                        .formatted(from));
-              }
-            });
+    for (var later : settings.views.tailMap("", false).entrySet()) {
+      String from = later.getKey();
+      if (before.views().containsKey(from)) {
+        continue;
+      }
+      if (mayHaveEvents(later.getValue().periodNamed(from))) {
+        changes.add(
+            "parley.view.%s is new, but would not reach the events that this period or a later one has had"
+                .formatted(from));
+      } else if (!before.knowsAhead()) {
+        warnings.add(
+            "parley.view.%s is new, and it is unknown whether an earlier run has read events of this period or a later one. They would keep the earlier view, so check that Parley has no older roll-ups there"
+                .formatted(from));
+      }
+    }
   }
 
   /**

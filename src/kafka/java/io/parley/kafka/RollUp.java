@@ -17,11 +17,9 @@ import jakarta.json.JsonObjectBuilder;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -95,7 +93,7 @@ final class RollUp {
   private final Map<String, Value> values = new LinkedHashMap<>();
 
   /** The first and last offset of the records that were added up, by topic and partition. */
-  private final Map<String, NavigableMap<Integer, Range>> offsets = new TreeMap<>();
+  private final Map<String, Map<Integer, Range>> offsets = new TreeMap<>();
 
   private long events;
 
@@ -157,12 +155,9 @@ final class RollUp {
   /** Whether the other has a later record in a partition that both have. */
   private boolean endsBefore(RollUp other) {
     for (var topic : offsets.entrySet()) {
+      Map<Integer, Range> others = other.offsets.getOrDefault(topic.getKey(), Map.of());
       for (var own : topic.getValue().entrySet()) {
-        Range range =
-            other
-                .offsets
-                .getOrDefault(topic.getKey(), Collections.emptyNavigableMap())
-                .get(own.getKey());
+        Range range = others.get(own.getKey());
         if (range != null && own.getValue().last() < range.last()) {
           return true;
         }

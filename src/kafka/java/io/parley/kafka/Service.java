@@ -116,17 +116,14 @@ final class Service {
   }
 
   private void repeat(String name, Duration pause, Runnable step) {
-    Thread thread =
-        new Thread(
-            () -> {
-              while (!ended.isDone()) {
-                attempt(step);
-                LockSupport.parkNanos(pause.toNanos());
-              }
-            },
-            name);
-    thread.setDaemon(true);
-    thread.start();
+    Runnable loop =
+        () -> {
+          while (!ended.isDone()) {
+            attempt(step);
+            LockSupport.parkNanos(pause.toNanos());
+          }
+        };
+    Thread.ofPlatform().daemon().name(name).start(loop);
   }
 
   /**

@@ -148,12 +148,10 @@ record Status(
         broker.hasMembers(settings.application)
             ? Stall.reported(settings, parley, System.currentTimeMillis())
             : Optional.of("no instance is running");
-    reason
-        .or(
-            () ->
-                Optional.of("the instances have not flushed with these parley.topics yet")
-                    .filter(text -> otherTopics))
-        .ifPresent(text -> lines.add(2, "held up: " + text));
+    if (reason.isEmpty() && otherTopics) {
+      reason = Optional.of("the instances have not flushed with these parley.topics yet");
+    }
+    reason.ifPresent(text -> lines.add(2, "held up: " + text));
     return lines;
   }
 

@@ -1,5 +1,7 @@
 package io.parley.kafka;
 
+import static java.util.function.BinaryOperator.maxBy;
+
 import com.google.gson.Gson;
 import io.parley.app.statement.ProducerProgress;
 import io.parley.cli.support.CommandException;
@@ -59,9 +61,7 @@ record ViewReach(NavigableMap<String, String> periods) {
 
   ViewReach merge(ViewReach other) {
     NavigableMap<String, String> all = new TreeMap<>(periods);
-    other.periods.forEach(
-        (view, period) ->
-            all.merge(view, period, (own, its) -> own.compareTo(its) < 0 ? its : own));
+    other.periods.forEach((view, period) -> all.merge(view, period, maxBy(String::compareTo)));
     while (all.size() > MAX_VIEWS) {
       all.remove(Collections.min(all.entrySet(), Map.Entry.comparingByValue()).getKey());
     }
