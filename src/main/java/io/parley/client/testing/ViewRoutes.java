@@ -94,8 +94,7 @@ final class ViewRoutes {
   }
 
   private static ThresholdCalls thresholds(MemoryNode node, Call call) {
-    return new ThresholdCalls(
-        node.thresholds(), node.views(), node.statements(), EntryFilter.ALL, call.segment(1));
+    return new ThresholdCalls(node.thresholds(), EntryFilter.ALL, call.segment(1));
   }
 
   private static JsonObjectBuilder commit(MemoryNode node, Call call, DataWrite<?> write) {

@@ -9,7 +9,6 @@ import io.parley.api.problem.RequestException;
 import io.parley.api.response.DataWrite;
 import io.parley.api.text.Json;
 import io.parley.api.text.Times;
-import io.parley.app.statement.service.Statements;
 import io.parley.app.threshold.service.Threshold;
 import io.parley.app.threshold.service.Thresholds;
 import io.parley.app.threshold.service.Usage;
@@ -19,7 +18,6 @@ import io.parley.app.view.http.OmissionsJson;
 import io.parley.app.view.http.ViewType;
 import io.parley.app.view.query.Slice;
 import io.parley.app.view.service.View;
-import io.parley.app.view.service.Views;
 import io.parley.node.state.DefinitionService;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryFilter;
@@ -41,14 +39,9 @@ public final class ThresholdCalls {
   /**
    * @param rights selects the streams that the caller may read
    */
-  public ThresholdCalls(
-      Thresholds thresholds,
-      Views views,
-      Statements statements,
-      EntryFilter rights,
-      String viewName) {
+  public ThresholdCalls(Thresholds thresholds, EntryFilter rights, String viewName) {
     this.thresholds = thresholds;
-    this.views = new ViewType(views, statements, rights);
+    this.views = new ViewType(thresholds.parts.views(), thresholds.parts.statements(), rights);
     this.rights = rights;
     this.viewName = viewName;
   }
@@ -69,14 +62,12 @@ public final class ThresholdCalls {
             .filter(one -> key == null || one.key() == null || key.equals(one.key()))
             .toList();
     Function<Threshold, Optional<String>> erasingSites = thresholds.erasingSites();
+    List<Threshold> items = found.stream().limit(max).toList();
     JsonObjectBuilder page =
         Json.object()
-            .add(
-                "items",
-                Json.array(
-                    found.stream().limit(max).toList(), one -> json(one, view, erasingSites)))
+            .add("items", Json.array(items, one -> json(one, view, erasingSites)))
             .add("more", found.size() > max);
-    return found.size() > max ? page.add("next", found.get(max - 1).name()) : page;
+    return found.size() > max ? page.add("next", items.getLast().name()) : page;
   }
 
   public JsonObjectBuilder one(String name) {

@@ -6,10 +6,8 @@ import io.parley.api.response.DataWrites;
 import io.parley.api.response.PageBudget;
 import io.parley.api.response.Responses;
 import io.parley.api.text.Json;
-import io.parley.app.statement.service.Statements;
 import io.parley.app.threshold.service.Thresholds;
 import io.parley.app.view.http.ViewReads;
-import io.parley.app.view.service.Views;
 import io.parley.node.Service;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -35,8 +33,7 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 public class ThresholdResource {
   @Inject private Service<Thresholds> thresholds;
-  @Inject private Service<Views> views;
-  @Inject private Service<Statements> statements;
+
   @Inject private DataWrites writes;
   @Inject private PageBudget budget;
 
@@ -83,7 +80,6 @@ public class ThresholdResource {
   }
 
   private ThresholdCalls calls(String view, HttpServletRequest request) {
-    return new ThresholdCalls(
-        thresholds.get(), views.get(), statements.get(), ViewReads.rights(request), view);
+    return new ThresholdCalls(thresholds.get(), ViewReads.rights(request), view);
   }
 }

@@ -3,10 +3,8 @@ package io.parley.app.threshold.http;
 import io.parley.access.Scope;
 import io.parley.api.response.Responses;
 import io.parley.api.route.RequestContext;
-import io.parley.app.statement.service.Statements;
 import io.parley.app.threshold.service.Thresholds;
 import io.parley.app.view.http.ViewReads;
-import io.parley.app.view.service.Views;
 import io.parley.node.Service;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -27,8 +25,7 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 public class UsageResource {
   @Inject private Service<Thresholds> thresholds;
-  @Inject private Service<Views> views;
-  @Inject private Service<Statements> statements;
+
   @Inject private ViewReads reads;
 
   @GET
@@ -38,9 +35,7 @@ public class UsageResource {
       @QueryParam("period") @Nullable String period,
       @QueryParam("partial") @Nullable String partial,
       @Context HttpServletRequest request) {
-    ThresholdCalls calls =
-        new ThresholdCalls(
-            thresholds.get(), views.get(), statements.get(), ViewReads.rights(request), view);
+    ThresholdCalls calls = new ThresholdCalls(thresholds.get(), ViewReads.rights(request), view);
     Scope scope = RequestContext.of(request).caller().scope();
     return Responses.json(reads.limited(request, () -> calls.usage(key, period, partial, scope)));
   }

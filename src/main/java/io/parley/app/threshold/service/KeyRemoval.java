@@ -25,20 +25,13 @@ import java.util.stream.Stream;
  * node that had not heard of the erasure may have written a <b>late</b> notice since, which this
  * class erases too.
  */
-final class KeyRemoval {
+record KeyRemoval(
+    Thresholds thresholds, Thresholds.Parts parts, ErasureCell erasure, ErasedKeys erased) {
   private static final System.Logger LOG = System.getLogger(KeyRemoval.class.getName());
   private static final int PAGE = 256;
 
-  private final Thresholds thresholds;
-  private final Thresholds.Parts parts;
-  private final ErasureCell erasure;
-  private final ErasedKeys erased;
-
   KeyRemoval(Thresholds thresholds, ErasureCell erasure) {
-    this.thresholds = thresholds;
-    this.parts = thresholds.parts;
-    this.erasure = erasure;
-    this.erased = new ErasedKeys(List.of(erasure));
+    this(thresholds, thresholds.parts, erasure, new ErasedKeys(List.of(erasure)));
   }
 
   /**

@@ -22,6 +22,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -72,15 +73,13 @@ final class Meter {
       return List.of();
     }
     ClosedTotals totals = totals(key, slice);
-    return totals
-        .read(
-            false,
-            rows -> {
-              List<Total> found = totals.page(rows, null, 1).items();
-              return usage(
-                  key, found.isEmpty() ? null : found.get(0), omissions.apply(totals, rows));
-            })
-        .value();
+    Function<ViewReader, List<Usage>> query =
+        rows -> {
+          List<Total> found = totals.page(rows, null, 1).items();
+          return usage(
+              key, found.isEmpty() ? null : found.getFirst(), omissions.apply(totals, rows));
+        };
+    return totals.read(false, query).value();
   }
 
   /** Passes on the usage of all keys that have entries, a page at a time. */
@@ -101,20 +100,13 @@ final class Meter {
 
   private ClosedTotals totals(@Nullable String key, Slice slice) {
     List<String> names = view.definition().values().stream().map(Measure::name).toList();
+    var selection =
+        new Selection(stream -> true, period.start(), period.end(), key, Map.of(), Set.of())
+            .within(slice);
     return statements.totals(
         view,
         new TotalsQuery(
-            new Selection(
-                stream -> true,
-                period.start(),
-                period.end(),
-                key,
-                null,
-                Map.of(),
-                Set.of(),
-                null,
-                null,
-                slice),
+            selection,
             null,
             List.of(Selection.KEY),
             values.stream().map(names::indexOf).toList(),

@@ -4,6 +4,7 @@ import io.parley.app.view.service.View;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -68,13 +69,10 @@ public final class Notifier {
       all += one.getValue().size();
       unchecked += problems.size();
       // A threshold's name may be a customer's, and monitors read the warnings.
-      problems.stream()
-          .distinct()
-          .forEach(
-              problem ->
-                  warnings.add(
-                      "view \"%s\": thresholds are not checked: %s"
-                          .formatted(one.getKey(), problem)));
+      for (String problem : new LinkedHashSet<>(problems)) {
+        warnings.add(
+            "view \"%s\": thresholds are not checked: %s".formatted(one.getKey(), problem));
+      }
     }
     if (thresholds.hasUnreadable()) {
       warnings.add("thresholds: this node cannot read some of them, and needs an upgrade");
@@ -108,11 +106,8 @@ public final class Notifier {
     // Whether a threshold fits the view depends only on its value, so each value is checked once.
     Map<String, Optional<String>> byValue = new HashMap<>();
     return ofView.stream()
-        .flatMap(
-            one ->
-                byValue
-                    .computeIfAbsent(one.value(), first -> one.problem(view.definition()))
-                    .stream())
+        .map(one -> byValue.computeIfAbsent(one.value(), _ -> one.problem(view.definition())))
+        .flatMap(Optional::stream)
         .toList();
   }
 

@@ -70,16 +70,11 @@ final class SiteErasureWarnings {
    */
   List<String> of(Map<String, List<Threshold>> byView) {
     Map<String, Long> notices = new TreeMap<>();
-    parts
-        .log()
-        .local()
-        .streams()
-        .forEach(
-            (stream, size) -> {
-              if (StatementStreams.holdsNotices(stream)) {
-                notices.put(stream, size.entries());
-              }
-            });
+    for (var stream : parts.log().local().streams().entrySet()) {
+      if (StatementStreams.holdsNotices(stream.getKey())) {
+        notices.put(stream.getKey(), stream.getValue().entries());
+      }
+    }
     if (byView.isEmpty() && notices.isEmpty()) {
       return List.of();
     }

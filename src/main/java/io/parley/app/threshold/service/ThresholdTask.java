@@ -7,7 +7,6 @@ import io.parley.node.Platform;
 import io.parley.node.erasure.ErasureStep;
 import io.parley.node.writer.Reports;
 import io.parley.node.writer.Writes;
-import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -62,7 +61,7 @@ public final class ThresholdTask {
                 "The node is removing an erased key's thresholds and notices.",
                 one -> thresholds.erase(one, node.stable().get())))
         .warnings("threshold-problem", () -> notifier.status().warnings())
-        .stop(task::stop);
+        .stop(task.task::stop);
   }
 
   private void run() {
@@ -84,10 +83,6 @@ public final class ThresholdTask {
     if (ticksLeft.decrementAndGet() <= 0) {
       task.ask();
     }
-  }
-
-  private void stop(Duration deadline) {
-    task.stop(deadline);
   }
 
   private static void register(Metrics metrics, Notifier notifier) {

@@ -30,7 +30,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
@@ -68,15 +67,11 @@ public final class Thresholds {
      *     each
      */
     <T> T commit(Operation<T> operation, int cells) {
-      try {
-        return writer.submit(operation, 1000 * cells).join();
-      } catch (CompletionException e) {
-        throw e.getCause() instanceof RuntimeException cause ? cause : e;
-      }
+      return writer.commit(operation, 1000 * cells);
     }
   }
 
-  final Parts parts;
+  public final Parts parts;
 
   // These caches are guarded by this. "parsed" has the thresholds among the "known" definitions of
   // all kinds, and is empty for one that cannot be read. "byView" was made from "parsed" under the
@@ -178,13 +173,11 @@ public final class Thresholds {
         batch -> {
           // An erasure covers the thresholds that were defined before it. Putting an equal one
           // would change nothing and keep the old time, so the covered one is deleted first.
-          present(batch, next.storedName())
-              .filter(old -> ErasedKeys.in(batch, old.key()).covers(old))
-              .ifPresent(old -> delete(batch, old));
-          // Replacing it would silently take another customer's threshold away.
-          if (present(batch, next.storedName())
-              .filter(old -> !Objects.equals(old.key(), next.key()))
-              .isPresent()) {
+          Threshold old = present(batch, next.storedName()).orElse(null);
+          if (old != null && ErasedKeys.in(batch, old.key()).covers(old)) {
+            delete(batch, old);
+          } else if (old != null && !Objects.equals(old.key(), next.key())) {
+            // Replacing it would silently take another customer's threshold away.
             throw new MergeConflictException(
                 "The threshold \"%s\" applies to other keys. Choose another name, or delete it first."
                     .formatted(name));

@@ -101,12 +101,7 @@ class ThresholdAccessTest extends ThresholdFixture {
   }
 
   private String usage(String streams, String key, List<String> keys, List<String> sites) {
-    return new ThresholdCalls(
-            a.thresholds,
-            a.node.views,
-            a.statements,
-            caller(streams).rights().narrow(EntryFilter.ALL),
-            VIEW)
+    return new ThresholdCalls(a.thresholds, caller(streams).rights().narrow(EntryFilter.ALL), VIEW)
         .usage(key, null, null, new Scope(List.of(VIEW), keys, sites, Instant.MAX))
         .build()
         .get("items")
@@ -117,7 +112,7 @@ class ThresholdAccessTest extends ThresholdFixture {
   @Test
   void aLinkSeesNoThresholdOfAHiddenValue() {
     use("acme", 3);
-    var calls = new ThresholdCalls(a.thresholds, a.node.views, a.statements, EntryFilter.ALL, VIEW);
+    var calls = new ThresholdCalls(a.thresholds, EntryFilter.ALL, VIEW);
     for (String value : List.of("n", "mean")) {
       var display = new Scope.Display(Disclosure.TOTALS, Map.of(VIEW, Set.of(value)), "", "");
       var link = new Scope(List.of(VIEW), List.of("acme"), List.of(), Instant.MAX, display);
@@ -167,8 +162,7 @@ class ThresholdAccessTest extends ThresholdFixture {
     a.node.define(
         "other",
         "{'streams':'own','rules':3,'period':'month','key':'/who','values':{'n':{'count':true}}}");
-    ThresholdCalls calls =
-        new ThresholdCalls(a.thresholds, a.node.views, a.statements, EntryFilter.ALL, "other");
+    ThresholdCalls calls = new ThresholdCalls(a.thresholds, EntryFilter.ALL, "other");
     a.node.write(
         a.thresholds.putting(
             a.node.views.get("other"), "limit", "{\"value\":\"n\",\"at\":1,\"key\":\"42.0\"}"));
