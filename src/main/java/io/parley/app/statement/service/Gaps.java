@@ -79,10 +79,23 @@ public final class Gaps {
             Math.max(unread.rejected(), counted.count(Fate.REJECTED)),
             Math.max(unread.conflicts(), counted.count(Fate.CONFLICT)),
             Set.of())
+        .with(Doubt.UNKNOWN_KEY, lacksUnknownKey(ledger, rows, chain, period, slice))
         .with(Doubt.EXPIRED, pending.mayHave(Fate.LOST))
         .with(
             Doubt.DEAD_LETTERS,
             hasDeadLetters(ledger.parts, ledger.definition(), stream -> true, since));
+  }
+
+  /**
+   * Whether a rejected entry without a key may be the slice's, and no statement has accepted all.
+   */
+  private static boolean lacksUnknownKey(
+      Ledger ledger, ViewReader rows, Chain chain, Period period, Slice slice) {
+    var during = new Selection(_ -> true, period.start(), period.end(), null, Map.of(), Set.of());
+    return !slice.keys().isEmpty()
+        && rows.omissions(during.within(slice)).doubts().contains(Doubt.UNKNOWN_KEY)
+        && unread(ledger.definition(), rows, period, chain.cursor(period), Slice.ALL).rejected()
+            > 0;
   }
 
   /** Says what a period's next statement would leave out, if anything. */

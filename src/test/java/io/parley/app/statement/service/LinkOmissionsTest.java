@@ -48,6 +48,7 @@ class LinkOmissionsTest extends SalesFixture {
   void anEntryWithoutAReadableKeyMarksTheTotalsUntilItIsCorrected(String json) {
     Entry rejected = sell(null, json);
     assertTrue(ann.text("totals").startsWith("409 These totals may lack"), ann.text("totals"));
+    assertTrue(ann.text("unbilled/2027-01").startsWith("409 The statement of 2027-01 may lack"));
     assertEquals("7", ann.items("totals?partial=true", "values/n"));
     assertEquals(UNKNOWN_KEY, omitted(ann));
 
