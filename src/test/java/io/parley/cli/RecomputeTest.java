@@ -78,6 +78,16 @@ class RecomputeTest extends AuditFixture {
   }
 
   @Test
+  void aStatementThatAdmitsALossIsNotProvedByItsNumberEither() {
+    sample.forgery = json -> json.replace("\"partial\":false", "\"partial\":true");
+    sample.close(first, second, other);
+    sample.publish();
+    byDefault(archive).expect(5, "[cause: lost]");
+    byDefault(archive, 1).expect(5, "[cause: lost]");
+    byDefault(archive, 1, "--accept=lost").expect(0, "ACCEPTED");
+  }
+
+  @Test
   void aRunPassesOnlyWithAFullProofOrAnAcceptedCause() {
     sample.close(first, second, other);
     sample.publish();

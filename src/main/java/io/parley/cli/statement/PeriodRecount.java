@@ -246,9 +246,14 @@ final class PeriodRecount {
       try (ExternalSort sentences = new ExternalSort(workspace)) {
         Findings findings = new Findings(sentences, strictness);
         // These findings concern the whole period, and are printed once, with its last statement.
-        if (completeness != null && recount.equals(recounts.get(recounts.size() - 1))) {
+        if (completeness != null && recount.equals(recounts.getLast())) {
           completeness.print(findings);
-          addDoubts(findings);
+          if (unbilled + uncredited > 0) {
+            findings.ifStrict("a supplement is due; close the period again");
+          }
+          addDoubts(closed, findings);
+        } else if (number != null) {
+          addDoubts(List.of(recount.stored.statement), findings);
         }
         exit = exit.worst(report(recount, rows, findings, terminal));
       }
@@ -269,36 +274,40 @@ final class PeriodRecount {
     return exit;
   }
 
-  /** Adds what keeps the period from a full proof, apart from the entries of sites. */
-  private void addDoubts(Findings findings) {
-    if (unbilled + uncredited > 0) {
-      findings.ifStrict("a supplement is due; close the period again");
-    }
-    Summary last = closed.get(closed.size() - 1).summary();
-    if (!closed.stream().allMatch(Statement::isSealed)) {
+  /** Adds what keeps some statements from a full proof, apart from the manifests of sites. */
+  private void addDoubts(List<Statement> statements, Findings findings) {
+    Summary last = statements.getLast().summary();
+    if (!statements.stream().allMatch(Statement::isSealed)) {
       findings.ifStrict("it is not final in this source; try again later");
     }
     if (!last.missing().isEmpty()) {
       findings.ifStrict("entries of those that it did not wait for may be absent", Cause.FORCED);
     }
-    if (closed.stream().anyMatch(one -> one.summary().partial())) {
+    if (statements.stream().anyMatch(one -> one.summary().partial())) {
       findings.ifStrict("the period may have lost entries before they were billed", Cause.LOST);
     }
     Account all =
-        closed.stream().map(one -> one.summary().account()).reduce(Account.EMPTY, Account::plus);
+        statements.stream()
+            .map(one -> one.summary().account())
+            .reduce(Account.EMPTY, Account::plus);
     // The report of completeness deals with the entries of sites. These are the others: those that
     // the accounts ascribe to headquarters itself, or to no particular site.
-    Fates own = all.anywhere().plus(all.bySite().getOrDefault(Account.OWN, Fates.NONE));
+    Fates own =
+        completeness == null
+            ? all.total()
+            : all.anywhere().plus(all.bySite().getOrDefault(Account.OWN, Fates.NONE));
     addLeftOut(findings, own.count(Fate.REJECTED), "rejected", Cause.REJECTED);
     addLeftOut(findings, own.count(Fate.CONFLICT), "in conflict", Cause.CONFLICT);
     addLeftOut(findings, own.count(Fate.ERASED), "erased", Cause.ERASED_BY_HQ);
     addLeftOut(findings, own.count(Fate.LOST), "lost", Cause.LOST);
   }
 
-  private static void addLeftOut(Findings findings, long count, String fate, Cause cause) {
+  private void addLeftOut(Findings findings, long count, String fate, Cause cause) {
     if (count > 0) {
       findings.ifStrict(
-          "the period leaves out %s of no site as %s".formatted(Units.entries(count), fate), cause);
+          "the period leaves out %s%s as %s"
+              .formatted(Units.entries(count), completeness == null ? "" : " of no site", fate),
+          cause);
     }
   }
 
