@@ -11886,6 +11886,7 @@ components:
             conflicts: {type: integer, format: int64}
             expired: {type: boolean}
             deadLetters: {type: boolean}
+            unknownKey: {type: boolean}
     TotalsFile:
       type: object
       description: A statement file without the view's definition. The opening's receipt has no body
