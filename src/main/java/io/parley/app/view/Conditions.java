@@ -45,6 +45,16 @@ final class Conditions {
     return false;
   }
 
+  /** Whether an entry meets all conditions of a view. */
+  static boolean areMet(ViewDefinition view, EntryValues values) throws UnreadableException {
+    for (Condition condition : view.where()) {
+      if (!isMet(condition, values)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   /** A value as a number; null if it is no number, or is a code such as 007. */
   private static @Nullable BigDecimal quantity(@Nullable Object value) {
     BigDecimal number = Decimals.orNull(value);

@@ -1,6 +1,5 @@
 package io.parley.app.view;
 
-import io.parley.app.view.ViewDefinition.Condition;
 import io.parley.app.view.ViewDefinition.Field;
 import io.parley.app.view.aggregate.NumberAggregate;
 import io.parley.app.view.formula.Formula;
@@ -134,10 +133,8 @@ public final class EntryReader {
     long time = FirstWrite.time(entry);
     try {
       EntryValues values = valuesOf(entry);
-      for (Condition condition : view.where()) {
-        if (!Conditions.isMet(condition, values)) {
-          return skip(entry, values, remarks);
-        }
+      if (!Conditions.areMet(view, values)) {
+        return skip(entry, values, remarks);
       }
       UnreadableException undecided = null;
       try {

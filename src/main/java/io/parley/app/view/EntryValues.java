@@ -73,13 +73,11 @@ final class EntryValues implements Scope {
   }
 
   @Override
-  public boolean useFractionsOfSeconds() {
-    return view.rules() >= ViewDefinition.CANONICAL_RULES;
-  }
-
-  @Override
-  public boolean hasTimeRules() {
-    return view.rules() >= ViewDefinition.TIME_RULES;
+  public Rules rules() {
+    return new Rules(
+        view.rules() >= ViewDefinition.CANONICAL_RULES,
+        view.rules() >= ViewDefinition.TIME_RULES,
+        false);
   }
 
   @Override
@@ -87,11 +85,6 @@ final class EntryValues implements Scope {
     return name == null || name.root() == Pointer.PAYLOAD
         ? view.zone()
         : Objects.requireNonNullElse(computed.get(name.root()).formula().zone(), view.zone());
-  }
-
-  @Override
-  public boolean ordersWordsAmongTimes() {
-    return false;
   }
 
   /** The first name without a value in the formula that a path leads to; null if there is none. */

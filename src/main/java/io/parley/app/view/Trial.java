@@ -163,7 +163,7 @@ public final class Trial {
       try {
         Object result = filter.evaluate(one);
         passed += result instanceof Boolean truth && truth ? 1 : 0;
-        unknown += result == null && meetsWhere(one) ? 1 : 0;
+        unknown += result == null && Conditions.areMet(view, one) ? 1 : 0;
       } catch (UnreadableException e) {
         // Its rejection says so.
       }
@@ -178,15 +178,6 @@ public final class Trial {
               "filter: it skips %s of the latest %s entries because a value is absent. To keep them, use coalesce, is null or is distinct from"
                   .formatted(unknown, entries.size())));
     }
-  }
-
-  private boolean meetsWhere(EntryValues entry) throws UnreadableException {
-    for (ViewDefinition.Condition condition : view.where()) {
-      if (!Conditions.isMet(condition, entry)) {
-        return false;
-      }
-    }
-    return true;
   }
 
   private void checkReadings() {

@@ -174,6 +174,15 @@ class ViewWarningsTest {
   }
 
   @Test
+  void aNewFormulaForALinkedKeyMustBeConfirmed() {
+    add("{'n':1,'cost':2}");
+    define("'computed':{'who':'n'},'key':'who'");
+    var unused = view.linkForKey("1", Duration.ofHours(1));
+    assertThrows(
+        ConfirmationRequiredException.class, () -> define("'computed':{'who':'cost'},'key':'who'"));
+  }
+
+  @Test
   void leavingEntriesUnbilledMustBeConfirmed() {
     define("'period':'month'");
     add("{}");

@@ -23,7 +23,7 @@ final class Extract {
   private static final List<String> PARTS =
       List.of("year", "month", "day", "hour", "minute", "second", "dow", "isodow", "epoch");
 
-  /** The only spellings that formulas read without {@link Scope#hasTimeRules}. */
+  /** The only spellings that formulas read without {@link Scope.Rules#compareTimes}. */
   private static final Pattern EARLIER_FORM =
       Pattern.compile(
           "\\d{4}[-/]\\d\\d?[-/]\\d\\d?(?:[T ]\\d\\d?:\\d\\d(?::[0-5]\\d(?:\\.\\d+)?)?"
@@ -57,7 +57,7 @@ final class Extract {
           BigDecimal whole = BigDecimal.valueOf(part(name, time));
           return time.getNano() > 0
                   && (name.equals("second") || name.equals("epoch"))
-                  && scope.useFractionsOfSeconds()
+                  && scope.rules().keepFractions()
               ? whole.add(BigDecimal.valueOf(time.getNano(), 9).stripTrailingZeros())
               : whole;
         });
@@ -127,7 +127,8 @@ final class Extract {
   private static WrittenTime parse(Node operand, String text, Scope scope)
       throws UnreadableException {
     WrittenTime time = WrittenTime.orNull(text);
-    if (time == null || !(scope.hasTimeRules() || EARLIER_FORM.matcher(text.strip()).matches())) {
+    if (time == null
+        || !(scope.rules().compareTimes() || EARLIER_FORM.matcher(text.strip()).matches())) {
       throw operand.blame(UnreadableException.of(text, "a time such as 2027-01-31 09:30:00"));
     }
     return time;

@@ -110,7 +110,7 @@ public final class Formula {
     // zeros, so that 2.50 and 2.5 are one group. The time rules skip that for round(x, 2),
     // and keep "2.50": all its results have the same places, so equal numbers are equal
     // texts already.
-    return rounds && scope.hasTimeRules() ? plain : scope.number(plain);
+    return rounds && scope.rules().compareTimes() ? plain : scope.number(plain);
   }
 
   /** Whether its last step is {@code round} with decimal places. */

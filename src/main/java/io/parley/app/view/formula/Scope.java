@@ -12,6 +12,20 @@ import org.jspecify.annotations.Nullable;
  */
 @FunctionalInterface
 public interface Scope {
+  /**
+   * How formulas read times.
+   *
+   * @param keepFractions whether a time keeps its fraction of a second
+   * @param compareTimes whether rules 4 of a view's definition apply. Under them, formulas compare
+   *     times as times, read them in every spelling, and keep the places of {@code round} in a text
+   * @param orderWords whether a text such as "never" may be ordered against a time, as a text.
+   *     Otherwise the comparison fails, because a billed price must not depend on the accident that
+   *     letters sort after digits
+   */
+  record Rules(boolean keepFractions, boolean compareTimes, boolean orderWords) {
+    static final Rules OF_QUERIES = new Rules(true, true, true);
+  }
+
   /** The value of a name. Null stands for an absent value, also among the elements of an array. */
   @Nullable Object get(Pointer name) throws UnreadableException;
 
@@ -24,18 +38,8 @@ public interface Scope {
     return plain;
   }
 
-  /** Whether a time keeps its fraction of a second. */
-  default boolean useFractionsOfSeconds() {
-    return true;
-  }
-
-  /**
-   * Whether the time rules apply, which are rules 4 of a view's definition. Under them, formulas
-   * compare times as times, read them in every spelling, and keep the places of {@code round} in a
-   * text.
-   */
-  default boolean hasTimeRules() {
-    return true;
+  default Rules rules() {
+    return Rules.OF_QUERIES;
   }
 
   /**
@@ -45,16 +49,6 @@ public interface Scope {
    */
   default ZoneId zoneOf(@Nullable Pointer name) {
     return ZoneOffset.UTC;
-  }
-
-  /**
-   * Whether a text such as "never" may be ordered against a time, as a text. If so, {@code expires
-   * > '2027-01-31'} is true for "never", because letters sort after digits. Otherwise the
-   * comparison fails. Queries have always allowed it, but a billed price must not depend on such an
-   * accident.
-   */
-  default boolean ordersWordsAmongTimes() {
-    return true;
   }
 
   /** A scope with the same names, for a query of a view that has this zone. */
@@ -81,24 +75,14 @@ public interface Scope {
       }
 
       @Override
-      public boolean useFractionsOfSeconds() {
-        return Scope.this.useFractionsOfSeconds();
-      }
-
-      @Override
-      public boolean hasTimeRules() {
-        return Scope.this.hasTimeRules();
+      public Rules rules() {
+        return Scope.this.rules();
       }
 
       @Override
       public ZoneId zoneOf(@Nullable Pointer name) {
         // The name belongs to the other scope, so this one must not take it for one of its own.
         return Scope.this.zoneOf(null);
-      }
-
-      @Override
-      public boolean ordersWordsAmongTimes() {
-        return Scope.this.ordersWordsAmongTimes();
       }
     };
   }

@@ -45,7 +45,7 @@ record TimeOperand(Node node, @Nullable WrittenTime constant) {
   @Nullable Integer compare(Scope scope, String own, TimeOperand other, String its, boolean orders)
       throws UnreadableException {
     // Null lets the caller compare the texts, which is right for equal ones too.
-    if (!scope.hasTimeRules() || own.equals(its)) {
+    if (!scope.rules().compareTimes() || own.equals(its)) {
       return null;
     }
     WrittenTime first = read(own);
@@ -76,7 +76,7 @@ record TimeOperand(Node node, @Nullable WrittenTime constant) {
    */
   private void requireOrderOfTexts(Scope scope, String text) throws UnreadableException {
     boolean isWord = !Traits.LIKE_A_DATE.matcher(text).matches();
-    if (!YEAR_OR_MONTH.matcher(text).matches() && !(isWord && scope.ordersWordsAmongTimes())) {
+    if (!YEAR_OR_MONTH.matcher(text).matches() && !(isWord && scope.rules().orderWords())) {
       throw node.blame(UnreadableException.of(text, WrittenTime.WANT));
     }
   }

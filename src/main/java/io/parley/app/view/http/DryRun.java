@@ -12,6 +12,7 @@ import io.parley.app.view.Texts;
 import io.parley.app.view.Trial;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.ViewLimits;
+import io.parley.app.view.formula.Formula;
 import io.parley.app.view.query.Columns;
 import io.parley.app.view.service.Views;
 import io.parley.json.JsonTree;
@@ -27,6 +28,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Shows what a definition makes of the latest entries, on a server or in the in-memory cluster. */
@@ -38,6 +40,8 @@ public final class DryRun {
    * sample would often lack a rare member, and report its path as wrong.
    */
   private static final int SAMPLE = 500;
+
+  private static final Pattern NEGATION = Pattern.compile("(?i)<>|!=|\\bnot\\b");
 
   /** Reads the end of the log. */
   @FunctionalInterface
@@ -66,21 +70,43 @@ public final class DryRun {
               "rules: this view keeps rules 1, which read no JSON in texts, no * and no NULL. Add \"rules\":4 to change that, from an open period on if the view has statements"));
     }
     warnings.addAll(FormulaWarnings.of(view));
-    change.otherLosses(view).forEach(loss -> warnings.add(ViewLosses.warning(loss)));
+    change.otherLosses(view).forEach(loss -> warnings.add(Redefinition.warningOf(loss)));
     JsonObjectBuilder notes = WarningJson.add(Json.object(), warnings);
     if (!dropped.isEmpty()) {
       notes
           .add("dropped", Json.strings(dropped))
           .add(
               "droppedCodes",
-              Json.strings(Collections.nCopies(dropped.size(), ViewWarnings.DROPPED)));
+              Json.strings(Collections.nCopies(dropped.size(), VisibleView.DROPPED)));
     }
     return Paging.bytes(
         sample.subList(0, Math.min(max, sample.size())), entry -> item(view, reader, entry), notes);
   }
 
+  /**
+   * Warns if a filter such as {@code a <> 'x'} also skips recent entries that have no {@code a},
+   * which is rarely meant. A change gets this warning even without a dry run. It may block.
+   */
+  static List<Warning> ofAbsentValues(ViewDefinition view, Latest latest) {
+    Formula filter = view.formulas().filter();
+    if (filter == null || !NEGATION.matcher(filter.text()).find()) {
+      return List.of();
+    }
+    try {
+      return Trial.warnings(view, sample(view, latest, 0)).stream()
+          .filter(one -> one.code().equals(Trial.SKIPS_ABSENT))
+          .toList();
+    } catch (RuntimeException e) {
+      // A view must be definable while the archive is down.
+      return List.of(
+          new Warning(
+              "filter-not-tried",
+              "filter: the latest entries cannot be read now, so it is unknown whether it skips some because a value is absent. Try a dry run later"));
+    }
+  }
+
   /** The latest entries without corrections. It asks for {@code least} of them, or for more. */
-  static List<Entry> sample(ViewDefinition view, Latest latest, int least) {
+  private static List<Entry> sample(ViewDefinition view, Latest latest, int least) {
     return latest.read(view.filter(), Math.max(least, SAMPLE)).stream()
         .filter(entry -> !Corrections.isCorrection(entry.mediaType(), entry.attributes().writer()))
         .toList();

@@ -4,6 +4,7 @@ import io.parley.api.problem.Confirmation;
 import io.parley.api.problem.RequestException;
 import io.parley.app.view.ClosedBounds;
 import io.parley.app.view.DroppedVersion;
+import io.parley.app.view.Measure;
 import io.parley.app.view.TimeRules;
 import io.parley.app.view.Versions;
 import io.parley.app.view.ViewDefinition;
@@ -12,10 +13,14 @@ import io.parley.app.view.service.DroppedVersions;
 import io.parley.app.view.service.View;
 import io.parley.app.view.service.Views;
 import io.parley.json.DefinitionJson;
+import io.parley.json.Pointer;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.state.DefinitionService;
+import io.parley.node.token.LinkedViews;
 import io.parley.node.writer.Write;
 import io.parley.replica.internal.Definition;
+import io.parley.text.internal.Warning;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +68,7 @@ final class Redefinition {
     this.name = name;
     this.json = json;
     this.from = from;
-    this.stored = views.all().stream().filter(one -> one.name().equals(name)).findFirst();
+    this.stored = views.find(name);
     this.present =
         stored.filter(View::isServed).map(one -> one.definition().with(ClosedBounds.NONE));
   }
@@ -138,11 +143,6 @@ final class Redefinition {
         : canonical;
   }
 
-  /** The view's definition at this node. */
-  Optional<ViewDefinition> present() {
-    return present;
-  }
-
   /** Whether a view has this name, even one that this release cannot read. */
   boolean exists() {
     return stored.isPresent();
@@ -156,9 +156,72 @@ final class Redefinition {
         .toList();
   }
 
-  /** What else than {@link #dropped} the {@link #next} definition would lose. */
+  /** How a dry run shows a loss. */
+  static Warning warningOf(String loss) {
+    return new Warning("confirmation-required", loss);
+  }
+
+  /** The harm that the {@link #next} definition does, in sentences. It needs a confirmation. */
+  private List<String> losses(ViewDefinition next) {
+    List<String> losses = new ArrayList<>();
+    dropped(next).forEach(one -> losses.add("T" + one.substring(1) + "."));
+    if (!losses.isEmpty()) {
+      losses.add("To keep what those periods bill, change the view from a later period on.");
+    }
+    losses.addAll(otherLosses(next));
+    return losses;
+  }
+
+  /** The losses other than {@link #dropped}, which a dry run lists separately. */
   List<String> otherLosses(ViewDefinition next) {
-    return new ViewLosses(views, statements, name).besidesDropped(this, next);
+    List<String> losses = new ArrayList<>();
+    ViewDefinition before = present.orElse(null);
+    List<String> known = before == null ? List.of() : views.hardLimitsOn(before);
+    views.hardLimitsOn(next).stream()
+        .filter(policy -> !known.contains(policy))
+        .map("The hard limit of \"%s\" can delete entries before this view bills them."::formatted)
+        .forEach(losses::add);
+    if (before == null) {
+      return losses;
+    }
+    if (before.period() != null && next.period() == null) {
+      losses.addAll(new ViewDeletion(views, statements, name).unbilledLosses());
+    }
+    List<String> shown = newlyShown(before, next);
+    if (!shown.isEmpty()) {
+      losses.add(
+          "Customer links to this view would also show %s. Keep what customers must not see in a view without links."
+              .formatted(String.join(" and ", shown)));
+    }
+    return losses;
+  }
+
+  /** A value that is only computed anew, as with a new price, shows nothing more. */
+  private List<String> newlyShown(ViewDefinition before, ViewDefinition next) {
+    List<String> shown = new ArrayList<>();
+    List<String> values = before.values().stream().map(Measure::name).toList();
+    for (Measure value : next.values()) {
+      if (!values.contains(value.name()) && isLinked(value.name())) {
+        shown.add("the value " + value.name());
+      }
+    }
+    for (ViewDefinition.Field field : next.fields()) {
+      int index = before.fieldIndex(field.name());
+      Pointer path = index < 0 ? null : before.fields().get(index).path();
+      if (!before.formulas().sourceOf(path).equals(next.formulas().sourceOf(field.path()))
+          && isLinked(field.name())) {
+        shown.add("the field " + field.name());
+      }
+    }
+    if (!before.formulas().sourceOf(before.key()).equals(next.formulas().sourceOf(next.key()))
+        && LinkedViews.contains(views.definitions(), name)) {
+      shown.add("the entries that the new key selects");
+    }
+    return shown;
+  }
+
+  private boolean isLinked(String column) {
+    return LinkedViews.shows(views.definitions(), name, column);
   }
 
   /** The write that stores the definition. */
@@ -166,9 +229,7 @@ final class Redefinition {
     ViewDefinition next = next();
     statements.requireDefinable(name, next);
     Write<DefinitionService.Stored> write =
-        confirmation.guard(
-            views.defining(name, next),
-            () -> new ViewLosses(views, statements, name).of(this, next));
+        confirmation.guard(views.defining(name, next), () -> losses(next));
     return from == null ? write : unlessOvertaken(next, write);
   }
 

@@ -15,6 +15,11 @@ import java.util.stream.Stream;
  * copied from an allowlist, so that one which is added later stays hidden.
  */
 public final class ScopedJson {
+  /** The members of an entry that every link with entries shows. */
+  private static final String[] READ = {
+    "eventTime", "viewKey", "fields", "values", "site", "origin", "sequence", "timestamp", "stream"
+  };
+
   private ScopedJson() {}
 
   /**
@@ -60,22 +65,8 @@ public final class ScopedJson {
   static JsonObjectBuilder entry(JsonObjectBuilder members) {
     JsonObject whole = members.build();
     JsonObjectBuilder json =
-        only(
-            whole,
-            "eventTime",
-            "viewKey",
-            "fields",
-            "values",
-            "site",
-            "origin",
-            "sequence",
-            "timestamp",
-            "stream",
-            "id",
-            "source",
-            "sourceSequence",
-            "mediaType",
-            "size");
+        only(whole, READ)
+            .addAll(only(whole, "id", "source", "sourceSequence", "mediaType", "size"));
     if (Objects.equals(whole.get("key"), whole.get("viewKey"))) {
       json.addAll(only(whole, "key"));
     }
@@ -96,20 +87,7 @@ public final class ScopedJson {
    */
   static JsonObjectBuilder withoutPayload(JsonObjectBuilder members) {
     JsonObject shown = entry(members).build();
-    JsonObjectBuilder json =
-        only(
-            shown,
-            "eventTime",
-            "viewKey",
-            "fields",
-            "values",
-            "site",
-            "origin",
-            "sequence",
-            "timestamp",
-            "stream",
-            "key",
-            "correction");
+    JsonObjectBuilder json = only(shown, READ).addAll(only(shown, "key", "correction"));
     if (shown.get("from") instanceof JsonObject from) {
       json.add("from", only(from, "site", "origin", "sequence", "timestamp"));
     }

@@ -17,6 +17,7 @@ import io.parley.app.view.service.ViewBehindException;
 import io.parley.archive.format.Layout;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.StreamPattern;
+import io.parley.replica.internal.Patterns;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -170,26 +171,16 @@ record ViewAccess(EntryFilter rights, @Nullable Scope scope) {
     return !view.isServed()
         ? List.of()
         : view.definition().streams().stream()
-            .filter(
-                pattern ->
-                    rights.streams().stream()
-                        .allMatch(any -> any.stream().anyMatch(one -> overlap(one, pattern))))
             .map(StreamPattern::text)
+            .filter(this::mayReadSomeOf)
             .toList();
   }
 
-  /** Whether some name matches both patterns. */
-  static boolean overlap(StreamPattern one, StreamPattern other) {
-    String[] left = one.text().split("\\.", -1);
-    String[] right = other.text().split("\\.", -1);
-    for (int i = 0; i < Math.min(left.length, right.length); i++) {
-      if (left[i].equals("**") || right[i].equals("**")) {
-        return true;
-      }
-      if (!left[i].equals("*") && !right[i].equals("*") && !left[i].equals(right[i])) {
-        return false;
-      }
-    }
-    return left.length == right.length;
+  private boolean mayReadSomeOf(String pattern) {
+    return rights.streams().stream()
+        .allMatch(
+            any ->
+                any.stream()
+                    .anyMatch(one -> Patterns.intersection(one.text(), pattern).isPresent()));
   }
 }

@@ -4,6 +4,7 @@ import io.parley.api.definition.Definitions;
 import io.parley.api.text.Json;
 import io.parley.api.text.WarningJson;
 import io.parley.app.view.service.BilledPeriods;
+import io.parley.app.view.service.View;
 import io.parley.app.view.service.Views;
 import io.parley.replica.EntryFilter;
 import jakarta.json.JsonObjectBuilder;
@@ -33,7 +34,7 @@ public record ViewDeletion(Views views, BilledPeriods statements, String name) {
   public JsonObjectBuilder preview() {
     Definitions.find(Views.KIND, new ViewType(views, statements, EntryFilter.ALL).visible(), name);
     return WarningJson.addAlways(
-        Json.object().add("name", name), losses().stream().map(ViewLosses::warning).toList());
+        Json.object().add("name", name), losses().stream().map(Redefinition::warningOf).toList());
   }
 
   /** What the deletion loses, in sentences. */
@@ -48,11 +49,7 @@ public record ViewDeletion(Views views, BilledPeriods statements, String name) {
   }
 
   private boolean hasUnusedVersion() {
-    int versions =
-        views.all().stream()
-            .filter(view -> view.name().equals(name) && view.hasPeriods())
-            .mapToInt(view -> view.definition().earlier().size())
-            .sum();
+    int versions = billed().map(view -> view.definition().earlier().size()).orElse(0);
     // If the periods cannot be read, the deletion needs a confirmation anyway.
     return versions > 0
         && periods().isPresent()
@@ -82,16 +79,15 @@ public record ViewDeletion(Views views, BilledPeriods statements, String name) {
   /** The unbilled entries of each period; empty if the view cannot tell. */
   private Optional<SortedMap<String, Long>> periods() {
     try {
-      return Optional.of(
-          views.all().stream()
-              .filter(view -> view.name().equals(name) && view.hasPeriods())
-              .findFirst()
-              .map(statements::unbilled)
-              .orElse(Collections.emptySortedMap()));
+      return Optional.of(billed().map(statements::unbilled).orElse(Collections.emptySortedMap()));
     } catch (RuntimeException e) {
       // A view that fails must still be deletable.
       return Optional.empty();
     }
+  }
+
+  private Optional<View> billed() {
+    return views.find(name).filter(View::hasPeriods);
   }
 
   private static long sum(SortedMap<String, Long> periods) {

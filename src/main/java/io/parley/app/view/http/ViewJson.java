@@ -33,10 +33,6 @@ public final class ViewJson {
 
   private ViewJson() {}
 
-  static <T> byte[] page(View.Result<ResultPage<T>> result, Function<T, byte[]> item) {
-    return page(result, item, Json.object());
-  }
-
   static <T> byte[] page(
       View.Result<ResultPage<T>> result, Function<T, byte[]> item, JsonObjectBuilder notes) {
     String next = result.value().next();

@@ -9,14 +9,7 @@ import io.parley.app.view.service.Views;
 import io.parley.replica.EntryFilter;
 
 /** The metrics of the views that a caller may see, for one scrape. They cost no query. */
-public final class ViewMetrics {
-  private final MeterRegistry registry;
-  private final String view;
-
-  private ViewMetrics(MeterRegistry registry, String view) {
-    this.registry = registry;
-    this.view = view;
-  }
+public record ViewMetrics(MeterRegistry registry, String view) {
 
   /**
    * Registers the metrics of each view that the caller may see.
@@ -25,12 +18,12 @@ public final class ViewMetrics {
    */
   public static void register(
       MeterRegistry registry, Views views, BilledPeriods statements, EntryFilter rights) {
-    ViewType type = new ViewType(views, statements, rights);
+    ViewAccess access = new ViewType(views, statements, rights).access();
     for (View view : views.known()) {
-      if (type.access().isVisible(view)) {
+      if (access.isVisible(view)) {
         ViewMetrics metrics = new ViewMetrics(registry, view.name());
         metrics.add(view.status(rights::matchesStream));
-        type.access()
+        access
             .size(view)
             .ifPresent(
                 bytes ->

@@ -166,7 +166,7 @@ public final class ViewQuery {
   Supplier<byte[]> readRejected() {
     View.Result<ResultPage<ViewRow>> rows =
         listed(parameter("after"), Paging.limit(parameter("limit")));
-    return () -> ViewJson.page(withEntries(rows), ViewJson::rejected);
+    return () -> ViewJson.page(withEntries(rows), ViewJson::rejected, Json.object());
   }
 
   ViewDefinition definition() {

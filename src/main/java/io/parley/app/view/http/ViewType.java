@@ -32,12 +32,13 @@ import org.jspecify.annotations.Nullable;
  * read; see {@link ViewAccess}. Make an instance for each request.
  */
 public final class ViewType implements DefinitionType {
+  /** The query parameters of a put or a deletion. */
+  private record Options(@Nullable String from, boolean ifAbsent, Confirmation confirmation) {}
+
   private final Views views;
   private final BilledPeriods statements;
   private final ViewAccess access;
-  private final @Nullable String from;
-  private final boolean ifAbsent;
-  private final Confirmation confirmation;
+  private final Options options;
 
   /** The warnings that {@link #examine} has found, for the status in this request's response. */
   private volatile List<Warning> ofChange = List.of();
@@ -54,47 +55,39 @@ public final class ViewType implements DefinitionType {
    */
   public ViewType(
       Views views, BilledPeriods statements, EntryFilter rights, @Nullable String from) {
-    this(views, statements, rights, from, null, false, Confirmation.NONE);
+    this(
+        views,
+        statements,
+        new ViewAccess(rights, null),
+        new Options(from, false, Confirmation.NONE));
   }
 
-  private ViewType(
-      Views views,
-      BilledPeriods statements,
-      EntryFilter rights,
-      @Nullable String from,
-      @Nullable Scope scope,
-      boolean ifAbsent,
-      Confirmation confirmation) {
-    this.confirmation = confirmation;
-    this.ifAbsent = ifAbsent;
-    this.from = from;
+  private ViewType(Views views, BilledPeriods statements, ViewAccess access, Options options) {
     this.views = views;
     this.statements = statements;
-    this.access = new ViewAccess(rights, scope);
+    this.access = access;
+    this.options = options;
   }
 
   /** The views as a link sees them. The scope is null for any other caller. */
   public ViewType within(@Nullable Scope link) {
-    return new ViewType(views, statements, access.rights(), from, link, ifAbsent, confirmation);
+    return new ViewType(views, statements, new ViewAccess(access.rights(), link), options);
   }
 
   /**
    * Applies the query parameter {@code ifAbsent}, with which a put leaves an existing view alone.
    */
   public ViewType ifAbsent(@Nullable String flag) {
-    return new ViewType(
-        views,
-        statements,
-        access.rights(),
-        from,
-        access.scope(),
-        QueryFlag.of("ifAbsent", flag),
-        confirmation);
+    return with(new Options(options.from, QueryFlag.of("ifAbsent", flag), options.confirmation));
   }
 
   /** Applies the query parameter with which a put or a deletion accepts its losses. */
   public ViewType with(Confirmation given) {
-    return new ViewType(views, statements, access.rights(), from, access.scope(), ifAbsent, given);
+    return with(new Options(options.from, options.ifAbsent, given));
+  }
+
+  private ViewType with(Options other) {
+    return new ViewType(views, statements, access, other);
   }
 
   /** What a link to a view can show. It fails unless the caller may read all of its streams. */
@@ -133,7 +126,7 @@ public final class ViewType implements DefinitionType {
 
   View get(String name, boolean partial) {
     requireFetched(name, partial);
-    return Definitions.find(kind(), shown(), name).view;
+    return Definitions.find(kind(), shown(), name).view();
   }
 
   /**
@@ -145,7 +138,7 @@ public final class ViewType implements DefinitionType {
   void requireFetched(String name, boolean partial) {
     ReplicaLag lag = views.nodeLag().filter(ReplicaLag::starting).orElse(null);
     if (lag != null
-        && !(partial && shown().stream().anyMatch(one -> one.view.name().equals(name)))) {
+        && !(partial && shown().stream().anyMatch(one -> one.view().name().equals(name)))) {
       throw new RequestException(
           ProblemKind.BEHIND,
           "view %s: %s; try again later, or ask another node"
@@ -168,14 +161,14 @@ public final class ViewType implements DefinitionType {
 
   @Override
   public Write<DefinitionService.Stored> putting(String name, String json) {
-    return putting(name, json, from);
+    return putting(name, json, options.from);
   }
 
   /** As {@link #putting(String, String)}, from this period on. */
   public Write<DefinitionService.Stored> putting(
       String name, String json, @Nullable String period) {
-    if (!ifAbsent) {
-      return caughtUp(() -> change(name, json, period).write(confirmation));
+    if (!options.ifAbsent) {
+      return caughtUp(() -> change(name, json, period).write(options.confirmation));
     }
     if (period != null) {
       throw RequestException.invalid("ifAbsent: got it together with from, want only one of them");
@@ -186,14 +179,14 @@ public final class ViewType implements DefinitionType {
   /** Finds the warnings of a change before it is written, and adds them to this caller's status. */
   public void examine(String name, byte[] body, DryRun.Latest latest) {
     Redefinition change = change(name, TextBody.text(body));
-    if (!(ifAbsent && change.exists())) {
-      ofChange = caughtUp(() -> ChangeWarnings.of(change, latest));
+    if (!(options.ifAbsent && change.exists())) {
+      ofChange = caughtUp(() -> DryRun.ofAbsentValues(change.next(), latest));
     }
   }
 
   /** Prepares the change that putting this definition would make. */
   Redefinition change(String name, String json) {
-    return change(name, json, from);
+    return change(name, json, options.from);
   }
 
   private Redefinition change(String name, String json, @Nullable String period) {
@@ -204,7 +197,7 @@ public final class ViewType implements DefinitionType {
 
   @Override
   public Write<Definition> deleting(String name) {
-    return confirmation.guard(
+    return options.confirmation.guard(
         views.deleting(name), new ViewDeletion(views, statements, name)::losses);
   }
 

@@ -203,9 +203,7 @@ final class Build {
     return removal.erasure() == null
         && row.revision() == null
         && upkeep.isStored(row.ref())
-        && row.ref()
-            .isCoveredBy(
-                settled.getOrDefault(periodAt(row.reading().time()).start(), VersionVector.EMPTY));
+        && isSettled(row.ref(), periodAt(row.reading().time()).start());
   }
 
   /**
@@ -247,6 +245,11 @@ final class Build {
     Period period = view.periodAt(time);
     periods.put(period.start(), period);
     return period;
+  }
+
+  /** Whether a final statement of the period with this start has read an entry. */
+  boolean isSettled(EntryRef entry, long period) {
+    return entry.isCoveredBy(settled.getOrDefault(period, VersionVector.EMPTY));
   }
 
   /** Notes that a correction has voided a row of the period with this start. */

@@ -4,7 +4,6 @@ import io.parley.app.view.Fate;
 import io.parley.app.view.rows.Key;
 import io.parley.app.view.trace.Trace;
 import io.parley.app.view.trace.Traces;
-import io.parley.crdt.VersionVector;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -106,10 +105,7 @@ final class CorrectionAccounting {
 
   /** Whether a kept correction had an event, which no final statement has counted. */
   private boolean isUnsettledEvent(Trace kept) {
-    if (kept.facts().fate() == Fate.VOIDED) {
-      return false;
-    }
-    long period = build.view.periodNamed(kept.facts().period()).start();
-    return !kept.ref().isCoveredBy(build.settled.getOrDefault(period, VersionVector.EMPTY));
+    return kept.facts().fate() != Fate.VOIDED
+        && !build.isSettled(kept.ref(), build.view.periodNamed(kept.facts().period()).start());
   }
 }

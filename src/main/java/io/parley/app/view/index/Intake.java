@@ -216,12 +216,8 @@ final class Intake {
               if (RemovalSet.Expiries.isOf(build.view, expiry)
                   && last > build.cursor.get(part.origin())) {
                 uncounted = true;
-                // An expiry may lack its last entry's timestamp (0). Its own time is then an upper
-                // bound.
                 build.tracing.expiredUnread(
-                    part,
-                    new Coverage.Gap(
-                        last, expiry.latest() == 0 ? expiry.timestamp() : expiry.latest()));
+                    part, new Coverage.Gap(last, RemovalSet.Expiries.latestOf(expiry)));
               }
             });
   }

@@ -217,10 +217,14 @@ public record RemovalSet(Erasures erasures, Expiries expiries) {
     public long latest(Predicate<ExpiryCell> selected) {
       return byPart.values().stream()
           .filter(selected)
-          // A record may lack its last entry's timestamp. Its own time is then an upper bound.
-          .mapToLong(cell -> cell.latest() == 0 ? cell.timestamp() : cell.latest())
+          .mapToLong(Expiries::latestOf)
           .max()
           .orElse(0);
+    }
+
+    /** A record may lack its last entry's timestamp. Its own time is then an upper bound. */
+    static long latestOf(ExpiryCell cell) {
+      return cell.latest() == 0 ? cell.timestamp() : cell.latest();
     }
   }
 

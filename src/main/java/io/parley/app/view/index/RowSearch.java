@@ -59,24 +59,22 @@ final class RowSearch {
         List.of(terms), Stream.of(keys, sites).filter(any -> !any.isEmpty()).toList(), null, null);
   }
 
-  static Newest.Query query(Selection selection, Match match, boolean counted, EntryOrder order) {
-    return new Newest.Query(
-        match, counted, selection.streams(), selection.from(), selection.to(), order);
-  }
-
   ResultPage<ViewRow> page(
       Selection selection, Match match, boolean counted, @Nullable String after, int limit) {
-    return page(
-        selection, query(selection, match, counted, EntryOrder.NEWEST), row -> true, after, limit);
+    return page(selection, match, counted, EntryOrder.NEWEST, row -> true, after, limit);
   }
 
   ResultPage<ViewRow> page(
       Selection selection,
-      Newest.Query query,
+      Match match,
+      boolean counted,
+      EntryOrder order,
       Predicate<ViewRow> wanted,
       @Nullable String after,
       int limit) {
-    EntryOrder order = query.order();
+    var query =
+        new Newest.Query(
+            match, counted, selection.streams(), selection.from(), selection.to(), order);
     EntryOrder.Place resumed = after == null ? null : order.placeOf(after);
     return reader.index.read(
         snapshot -> {

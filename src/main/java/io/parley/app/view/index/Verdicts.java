@@ -44,8 +44,7 @@ public final class Verdicts {
 
   /** Whether a final statement has read an entry whose event has this time. It costs no query. */
   public boolean isSettled(EntryRef entry, long time) {
-    long period = build.view.periodAt(time).start();
-    return entry.isCoveredBy(build.settled.getOrDefault(period, VersionVector.EMPTY));
+    return build.isSettled(entry, build.view.periodAt(time).start());
   }
 
   /** The periods that have a final statement. It costs no query. */

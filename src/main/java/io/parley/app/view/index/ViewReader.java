@@ -147,7 +147,9 @@ public final class ViewReader {
     return new RowSearch(this)
         .page(
             selection,
-            RowSearch.query(selection, RowSearch.match(selection), true, order),
+            RowSearch.match(selection),
+            true,
+            order,
             row -> counts(selection, row),
             after,
             limit);

@@ -2,7 +2,6 @@ package io.parley.app.view.service;
 
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.index.RemovalSet.Expiries;
-import io.parley.crdt.InvalidInputException;
 import io.parley.node.state.DefinitionService;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Definition;
@@ -105,15 +104,10 @@ public final class Overruns {
 
   /** The view's stored definition; null unless it has periods. */
   static @Nullable ViewDefinition withPeriods(WriteBatch batch, String view) {
-    try {
-      return DefinitionService.present(batch, Views.KIND, view)
-          .map(one -> ViewDefinition.parse(one.json()))
-          .filter(one -> one.period() != null)
-          .orElse(null);
-    } catch (InvalidInputException e) {
-      // A later release has defined it.
-      return null;
-    }
+    return DefinitionService.present(batch, Views.KIND, view)
+        .flatMap(one -> ViewConflicts.parse(one.json()))
+        .filter(one -> one.period() != null)
+        .orElse(null);
   }
 
   /**

@@ -147,7 +147,7 @@ public final class View {
           return new Result<>(value, !complete);
         }
       } catch (IndexClosedException e) {
-        throw behind(e);
+        throw new ViewBehindException(about(e.getMessage()), e);
       }
     }
     throw behind();
@@ -197,7 +197,7 @@ public final class View {
         throw new ViewBehindException(about("it is being read again; try again in a moment"));
       }
     } catch (IndexClosedException e) {
-      throw behind(e);
+      throw new ViewBehindException(about(e.getMessage()), e);
     } finally {
       stepping.unlock();
     }
@@ -229,12 +229,6 @@ public final class View {
     } catch (IndexClosedException e) {
       return Optional.empty();
     }
-  }
-
-  private ViewBehindException behind(IndexClosedException cause) {
-    ViewBehindException behind = new ViewBehindException(about(cause.getMessage()));
-    behind.initCause(cause);
-    return behind;
   }
 
   private ViewBehindException behind() {

@@ -7,4 +7,8 @@ public final class ViewBehindException extends RuntimeException {
   public ViewBehindException(String message) {
     super(message);
   }
+
+  ViewBehindException(String message, Throwable cause) {
+    super(message, cause);
+  }
 }

@@ -75,7 +75,7 @@ public final class ViewConflicts {
   }
 
   /** Empty for a deletion, and for the definition of a later release. */
-  private static Optional<ViewDefinition> parse(@Nullable String json) {
+  static Optional<ViewDefinition> parse(@Nullable String json) {
     try {
       return Optional.ofNullable(json).map(ViewDefinition::parse);
     } catch (InvalidInputException e) {

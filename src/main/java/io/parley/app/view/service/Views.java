@@ -1,13 +1,17 @@
 package io.parley.app.view.service;
 
 import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.ViewLimits;
 import io.parley.app.view.index.Directory;
 import io.parley.app.view.index.IndexSource;
 import io.parley.app.view.index.RemovalSet;
 import io.parley.concurrent.CachedCells;
 import io.parley.crdt.VersionVector;
+import io.parley.json.DefinitionJson;
 import io.parley.node.monitor.ReplicaLag;
 import io.parley.node.retention.PolicyService;
+import io.parley.node.state.DefinitionConflict;
+import io.parley.node.state.DefinitionConflicts;
 import io.parley.node.state.DefinitionService;
 import io.parley.node.state.WholeLog;
 import io.parley.node.writer.Operation;
@@ -77,7 +81,7 @@ public final class Views {
   private final FreshEntries fresh;
   private final Store store;
   private final TraceRecords traces;
-  private final ViewWrites writes;
+  private volatile BiConsumer<WriteBatch, String> onDeleting = (batch, name) -> {};
   private volatile Supplier<Optional<ReplicaLag>> nodeLag = Optional::empty;
   private volatile Runnable onBacklog = () -> {};
   private volatile Function<String, List<Warning>> deletionWarnings = name -> List.of();
@@ -113,7 +117,7 @@ public final class Views {
     this.expiries = new CachedCells<>(store, generation, ExpiryCell.KIND, RemovalSet.Expiries::new);
     this.fresh = new FreshEntries(generation, Runtime.getRuntime().maxMemory() / 16);
     this.traces = new TraceRecords(writer, store, generation);
-    this.writes = new ViewWrites(this, definitions, expiries::get);
+
     this.source =
         new IndexSource(
             new Directory(segments),
@@ -169,11 +173,49 @@ public final class Views {
 
   /** Creates or replaces a view. */
   public Write<DefinitionService.Stored> defining(String name, ViewDefinition definition) {
-    return writes.defining(name, definition);
+    for (StreamPattern one : definition.streams()) {
+      // The parser cannot refuse this, because a signed statement may hold such a view.
+      if (definition.period() != null && StatementStreams.holdsNotices(one.text())) {
+        throw DefinitionJson.wrong(
+            "streams", one.text(), "no stream of notices in a view with a period");
+      }
+    }
+    return withClosingRecords(
+        name, definition, definitions.putting(KIND, name, definition.stored(), ViewLimits.VIEWS));
   }
 
   public Write<Definition> deleting(String name) {
-    return writes.deleting(name);
+    Write<Definition> write = withClosingRecords(name, null, definitions.deleting(KIND, name));
+    return new Write<>(
+        batch -> {
+          Definition deleted = write.operation().stage(batch);
+          onDeleting.accept(batch, name);
+          new StoredFormulas(this, name).deleteAll(batch);
+          return deleted;
+        },
+        write.bytes());
+  }
+
+  /**
+   * Adds to a write the updates of {@link Overruns} and {@link DroppedVersions}. Retention waits
+   * only for a view that is defined, so later statements must know what has expired while it was
+   * not.
+   */
+  private <T> Write<T> withClosingRecords(
+      String name, @Nullable ViewDefinition next, Write<T> write) {
+    // Apply pending removals first. The change may discard the index, and only its rows can give
+    // the traces of those removals.
+    find(name).filter(View::hasPeriods).ifPresent(view -> view.reach(VersionVector.EMPTY));
+    return new Write<>(
+        batch -> {
+          ViewDefinition before = Overruns.withPeriods(batch, name);
+          DefinitionConflict settled = DefinitionConflicts.in(batch, KIND, name).orElse(null);
+          T result = write.operation().stage(batch);
+          Overruns.redefined(batch, name, before, next, expiries.get());
+          DroppedVersions.redefined(batch, name, before, next, settled);
+          return result;
+        },
+        write.bytes());
   }
 
   /**
@@ -182,7 +224,7 @@ public final class Views {
    */
   public void onDeleting(
       BiConsumer<WriteBatch, String> listener, Function<String, List<Warning>> warnings) {
-    writes.onDeleting(listener);
+    onDeleting = listener;
     deletionWarnings = warnings;
   }
 
@@ -255,12 +297,13 @@ public final class Views {
    * The named view. Throws an {@link io.parley.node.error.UnknownNameException} if there is none.
    */
   public View get(String name) {
+    return find(name).orElseThrow(() -> DefinitionService.unknown(KIND, name));
+  }
+
+  /** The named view, even one that this release cannot read. It may read the store. */
+  public Optional<View> find(String name) {
     refresh();
-    View view = views.get(name);
-    if (view == null || view.stored().equals(STATEMENTS)) {
-      throw DefinitionService.unknown(KIND, name);
-    }
-    return view;
+    return Optional.ofNullable(views.get(name)).filter(view -> !view.stored().equals(STATEMENTS));
   }
 
   /** Repeats a read that has failed because the named view has got another definition meanwhile. */

@@ -38,6 +38,7 @@ import io.parley.replica.EntryFilter;
 import io.parley.replica.Identity;
 import io.parley.replica.NewEntry;
 import io.parley.replica.StreamPattern;
+import io.parley.replica.internal.Patterns;
 import io.parley.text.internal.Warning;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
@@ -358,8 +359,8 @@ class ViewRoutesTest {
     "a.**, b.**, false"
   })
   void patternsOverlapIfANameMatchesBoth(String one, String other, boolean expected) {
-    assertEquals(expected, ViewAccess.overlap(new StreamPattern(one), new StreamPattern(other)));
-    assertEquals(expected, ViewAccess.overlap(new StreamPattern(other), new StreamPattern(one)));
+    assertEquals(expected, Patterns.intersection(one, other).isPresent());
+    assertEquals(expected, Patterns.intersection(other, one).isPresent());
   }
 
   private void sell() {
