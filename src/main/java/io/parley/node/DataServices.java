@@ -73,7 +73,7 @@ public record DataServices(
         log,
         whole,
         new FeedService(writer, store, whole),
-        new StreamService(store, index),
+        new StreamService(store, index, () -> writer.state().current()),
         cells,
         new CounterService(writer, cells),
         new RegisterService(store, limits, time),

@@ -212,7 +212,7 @@ public final class StreamJson {
     String stream = view.stream();
     // A node that never had the bodies gets their numbers from its peers. It cannot tell a new
     // source from one whose numbers have yet to come.
-    if (progress.highest() == 0 && stream != null && streams.hasDroppedBodies(stream)) {
+    if (progress.highest() == 0 && stream != null && streams.mayLackNumbers(stream)) {
       WarningJson.add(
           json,
           List.of(

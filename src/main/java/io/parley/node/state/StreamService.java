@@ -1,8 +1,10 @@
 package io.parley.node.state;
 
+import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
 import io.parley.replica.ArchiveCell;
 import io.parley.replica.Entry;
+import io.parley.replica.EntryRef;
 import io.parley.replica.ExpiryCell;
 import io.parley.replica.Identity;
 import io.parley.replica.LogIndex;
@@ -21,6 +23,8 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Reports the totals of each stream, and which sequence numbers of a source (a producer that
@@ -48,8 +52,11 @@ public final class StreamService {
 
   private final Store store;
   private final LogIndex index;
+  private final Supplier<Origin> current;
 
-  public StreamService(Store store, LogIndex index) {
+  /** {@code current} gives the origin under which this node writes. */
+  public StreamService(Store store, LogIndex index, Supplier<Origin> current) {
+    this.current = current;
     this.store = store;
     this.index = index;
   }
@@ -80,10 +87,19 @@ public final class StreamService {
             || !StreamQuota.isRemoved(totals, store.owners().get(Owner.ofStream(stream))));
   }
 
-  /** Whether any entries of a stream have expired or were archived, at whichever node. */
-  public boolean hasDroppedBodies(String stream) {
-    return !store.named(ExpiryCell.KIND, stream).isEmpty()
-        || !store.named(ArchiveCell.KIND, stream).isEmpty();
+  /**
+   * Whether the stream may have lost bodies before this node came, whose sources' numbers it has
+   * yet to get from its peers. Those share them within seconds, so a node has them long before its
+   * own entries of the stream expire or are archived.
+   */
+  public boolean mayLackNumbers(String stream) {
+    List<EntryRef> dropped =
+        Stream.concat(
+                store.named(ExpiryCell.KIND, stream).stream().map(ExpiryCell::upTo),
+                store.named(ArchiveCell.KIND, stream).stream().map(ArchiveCell::upTo))
+            .toList();
+    return !dropped.isEmpty()
+        && dropped.stream().noneMatch(last -> last.origin().equals(current.get()));
   }
 
   /** The numbers of all writers of a source. */

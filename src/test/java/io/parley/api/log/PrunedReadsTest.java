@@ -185,15 +185,20 @@ class PrunedReadsTest {
   }
 
   @Test
-  void aSourceWithoutNumbersMayBeUnknownOnceItsStreamHasHadAnExpiry() {
+  void aSourceWithoutNumbersMayBeUnknownUntilTheNodesOwnEntriesHaveExpired() {
     EntryAttributes numbered = new EntryAttributes(null, Identity.of("till", 1), null);
-    node.local.write(batch -> batch.append(new NewEntry("s", "a/b", new byte[1], numbered)));
-    node.append("s", 300);
+    var peer = node.network.join("b");
+    peer.write(batch -> batch.append(new NewEntry("s", "a/b", new byte[1], numbered)));
+    RetainingNode.append(peer, "s", 300);
+    node.network.settle();
     assertEquals("null", sourceWarnings("new", "s"));
     node.keepOnly("s", 10);
     assertEquals("[\"source-may-be-unknown\"]", sourceWarnings("new", "s"));
     assertEquals("null", sourceWarnings("till", "s"));
     assertEquals("null", sourceWarnings("new", "other"));
+    node.append("s", 300);
+    node.network.clean();
+    assertEquals("null", sourceWarnings("new", "s"));
   }
 
   private String sourceWarnings(String source, String stream) {

@@ -180,7 +180,8 @@ class StreamAppendTest {
   @Test
   void aProducerSeesItsSourceButNotItsStream() {
     append(null, entry("a", Identity.of("own", 1), "x"), entry("b", Identity.of("other", 1), "x"));
-    StreamService streams = new StreamService(node.store, node.store.index());
+    StreamService streams =
+        new StreamService(node.store, node.store.index(), node.writer.state()::current);
     Rights rights = new Rights(List.of(), List.of(new StreamPattern("a")), List.of(), List.of());
     assertEquals("1", StreamJson.source(streams, rights, "own").build().getString("highWater"));
     assertEquals("0", StreamJson.source(streams, rights, "new").build().getString("highWater"));
@@ -212,7 +213,8 @@ class StreamAppendTest {
             .mapToObj(i -> entry("a", Identity.of("s", 2 * i + 1), "x"))
             .toArray(NewEntry[]::new));
     StreamService.SourceProgress progress =
-        new StreamService(node.store, node.store.index()).progress("s");
+        new StreamService(node.store, node.store.index(), node.writer.state()::current)
+            .progress("s");
     assertEquals(1, progress.highWater());
     assertEquals(1000, progress.gaps().size());
     assertEquals(2001, progress.highest());
