@@ -209,11 +209,12 @@ class AppendCommandTest extends CommandFixture {
   }
 
   @Test
-  void aPipeWarnsWhereAnotherRunWouldDoubleIt() {
+  void aPipeSaysWhereAnotherRunWouldDoubleIt() {
     cluster.next("/batch", cluster::swallow);
     piped("1\n2\n", "append s --retry 0s").expect(3, "may have stored the input up to line 2");
     piped("1\n{]\n", "append s").expect(2, "up to line 1", "send only the rest");
-    piped("a,b\n1,2\n", "append s --csv").expect(0, "count twice");
+    piped("a,b\n1,2\n", "append s --csv").expect(0);
+    piped("a,b\n1,2\n", "append s --csv").expect(6, "already has an equal row");
     assertEquals("", piped("a,b\n1,2\n", "append t --csv --source p").expect(0).err());
     assertEquals("", piped("a,b\n1,2\n", "append u --csv --row-ids").expect(0).err());
     assertEquals("", piped("1\n", "append s").expect(0).err());

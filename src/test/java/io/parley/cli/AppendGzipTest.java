@@ -75,13 +75,12 @@ class AppendGzipTest extends FilesFixture {
   }
 
   @Test
-  void aTruncatedFileGivesItsWholeLinesAndIsContinued() throws IOException {
+  void aTruncatedFileGivesItsWholeLinesOnlyIfItIsGrowing() throws IOException {
     parley("append s", packed(truncated(numbers(1, 3000) + "30")))
-        .expect(
-            2,
-            "Appended 3,000 entries, up to line 3000",
-            "line 3001: the gzip data is truncated. Nothing from here on was appended");
-    parley("append s --growing", folder.resolve("input")).expect(0, "still being written");
+        .expect(2, "Nothing was appended", "--growing", "line 3001: the gzip data is truncated");
+    assertEquals("", payloads());
+    parley("append s --growing", folder.resolve("input"))
+        .expect(0, "Appended 3,000 entries", "still being written");
     parley("append s", packed(gzip(numbers(1, 3001)))).expect(0, "Appended 1 entry");
     assertEquals(numbers(1, 3001), payloads());
   }
@@ -94,7 +93,7 @@ class AppendGzipTest extends FilesFixture {
     pipe(truncated("[7,8"), "append s --elements").expect(2, "element 2: the gzip");
     pipe(truncated("[9]"), "append s --elements").expect(2, "element 2: the gzip");
     pipe(truncated("a"), "append s --text").expect(2, "line 1: the gzip", "Nothing was appended");
-    assertEquals("{\"a\":\"1\",\"b\":\"2\"}\n{\"a\":\"5\",\"b\":\"6\"}\n7\n9\n", payloads());
+    assertEquals("{\"a\":\"1\",\"b\":\"2\"}\n7\n9\n", payloads());
   }
 
   @Test

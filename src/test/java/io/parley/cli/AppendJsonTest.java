@@ -31,10 +31,12 @@ class AppendJsonTest extends FilesFixture {
   }
 
   @Test
-  void differingRowsWithOneIdAreRefusedAfterTheRowsBeforeThem() throws IOException {
+  void differingRowsWithOneIdAreRefused() throws IOException {
     String first = "{\"id\":1,\"n\":1}\n";
     String both = first + "{\"id\":1,\"n\":2}\n";
     parley("append s --id-field id", write("t.jsonl", both)).expect(6, "line 2: line 1 has the id");
+    assertEquals("", payloads());
+    parley("append s --id-field id --growing", write("t.jsonl", both)).expect(6, "up to line 1");
     assertEquals(first, payloads());
     piped(both, "append t --id-field id").expect(6, "Appended 1 entry");
     piped("id,n\n1,1\n1,2\n", "append u --csv --id-field id").expect(6, "Appended 1 entry");

@@ -56,13 +56,19 @@ class PlaceholdersTest extends ExportsFixture {
     cluster.batch(
         """
         {"op":"append","stream":"s","id":"--/Fee","json":\
-        {"Date":"2026-03-04","Type":"Fee","Order number":"--","Amount":"-1"}}""");
-    String same = ORDERS + "2026-03-04,Fee,--,-1\n";
+        {"Date":"2026-03-04","Type":"Fee","Order number":"--","Amount":"-1"}}
+        {"op":"append","stream":"s","id":"--/Fee#2","json":\
+        {"Date":"2026-03-05","Type":"Fee","Order number":"--","Amount":"-2"}}
+        {"op":"append","stream":"s","id":"--/Fee#3","json":\
+        {"Date":"2026-03-05","Type":"Fee","Order number":"--","Amount":"-2"}}""");
+    String same = ORDERS + "2026-03-04,Fee,--,-1\n" + "2026-03-05,Fee,--,-2\n".repeat(2);
     parley(append, "Order number,Type", write("a.csv", same)).expect(0);
     piped(same, "append s --csv --id-field", "Order number,Type").expect(0);
-    assertEquals("5 for 16.0", totals());
-    parley(append, "Order number,Type", write("b.csv", same + "2026-03-06,Fee,--,-4\n")).expect(0);
-    assertEquals("6 for 12.0", totals());
+    piped(same, "append s --csv --row-ids --id-field", "Order number,Type").expect(0);
+    assertEquals("7 for 12.0", totals());
+    String more = same + "2026-03-05,Fee,--,-2\n2026-03-06,Fee,--,-4\n";
+    parley(append, "Order number,Type", write("b.csv", more)).expect(0);
+    assertEquals("9 for 6.0", totals());
   }
 
   @ParameterizedTest

@@ -12,13 +12,9 @@ import io.parley.text.TextFile;
 import jakarta.json.JsonObject;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,8 +27,6 @@ import org.jspecify.annotations.Nullable;
  * rows.
  */
 final class BatchSender {
-  private static final Pattern HASHED_ID = Pattern.compile("(.*)/[0-9a-f]{24}");
-
   /** A batch is sent once its rows have this many characters, even if it has few lines. */
   private static final int MAX_CHARS = 512 << 10;
 
@@ -49,6 +43,7 @@ final class BatchSender {
   private final RowCorrections corrections;
   private final SharedIds sharedIds;
   private final Bookmarks bookmarks;
+  private final StreamedRows streamed;
   private final BatchAppender appender;
   private final Report report;
   private final @Nullable Plan plan;
@@ -101,10 +96,12 @@ final class BatchSender {
     this.appender = new BatchAppender(target, resumption, report, events);
     this.maxLines = options.number(Option.BATCH, DEFAULT_LINES);
     this.appendPrefix = "{\"op\":\"append\",\"stream\":" + JsonText.quote(stream) + ",";
+    String run = resumption == null ? UUID.randomUUID().toString() : resumption.source();
     this.numbering =
         resumption == null
-            ? "\"id\":\"" + UUID.randomUUID() + "#"
-            : "\"source\":" + JsonText.quote(resumption.source()) + ",\"sourceSequence\":";
+            ? "\"id\":\"" + run + "#"
+            : "\"source\":" + JsonText.quote(run) + ",\"sourceSequence\":";
+    this.streamed = new StreamedRows(target, bookmarks, input, run, plan != null);
     if (plan != null) {
       plan.begin();
     }
@@ -175,7 +172,9 @@ final class BatchSender {
           batch.stream()
               .filter(row -> !row.event.isEmpty() && row.standing != Standing.REPEATED)
               .toList());
-      findUnhashed(batch);
+    }
+    if (plan == null || plan.isSeparate()) {
+      streamed.match(batch, corrections);
     }
     if (plan != null) {
       batch.forEach(plan::review);
@@ -216,28 +215,6 @@ final class BatchSender {
       }
       target.requireReplicated();
     }
-  }
-
-  /**
-   * A row with a placeholder for its id may be stored under an id without the row's hash. No plan
-   * finds it there if the input is a pipe or is growing.
-   */
-  private void findUnhashed(List<Row> batch) {
-    Map<Row, Row> questions = new LinkedHashMap<>();
-    for (Row row : options.has(Option.ID_FIELD) ? batch : List.<Row>of()) {
-      Matcher id = HASHED_ID.matcher(String.valueOf(row.line.id()));
-      if (row.standing == Standing.NEW && id.matches()) {
-        questions.put(row, Row.question(new NumberedId(id.group(1), 1).on(row.line)));
-      }
-    }
-    corrections.lookUp(List.copyOf(questions.values()));
-    questions.forEach(
-        (row, stored) -> {
-          if (stored.standing == Standing.KNOWN) {
-            row.standing = Standing.KNOWN;
-            row.entry = stored.entry;
-          }
-        });
   }
 
   /** Whether the row differs from the entry with its id, and may not or cannot replace it. */

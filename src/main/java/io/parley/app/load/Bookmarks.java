@@ -1,5 +1,6 @@
 package io.parley.app.load;
 
+import io.parley.app.load.Target.Failure;
 import io.parley.app.load.option.JsonText;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
@@ -7,6 +8,7 @@ import jakarta.json.JsonValue;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -116,13 +118,13 @@ final class Bookmarks {
     value.add("path", history.path()).add("alias", stored.alias);
     history.details().forEach(value::add);
     JsonObject link = JsonText.object("source", stored.source, "alias", stored.alias);
-    return put(id(stored.source), value.build())
-        + (stored.alias.equals(stored.source) ? "" : put(id(stored.alias), link));
+    return line(prefix + id(stored.source), value.build())
+        + (stored.alias.equals(stored.source) ? "" : line(prefix + id(stored.alias), link));
   }
 
   /** The line of a batch that saves a file's fingerprint. */
   String index(String source, Bookmark end) {
-    return put(id(source) + ".f" + end.fingerprint(), JsonValue.EMPTY_JSON_OBJECT);
+    return line(prefix + id(source) + ".f" + end.fingerprint(), JsonValue.EMPTY_JSON_OBJECT);
   }
 
   /** The value that {@link RecentFiles} reads. */
@@ -130,16 +132,15 @@ final class Bookmarks {
     return permitted(() -> target.register(prefix + RECENT)).orElse(JsonValue.EMPTY_JSON_OBJECT);
   }
 
+  /** The same for a pipe, which needs no right to registers. */
+  JsonObject recentIfReadable() {
+    return Failure.ignoring(Set.of(403), this::recent).orElse(JsonValue.EMPTY_JSON_OBJECT);
+  }
+
   void saveRecent(JsonObject value) {
-    try {
-      var _ = target.retrying(() -> target.batch(put(RECENT, value)));
-    } catch (Target.Failure e) {
-      // The value is too large (413), or the node is full (507). The load itself is stored by now,
-      // so it does not fail for that.
-      if (e.status != 413 && e.status != 507) {
-        throw e;
-      }
-    }
+    // The value may be too large (413), or the node full (507). The load itself is stored by now,
+    // so it does not fail for that.
+    var _ = Failure.ignoring(Set.of(413, 507), () -> target.put(prefix + RECENT, value));
   }
 
   /**
@@ -147,15 +148,8 @@ final class Bookmarks {
    * awaited. Returns false if the user lacks the right (403), or the node is full (507).
    */
   boolean touch() {
-    try {
-      var _ = target.retrying(() -> target.batch(put(RECENT, recent())));
-      return true;
-    } catch (Target.Failure e) {
-      if (e.status != 403 && e.status != 507) {
-        throw e;
-      }
-      return false;
-    }
+    return Failure.ignoring(Set.of(403, 507), () -> target.put(prefix + RECENT, recent()))
+        .isPresent();
   }
 
   /** Fails unless the user may write these registers. It changes none of their values. */
@@ -171,8 +165,9 @@ final class Bookmarks {
     }
   }
 
-  private String put(String name, JsonObject value) {
-    return JsonText.object("op", "put", "name", prefix + name, "json", value) + "\n";
+  /** The line of a batch that writes a register. */
+  static String line(String name, JsonObject value) {
+    return JsonText.object("op", "put", "name", name, "json", value) + "\n";
   }
 
   /** Runs a read, and explains which rights are needed if it is forbidden. */

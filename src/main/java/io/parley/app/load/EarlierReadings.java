@@ -44,7 +44,7 @@ record EarlierReadings(Target target, Bookmarks bookmarks, Input input) {
       }
     }
     for (OtherReading reading : OtherReading.of(input)) {
-      try (Input other = input.reopen(reading)) {
+      try (Input other = input.reopen(reading.options())) {
         refuseIfStored(other, reading.cause());
       }
     }

@@ -96,17 +96,7 @@ public final class Loader {
     if (input.options().supersedes()) {
       supersede(input, report);
     } else {
-      Recognition.Result found = identify(input, report, false);
-      run(input, found, report, false);
-      // A single JSON line or lines of text are mostly live events, which nobody loads again.
-      if (found == null
-          && !input.options().hasIds()
-          && !input.options().has(Option.TEXT)
-          && report.count(Standing.NEW) > (input.format().isTable() ? 0 : 1)) {
-        report.warning(
-            Problem.of(
-                "piped rows without ids count twice if you load them again, and --undo cannot take them back. Next time, name the file, or give --id-field or --source"));
-      }
+      run(input, identify(input, report, false), report, false);
     }
   }
 
@@ -217,8 +207,9 @@ public final class Loader {
   private Recognition.@Nullable Result identify(Input input, Report report, boolean supersedes)
       throws IOException {
     LoadOptions options = input.options();
-    if (!input.isFile() && options.has(Option.OVERLAP, Option.MISSING)) {
-      throw new LoadException("--overlap and --missing need a file, and cannot read a pipe");
+    if (!input.isFile()
+        && (options.has(Option.MISSING) || "same".equals(options.text(Option.OVERLAP)))) {
+      throw new LoadException("--overlap same and --missing need a file, and cannot read a pipe");
     }
     if (!input.isFile()
         || supersedes
@@ -386,7 +377,7 @@ public final class Loader {
       try {
         read(input, found, new Appending(input, sender, unused, trial, false));
       } catch (BadLineException e) {
-        // The load stores the lines before it, and reports it.
+        // A growing file stores the lines before it, and reports it.
         trial.notCompared();
       }
     }

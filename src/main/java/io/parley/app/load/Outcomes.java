@@ -5,7 +5,6 @@ import io.parley.app.load.option.LoadOptions;
 import io.parley.app.load.option.Problem;
 import io.parley.app.load.option.Problem.Choice;
 import io.parley.app.load.read.Input;
-import io.parley.app.load.read.OtherReading;
 import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -38,7 +37,7 @@ record Outcomes(Target target, String stream, Input input) {
     report.maxTotals = MAX_TOTALS;
     try {
       LoadOptions options = loader.columns().complete(input.options().with(answer));
-      try (Input other = input.reopen(new OtherReading(options, ""))) {
+      try (Input other = input.reopen(options)) {
         loader.tryOut(other, report);
       }
       return report.totals;

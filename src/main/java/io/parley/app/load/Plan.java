@@ -39,11 +39,6 @@ final class Plan {
    */
   static final int MAX_READ = 200_000;
 
-  /**
-   * How far a row's time may lie after its append, given zones and rows with the next day's date.
-   */
-  private static final int MAX_LEAD = 2 * TimeCoverage.DAY;
-
   /** A file of a dry run, with the numbers of the rows that it would append. */
   record Rehearsal(Input input, Stored file, BitSet added) {}
 
@@ -91,6 +86,7 @@ final class Plan {
         new FileRows(
             input,
             row -> row > loaded || from.history().hasSkipped(from.sequenceOf(row)),
+            recent.sharesTime(from.source()),
             maxTotals);
     this.overlap = new Overlap(file, options, files, recent, from, loaded);
     this.after = file.zero;
@@ -115,15 +111,10 @@ final class Plan {
     // goes beyond "limit", which grows with the file.
     long enough = dryRun ? MAX_READ : SMALL_STREAM;
     long limit = Math.max(MAX_READ, 3 * file.size());
-    // A file that begins on 1 March needs no entries that were appended in January, unless rows are
-    // dated ahead, as bookings are. One such entry shows that any old one may be among its rows.
-    boolean mustReadAll = file.time.isEmpty();
     boolean pastFile = false;
     Event event = stored.next();
     for (; event != null && stored.count() <= limit; event = stored.next()) {
-      long latest = event.written() + MAX_LEAD;
-      mustReadAll |= file.time.of(event.fields()).orElse(Long.MIN_VALUE) > latest;
-      pastFile = file.size() == 0 || (!mustReadAll && latest < file.time.from());
+      pastFile = file.size() == 0 || stored.hasPassed(event, file.time);
       if (pastFile && stored.count() >= enough) {
         break;
       }
@@ -174,6 +165,11 @@ final class Plan {
   /** Whether a row may raise a question that only a pass over the file finds. */
   boolean needsTrial() {
     return options.hasIds() || !overlap.voided.isEmpty() || !overlap.suspects.isEmpty();
+  }
+
+  /** Whether it takes rows for new ones although stored rows equal them. */
+  boolean isSeparate() {
+    return separate;
   }
 
   /** Whether it skips rows for the sake of other files. */

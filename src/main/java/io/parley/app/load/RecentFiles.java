@@ -92,6 +92,13 @@ final class RecentFiles {
                         && JsonText.number(other, "to") >= from);
   }
 
+  /** Whether another file has a row in the time that a source has covered so far. */
+  boolean sharesTime(String source) {
+    JsonObject own = coverageOf(source);
+    return own.containsKey("from")
+        && covers(JsonText.number(own, "from"), JsonText.number(own, "to"), source);
+  }
+
   /** Whether another file may have rows of a file with this time, which no id would tell. */
   boolean mayHaveRowsOf(TimeCoverage time, String source, LoadOptions options) {
     return others(source)

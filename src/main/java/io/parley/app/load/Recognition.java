@@ -77,7 +77,7 @@ final class Recognition {
     this.name = input.fileName();
     this.supersedes = supersedes;
     this.newFile = supersedes || options.has(Option.NEW_FILE);
-    this.similar = new SimilarFiles(target, input, newFile);
+    this.similar = new SimilarFiles(target, input, options, newFile);
     this.fingerprints = bookmarks.list();
   }
 

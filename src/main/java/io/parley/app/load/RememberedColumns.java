@@ -8,6 +8,7 @@ import static io.parley.app.load.option.Option.PLAIN_KEYS;
 import static io.parley.app.load.option.Option.ROW_IDS;
 
 import io.parley.app.columns.StreamColumns;
+import io.parley.app.load.Target.Failure;
 import io.parley.app.load.option.JsonText;
 import io.parley.app.load.option.LoadException;
 import io.parley.app.load.option.LoadOptions;
@@ -95,9 +96,7 @@ public final class RememberedColumns {
             .with(group(given.has(KEY_FIELD) ? given : before, CUSTOMER).json())
             .with(LEAVE_OUT, leftOut.stream().filter(name -> !name.isEmpty()).distinct().toList());
     if (!after.equals(before)) {
-      String name = StreamColumns.register(stream);
-      String put = JsonText.object("op", "put", "name", name, "json", after.json()) + "\n";
-      var _ = target.retrying(() -> target.batch(put));
+      var _ = target.put(StreamColumns.register(stream), after.json());
     }
     return after.json();
   }
@@ -136,32 +135,25 @@ public final class RememberedColumns {
 
   /** Remembers the columns of a load that has succeeded. */
   void learn(LoadOptions options) {
-    try {
-      boolean saysNoId = options.inherits(ID_FIELD) && !options.has(ID_FIELD);
-      if ((saysNoId || options.has(ID_FIELD, ROW_IDS, KEY_FIELD, LEAVE_OUT))
-          && !options.has(Option.TEXT)) {
-        LoadOptions before = LoadOptions.NONE.with(read());
-        // One file without ids does not make the stream forget the columns of the others.
-        boolean none = saysNoId && (options.has(ROW_IDS) || !before.has(ID_FIELD, ROW_IDS));
-        var _ = write(none ? options.with(ID_FIELD, "") : options, before);
-      }
-    } catch (Target.Failure e) {
+    boolean saysNoId = options.inherits(ID_FIELD) && !options.has(ID_FIELD);
+    if ((saysNoId || options.has(ID_FIELD, ROW_IDS, KEY_FIELD, LEAVE_OUT))
+        && !options.has(Option.TEXT)) {
       // A pipe needs no right to registers (403), and a full node (507) has still stored the load.
-      if (e.status != 403 && e.status != 507) {
-        throw e;
-      }
+      var _ = Failure.ignoring(Set.of(403, 507), () -> learn(options, saysNoId));
     }
   }
 
+  private JsonObject learn(LoadOptions options, boolean saysNoId) {
+    LoadOptions before = LoadOptions.NONE.with(read());
+    // One file without ids does not make the stream forget the columns of the others.
+    boolean none = saysNoId && (options.has(ROW_IDS) || !before.has(ID_FIELD, ROW_IDS));
+    return write(none ? options.with(ID_FIELD, "") : options, before);
+  }
+
   private LoadOptions readable() {
-    try {
-      return LoadOptions.NONE.with(read());
-    } catch (Target.Failure e) {
-      if (e.status != 403) {
-        throw e;
-      }
-      return LoadOptions.NONE;
-    }
+    return Failure.ignoring(Set.of(403), this::read)
+        .map(LoadOptions.NONE::with)
+        .orElse(LoadOptions.NONE);
   }
 
   private static LoadOptions group(LoadOptions options, List<Option> group) {

@@ -46,6 +46,9 @@ final class Row {
 
   boolean hasOtherTime;
 
+  /** Whether its entry was loaded with its values, although the bytes may differ. */
+  boolean hasSameValues;
+
   /** Whether a {@link Plan} has seen its entry. */
   boolean matched;
 

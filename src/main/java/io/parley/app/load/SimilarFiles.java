@@ -11,22 +11,10 @@ import io.parley.app.load.read.Input;
 /**
  * Refuses a file that resembles an earlier one if its rows would count twice. {@link Recognition}
  * finds the earlier file.
+ *
+ * @param newFile whether the user has said that the file is a new one, or supersedes another
  */
-final class SimilarFiles {
-  private final Target target;
-  private final Input input;
-  private final LoadOptions options;
-
-  /** Whether the user has said that the file is a new one, or supersedes another. */
-  private final boolean newFile;
-
-  SimilarFiles(Target target, Input input, boolean newFile) {
-    this.target = target;
-    this.input = input;
-    this.options = input.options();
-    this.newFile = newFile;
-  }
-
+record SimilarFiles(Target target, Input input, LoadOptions options, boolean newFile) {
   /**
    * Refuses a file that looks like an earlier one after an edit, unless ids or options keep its
    * rows from counting twice.

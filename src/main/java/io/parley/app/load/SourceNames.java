@@ -7,7 +7,9 @@ import io.parley.app.load.option.Option;
 import io.parley.app.load.read.Input;
 import io.parley.app.load.read.Line;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
@@ -60,16 +62,13 @@ record SourceNames(Target target, Bookmarks bookmarks, String stream, Input inpu
       return alias;
     }
     String first = first();
-    try {
-      if (bookmarks.read(Bookmarks.id(first)).isPresent() || !hasEntries(first)) {
-        return bookmarks.resolve(alias);
-      }
-    } catch (Target.Failure e) {
-      if (e.status != 403) {
-        throw e;
-      }
-    }
-    return hasEntries(first) ? first : alias;
+    Supplier<String> byRegisters =
+        () ->
+            bookmarks.read(Bookmarks.id(first)).isPresent() || !hasEntries(first)
+                ? bookmarks.resolve(alias)
+                : first;
+    return Target.Failure.ignoring(Set.of(403), byRegisters)
+        .orElseGet(() -> hasEntries(first) ? first : alias);
   }
 
   boolean hasEntries(String source) {
@@ -78,25 +77,25 @@ record SourceNames(Target target, Bookmarks bookmarks, String stream, Input inpu
 
   /** Whether the file would get another source if it were renamed. */
   boolean dependsOnFileName() throws IOException {
-    input.rewind();
-    try {
-      Line line = input.next();
-      return line != null && !DATED.matcher(line.hashed()).find();
-    } catch (BadLineException e) {
-      return false;
-    }
+    return firstRow().filter(row -> !row.isEmpty() && !DATED.matcher(row).find()).isPresent();
   }
 
   /** Returns the name that the file gets unless another file has it. */
   private String first() throws IOException {
+    return name(
+        firstRow()
+            .map(row -> DATED.matcher(row).find() ? row : input.fileName() + "\n" + row)
+            .orElse(""));
+  }
+
+  /** It is absent if the row is bad. The load then reports that, and stores nothing. */
+  private Optional<String> firstRow() throws IOException {
     input.rewind();
     try {
       Line line = input.next();
-      String row = line == null ? "" : line.hashed();
-      return name(DATED.matcher(row).find() ? row : input.fileName() + "\n" + row);
+      return Optional.of(line == null ? "" : line.hashed());
     } catch (BadLineException e) {
-      // The load reports it, and stores nothing.
-      return name("");
+      return Optional.empty();
     }
   }
 

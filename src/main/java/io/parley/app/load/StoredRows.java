@@ -22,6 +22,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class StoredRows {
   /**
+   * How far a row's time may lie after its append, given zones and rows with the next day's date.
+   */
+  private static final int MAX_LEAD = 2 * TimeCoverage.DAY;
+
+  /**
    * An event.
    *
    * @param entry its own entry, as the API shows it
@@ -51,11 +56,6 @@ final class StoredRows {
 
     boolean isErased() {
       return entry.containsKey("erased") && fields.isEmpty();
-    }
-
-    /** When it was appended, in seconds since 1970. */
-    long written() {
-      return Instant.parse(entry.getString("timestamp")).getEpochSecond();
     }
   }
 
@@ -92,6 +92,7 @@ final class StoredRows {
   private long count;
   private @Nullable String gap;
   private boolean exact = true;
+  private boolean datedAhead;
 
   StoredRows(Target target) {
     this.target = target;
@@ -135,6 +136,17 @@ final class StoredRows {
       }
     }
     return null;
+  }
+
+  /**
+   * Whether the events from this one on lie before the time. A file that begins on 1 March needs no
+   * entries that were appended in January, unless rows are dated ahead, as bookings are. One such
+   * entry shows that any old one may be among its rows, so ask for each event.
+   */
+  boolean hasPassed(Event event, TimeCoverage time) {
+    long latest = Instant.parse(event.entry.getString("timestamp")).getEpochSecond() + MAX_LEAD;
+    datedAhead |= time.of(event.fields).orElse(Long.MIN_VALUE) > latest;
+    return !time.isEmpty() && !datedAhead && latest < time.from();
   }
 
   /** Returns the entry's event; null for a correction, which is remembered, and a duplicate. */

@@ -4,6 +4,7 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,18 @@ public interface Target {
     public Failure(int status, String detail, @Nullable Throwable cause) {
       super(detail, cause);
       this.status = status;
+    }
+
+    /** Makes calls that the load can do without. It is empty if one fails with such a status. */
+    public static <T> Optional<T> ignoring(Set<Integer> statuses, Supplier<T> calls) {
+      try {
+        return Optional.of(calls.get());
+      } catch (Failure e) {
+        if (!statuses.contains(e.status)) {
+          throw e;
+        }
+        return Optional.empty();
+      }
     }
 
     /** The same failure in other words. */
@@ -93,6 +106,11 @@ public interface Target {
   /** A {@link #batch} that may have no lines. */
   default JsonObject write(String lines) {
     return lines.isEmpty() ? JsonValue.EMPTY_JSON_OBJECT : batch(lines);
+  }
+
+  /** Writes one register. */
+  default JsonObject put(String name, JsonObject value) {
+    return retrying(() -> batch(Bookmarks.line(name, value)));
   }
 
   /** Whether {@link #requireReplicated} would pass. */

@@ -39,16 +39,7 @@ final class TimeCoverage {
           "((start|begin|order|sale|payment|transaction|local) ?)?(time|hora|heure|zeit|uhrzeit|ora|tijd|tid|время)|start|time of day");
 
   /** A column of dates or times, and perhaps another one with the time of day. */
-  private static final class Column {
-    final String name;
-    final @Nullable String clock;
-    final LongSummaryStatistics span = new LongSummaryStatistics();
-
-    Column(String name, @Nullable String clock) {
-      this.name = name;
-      this.clock = clock;
-    }
-
+  private record Column(String name, @Nullable String clock, LongSummaryStatistics span) {
     /** The files of one exporter share their zone, so it is ignored. */
     OptionalLong seconds(Map<?, ?> row) {
       String text = row.get(name) instanceof String value ? value : "";
@@ -104,7 +95,7 @@ final class TimeCoverage {
             if (isTime(value)
                 && IdColumns.isStable(name.toString())
                 && columns.size() < MAX_TIME_COLUMNS) {
-              columns.add(new Column(name.toString(), clockOf(row)));
+              columns.add(new Column(name.toString(), clockOf(row), new LongSummaryStatistics()));
             }
           });
     }

@@ -1,5 +1,7 @@
 package io.parley.cli.log;
 
+import static io.parley.app.load.option.Option.SUPERSEDE;
+
 import io.parley.app.load.Loader;
 import io.parley.app.load.Report;
 import io.parley.app.load.Target;
@@ -25,14 +27,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /**
  * Appends files or standard input to a stream, and lists or undoes earlier loads.
@@ -61,6 +66,9 @@ public final class AppendCommand extends NodeCommand {
 
   @Parameters(index = "2..*", paramLabel = "MORE", description = "Further files.")
   List<Path> more = new ArrayList<>();
+
+  /** The loader's options are read from here, by the names of their flags. */
+  @Spec @Nullable CommandSpec flags;
 
   @Mixin EntryOptions format = new EntryOptions();
 
@@ -224,41 +232,8 @@ public final class AppendCommand extends NodeCommand {
 
   private LoadOptions options() {
     LoadOptions options =
-        LoadOptions.NONE
-            .with(format.json())
-            .with(csv.json())
-            .with(
-                JsonText.object(
-                    "encoding",
-                    reading.encoding.name(),
-                    "growing",
-                    reading.growing,
-                    "source",
-                    source,
-                    "unchecked",
-                    unchecked,
-                    "newFile",
-                    newFile,
-                    "batch",
-                    batch,
-                    "replace",
-                    replace,
-                    "supersede",
-                    supersede == null ? null : loadName(supersede),
-                    "reload",
-                    reload,
-                    "force",
-                    force,
-                    "unmatchedRows",
-                    unmatchedRows,
-                    "removedRows",
-                    removedRows,
-                    "overlap",
-                    overlap,
-                    "missing",
-                    missing,
-                    "reason",
-                    reason))
+        LoadOptions.ofFlags(flag -> Objects.requireNonNull(flags).findOption(flag).getValue())
+            .with(SUPERSEDE, supersede == null ? null : loadName(supersede))
             .checked();
     // The constructor rejects wrong options for tables, before any input is opened.
     var _ = new TableOptions(options);

@@ -1,7 +1,5 @@
 package io.parley.cli.log;
 
-import io.parley.app.load.option.JsonText;
-import jakarta.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -107,40 +105,4 @@ final class CsvOptions {
       paramLabel = "COLUMNS",
       description = "Do not store these columns, or members of JSON such as user.email.")
   List<String> leaveOut = new ArrayList<>();
-
-  JsonObject json() {
-    return JsonText.object(
-        "leaveOut",
-        leaveOut,
-        "csv",
-        csv,
-        "separator",
-        separator,
-        "headerLine",
-        headerLine,
-        "columns",
-        columns,
-        "decimalComma",
-        decimalComma,
-        "decimalPoint",
-        decimalPoint,
-        "date",
-        dates,
-        "verbatim",
-        verbatim,
-        "shortRows",
-        shortRows,
-        "summaryRows",
-        summaryRows,
-        "hiddenRows",
-        hiddenRows,
-        "zone",
-        zone,
-        "fillDown",
-        fillDown,
-        "fillWithin",
-        fillWithin,
-        "sheet",
-        sheet);
-  }
 }

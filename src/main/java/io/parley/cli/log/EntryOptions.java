@@ -1,7 +1,5 @@
 package io.parley.cli.log;
 
-import io.parley.app.load.option.JsonText;
-import jakarta.json.JsonObject;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -68,30 +66,4 @@ final class EntryOptions {
       names = "--plain-keys",
       description = "With --key-field: write a key such as 501.0 as 501.")
   boolean plainKeys;
-
-  JsonObject json() {
-    return JsonText.object(
-        "text",
-        text,
-        "key",
-        key,
-        "keyField",
-        keyField,
-        "missingKey",
-        missingKey,
-        "idField",
-        idField,
-        "elements",
-        elements,
-        "cloudevents",
-        cloudEvents,
-        "records",
-        records,
-        "lines",
-        lines,
-        "rowIds",
-        rowIds,
-        "plainKeys",
-        plainKeys);
-  }
 }

@@ -2,6 +2,7 @@ package io.parley.cli.log;
 
 import io.parley.app.load.Report;
 import io.parley.app.load.option.BadLineException;
+import io.parley.app.load.option.Option;
 import io.parley.app.load.option.Problem;
 import io.parley.app.load.read.Input;
 import io.parley.cli.remote.Fields;
@@ -62,7 +63,12 @@ record LoadPrinter(Terminal terminal, String stream, Path path, boolean oneOfMan
                       ? "Another run appends them again, so send only the rest. Next time, give --source NAME."
                       : "The same command continues from there."));
     } else if (failure instanceof BadLineException) {
-      terminal.error(label() + "Nothing was appended.");
+      boolean mayBeLog =
+          input.isFile() && !input.format().isTable() && !input.options().has(Option.GROWING);
+      terminal.error(
+          label()
+              + "Nothing was appended."
+              + (mayBeLog ? " To append a log up to its bad line, add --growing." : ""));
     }
   }
 

@@ -2,13 +2,13 @@ package io.parley.app.load.http;
 
 import io.parley.api.text.Json;
 import io.parley.app.load.Target;
-import io.parley.app.load.option.JsonText;
 import io.parley.app.load.option.LoadOptions;
 import io.parley.app.load.option.Option;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;
 import java.util.List;
+import java.util.Set;
 
 /** The options of a stream's latest upload, which are proposed for its next one. */
 final class Choices {
@@ -58,17 +58,10 @@ final class Choices {
     for (Option option : NOT_KEPT) {
       lasting = lasting.with(option, null);
     }
-    try {
-      if (!lasting.json().equals(read())) {
-        var _ =
-            target.batch(
-                JsonText.object("op", "put", "name", register, "json", lasting.json()) + "\n");
-      }
-    } catch (Target.Failure e) {
-      // An unchecked load needs no right to registers, and a full node has still stored the load.
-      if (e.status != 403 && e.status != 507) {
-        throw e;
-      }
-    }
+    JsonObject json = lasting.json();
+    // An unchecked load needs no right to registers, and a full node has still stored the load.
+    var _ =
+        Target.Failure.ignoring(
+            Set.of(403, 507), () -> json.equals(read()) ? json : target.put(register, json));
   }
 }

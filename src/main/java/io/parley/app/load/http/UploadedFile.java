@@ -19,7 +19,7 @@ import java.nio.file.Path;
 import java.util.Set;
 
 /** A request's body in a temporary file, because the reader needs several passes. */
-final class UploadedFile {
+record UploadedFile(Path file, String name) {
   /** WildFly refuses a larger body by default, so this holds on every server. */
   static final int MAX_BYTES = 10 << 20;
 
@@ -27,14 +27,6 @@ final class UploadedFile {
   private static final Limits LIMITS = new Limits(100 << 20, 1_000_000);
 
   private static final System.Logger LOG = System.getLogger(UploadedFile.class.getName());
-
-  private final Path file;
-  private final String name;
-
-  private UploadedFile(Path file, String name) {
-    this.file = file;
-    this.name = name;
-  }
 
   /** The file is deleted when the request ends, whatever its outcome. */
   static UploadedFile receive(RequestContext call, InputStream body, String name)

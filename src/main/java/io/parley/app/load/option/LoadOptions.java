@@ -39,6 +39,7 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -61,6 +62,15 @@ public final class LoadOptions {
   /** Reads the JSON form. Throws a {@link LoadException} for options that are wrong or clash. */
   public static LoadOptions of(JsonObject json) {
     return NONE.with(json).checked();
+  }
+
+  /** Takes the value of each {@link Option#flag} from a command. They are not checked yet. */
+  public static LoadOptions ofFlags(Function<String, @Nullable Object> values) {
+    JsonObjectBuilder json = JsonText.builder();
+    for (Option option : Option.values()) {
+      json.add(option.member(), JsonText.value(values.apply(option.flag())));
+    }
+    return NONE.with(json.build());
   }
 
   /** Applies a {@link Problem.Choice}. A list is added to, and null removes an option. */

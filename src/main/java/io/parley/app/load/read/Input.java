@@ -121,8 +121,7 @@ public final class Input implements Closeable {
 
   /** Opens the file again with other columns left out. */
   public Input reopen(List<String> leftOut) throws IOException {
-    LoadOptions other = options.with(Option.LEAVE_OUT, null).with(Option.LEAVE_OUT, leftOut);
-    return open(Objects.requireNonNull(file), name, other, limits);
+    return reopen(options.with(Option.LEAVE_OUT, null).with(Option.LEAVE_OUT, leftOut));
   }
 
   /** Whether it is a workbook in which a formula has a result other than 0. */
@@ -138,8 +137,8 @@ public final class Input implements Closeable {
   }
 
   /** Opens the file again, to read it in another way. */
-  public Input reopen(OtherReading reading) throws IOException {
-    return open(Objects.requireNonNull(file), name, reading.options(), limits);
+  public Input reopen(LoadOptions other) throws IOException {
+    return open(Objects.requireNonNull(file), name, other, limits);
   }
 
   @Nullable Workbook workbook() {
@@ -215,9 +214,10 @@ public final class Input implements Closeable {
   }
 
   /**
-   * Reads a file to its end before anything is stored, if a late fault can show that earlier lines
-   * are wrong. Examples are a wrong gzip checksum, and a 13th month, which shows that all dates
-   * were misread. A file that must keep to limits is read to its end too.
+   * Reads a file to its end before anything is stored, so that a broken download leaves no part of
+   * a total. A log with {@code --growing} must not wait behind a bad line. It is read only if a
+   * late fault can show that earlier lines are wrong, as a 13th month shows that all dates were
+   * misread.
    */
   public void verify() throws IOException {
     boolean limited = !limits.equals(Limits.NONE);
@@ -231,8 +231,8 @@ public final class Input implements Closeable {
     if (fault == GzipInput.Fault.DAMAGED) {
       throw new IOException(fault.reason + ". Nothing was appended");
     }
-    // Another fault of gzip is reported once the lines before it are appended.
     if (limited
+        || !options.has(Option.GROWING)
         || options.has(Option.LEAVE_OUT, Option.LINES)
         || (fault == null && (format.isTable() || options.namesValues()))) {
       rewind();

@@ -1,0 +1,200 @@
+package io.parley.app.load;
+
+import io.parley.app.load.StoredRows.Event;
+import io.parley.app.load.option.LoadException;
+import io.parley.app.load.option.LoadOptions;
+import io.parley.app.load.option.Option;
+import io.parley.app.load.option.Problem;
+import io.parley.app.load.read.HashTable;
+import io.parley.app.load.read.Input;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares a pipe or a growing file with the entries that no look-up by id finds. Such an input may
+ * never end, so it has no {@link Plan} for that, and is compared batch by batch.
+ *
+ * <p>A row with an id stands for the entry with its values in the id's columns, or with its content
+ * if the id is a hash of that. Any other row that equals an entry stops a pipe, because only a
+ * whole file shows whether it is the same event.
+ */
+final class StreamedRows {
+  /** An id that ends with a hash of its row, and with the row's number among equal ones. */
+  private static final Pattern HASHED_ID =
+      Pattern.compile("(?s)(?:.*/)?[0-9a-f]{24}(?:#([0-9]{1,9}))?(?:#1)?");
+
+  /** The id that a pipe gives a row which has none. */
+  private static final Pattern PIPED_ID = Pattern.compile("[-0-9a-f]{36}#[0-9]+");
+
+  /** The members that name an entry in a correction, and the hash of its row. */
+  private record Partner(String event, long hash) {}
+
+  private final Target target;
+  private final Bookmarks bookmarks;
+  private final LoadOptions options;
+  private final RowHashes hashes;
+  private final String run;
+  private final boolean planned;
+
+  /** Whether the input continues nothing, so that it may be an export. */
+  private final boolean isPlainPipe;
+
+  /** The entries by their {@link RowHashes#number}, or else by their hash. */
+  private final Map<Long, List<Partner>> partners = new HashMap<>();
+
+  /** How many entries have each hash, apart from those that a row of this input finds by its id. */
+  private final HashTable counts = new HashTable();
+
+  private @Nullable RecentFiles recent;
+  private @Nullable StoredRows stored;
+
+  /** {@code run} is the source, or else what the ids of this run's own entries begin with. */
+  StreamedRows(Target target, Bookmarks bookmarks, Input input, String run, boolean planned) {
+    this.target = target;
+    this.bookmarks = bookmarks;
+    this.options = input.options();
+    this.hashes = new RowHashes(input);
+    this.run = run;
+    this.planned = planned;
+    this.isPlainPipe = !input.isFile() && !options.has(Option.SOURCE, Option.GROWING);
+  }
+
+  /** Gives the new rows of a batch their entries, and looks them up again. */
+  void match(List<Row> batch, RowCorrections corrections) {
+    List<Row> rows =
+        batch.stream().filter(row -> row.needsAppending() && !row.line.fields().isEmpty()).toList();
+    if (rows.isEmpty()
+        || !(isPlainPipe || options.has(Option.ID_FIELD))
+        || options.has(Option.UNCHECKED, Option.CLOUDEVENTS)
+        || "separate".equals(options.text(Option.OVERLAP))) {
+      return;
+    }
+    readStreamFor(rows);
+    List<Row> found = new ArrayList<>();
+    for (Row row : rows) {
+      Partner partner = partnerOf(row);
+      if (partner != null) {
+        row.event = partner.event;
+        row.standing = Standing.CHANGED;
+        row.hasSameValues = partner.hash == hashes.hash(row.line.fields());
+        found.add(row);
+      }
+    }
+    corrections.lookUp(found);
+    for (Row row : found) {
+      if (row.hasSameValues && row.correctedByHand) {
+        row.standing = Standing.CORRECTED;
+        row.unchangedSinceLoad = true;
+      } else if (row.hasSameValues && row.standing == Standing.CHANGED) {
+        row.standing = Standing.KNOWN;
+      }
+    }
+  }
+
+  /** Reads on until the time of the rows, unless they look like live events. */
+  private void readStreamFor(List<Row> rows) {
+    TimeCoverage time = new TimeCoverage();
+    rows.forEach(row -> time.see(row.line.fields()));
+    // Equal lines of JSON without a time are common, and are different events.
+    boolean isRecord = hashes.input.format().isTable() || !time.isEmpty();
+    if (!isRecord && !options.hasIds()) {
+      return;
+    }
+    hashes.findIdColumns(rows.getFirst().line.fields());
+    boolean mayBeInFile = recent().mayHaveRowsOf(time, run, options);
+    // A single line of JSON is mostly a live event, which must not wait for a read of the stream.
+    boolean isExport = isPlainPipe && (rows.size() > 1 || hashes.input.format().isTable());
+    if (!mayBeInFile && !isExport && rows.stream().noneMatch(this::hasPlaceholder)) {
+      return;
+    }
+    StoredRows events = stored == null ? new StoredRows(target) : stored;
+    stored = events;
+    boolean passed = false;
+    for (Event event;
+        !passed && events.count() <= Plan.MAX_READ && (event = events.next()) != null; ) {
+      add(event);
+      passed = events.hasPassed(event, time);
+    }
+    boolean hasGap = !passed && (events.gap() != null || events.count() > Plan.MAX_READ);
+    if (hasGap && mayBeInFile && isRecord && isPlainPipe) {
+      throw question(
+          "not-compared", rows.getFirst(), "it cannot be compared with all rows of earlier files");
+    }
+  }
+
+  private RecentFiles recent() {
+    if (recent == null) {
+      recent = new RecentFiles(bookmarks.recentIfReadable());
+    }
+    return recent;
+  }
+
+  private boolean hasPlaceholder(Row row) {
+    return hashes.isIdentified() && hashes.number(row.line.fields()) == 0;
+  }
+
+  private void add(Event event) {
+    Map<?, ?> row = event.asLoaded();
+    String id = event.id();
+    if (row.isEmpty()
+        || event.entry().containsKey("from")
+        || !hashes.hasRelatedKey(event)
+        || (id != null && id.startsWith(run + "#"))) {
+      return;
+    }
+    long hash = hashes.hash(row);
+    long number = hashes.number(row);
+    if (number != 0 && sharesIds() && id != null && !PIPED_ID.matcher(id).matches()) {
+      return;
+    }
+    counts.put(hash, counts.get(hash) + 1);
+    if (options.hasIds() && (number != 0 || id == null || !HASHED_ID.matcher(id).matches())) {
+      partners
+          .computeIfAbsent(number == 0 ? hash : number, _ -> new ArrayList<>(1))
+          .add(new Partner(EntrySet.event(event.entry()), hash));
+    }
+  }
+
+  /** Whether several rows may have the same values in the id's columns. */
+  private boolean sharesIds() {
+    return options.has(Option.ROW_IDS, Option.LINES);
+  }
+
+  private @Nullable Partner partnerOf(Row row) {
+    long hash = hashes.hash(row.line.fields());
+    long number = hashes.number(row.line.fields());
+    if (number != 0 && !sharesIds()) {
+      List<Partner> all = planned ? List.of() : partners.getOrDefault(number, List.of());
+      return all.stream()
+          .filter(one -> one.hash == hash)
+          .findFirst()
+          .orElse(all.isEmpty() ? null : all.getFirst());
+    }
+    Matcher hashed = HASHED_ID.matcher(String.valueOf(row.line.id()));
+    if (number == 0 && hashed.matches()) {
+      List<Partner> equal = partners.getOrDefault(hash, List.of());
+      long nth = hashed.group(1) == null ? 1 : Long.parseLong(hashed.group(1));
+      return nth <= counts.get(hash) && !equal.isEmpty() ? equal.removeLast() : null;
+    }
+    if (isPlainPipe && counts.get(hash) > 0) {
+      throw question("overlap-unclear", row, "the stream already has an equal row");
+    }
+    return null;
+  }
+
+  private static LoadException question(String code, Row row, String fact) {
+    return LoadException.refusal(
+        Problem.question(
+                code,
+                row.line.place(),
+                fact + ", and a pipe does not show whether this one is new",
+                "To skip the rows that the stream has, save the input as a file, and load that. If all its rows are new, add --overlap separate")
+            .or("All its rows are new", Option.OVERLAP, "separate")
+            .showing(List.of(RowSet.shown(row.line, Map.of()))));
+  }
+}
