@@ -7,7 +7,6 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
@@ -65,7 +64,7 @@ record Answers(Books books, Export export, boolean repeated) {
               && (text.equals("void") ? !repeated && allLack(true) : repeated || allLack(false));
       case "replace" -> !repeated && !overwritesPerson();
       case "supersede" ->
-          !repeated && named(text).filter(this::isReplacedWithItsContinuations).isPresent();
+          !repeated && books.named(text).filter(this::isReplacedWithItsContinuations).isPresent();
       case "removedRows" ->
           repeated ? text.equals("skip") : areVoided(question, text.startsWith("skip"));
       case "idField" -> text.equals("Order ID");
@@ -91,16 +90,5 @@ record Answers(Books books, Export export, boolean repeated) {
   private boolean allLack(boolean outdated) {
     List<Entry> lacking = books.lacking(export);
     return lacking.stream().allMatch(entry -> entry.isOutdatedBy(export) == outdated);
-  }
-
-  /** The latest file with that name, or with that load or source. */
-  Optional<Books.File> named(String name) {
-    String bare = name.replaceFirst("^s:(.*?)(#[0-9]+)?$", "$1");
-    return books.files.stream()
-        .filter(
-            file ->
-                file.export().name().equals(bare)
-                    || String.valueOf(file.load()).startsWith(name + "@"))
-        .reduce((earlier, later) -> later);
   }
 }

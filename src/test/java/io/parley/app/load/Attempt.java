@@ -44,9 +44,7 @@ record Attempt(End end, JsonObject report, List<JsonObject> messages) {
     log.accept("The user loads %s with %s. %s".formatted(file.getFileName(), options, real));
     if (real.end == End.STOPPED) {
       Broken.unless(
-          Books.same(before, after) || (real.stopsAtLine() && Books.keeps(before, after)),
-          "a load that stops has changed nothing",
-          Sale.total(after));
+          Books.same(before, after), "a load that stops has changed nothing", Sale.total(after));
       Broken.unless(dry.hasProblems(), "the dry run foretells a stop", dry);
     } else if (real.end == End.FINISHED) {
       Broken.unless(
@@ -107,12 +105,6 @@ record Attempt(End end, JsonObject report, List<JsonObject> messages) {
     messages.addAll(JsonText.objects(json, "warnings"));
     return new Attempt(
         node.reconnect() ? End.CRASHED : end, json, messages.stream().distinct().toList());
-  }
-
-  /** A load keeps the rows before a bad line of JSON, as a log needs. */
-  private boolean stopsAtLine() {
-    return end == End.STOPPED
-        && messages.get(0).getString("message").matches("line [0-9]+: got .*want one JSON value.*");
   }
 
   private boolean hasProblems() {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
@@ -54,16 +55,27 @@ final class Books {
    * A file that was loaded, and is not undone.
    *
    * @param load the name by which it can be undone; null if it has no load of its own
+   * @param source the stream's record of it, which it shares with the files that continue it
    * @param ids the options that gave its rows ids
    * @param onlyAdded whether everything that counted before it still counted after it
    */
-  record File(int number, Export export, @Nullable String load, String ids, boolean onlyAdded) {}
+  record File(
+      int number,
+      Export export,
+      @Nullable String load,
+      String source,
+      String ids,
+      boolean onlyAdded) {}
 
   final List<Entry> entries = new ArrayList<>();
   final List<File> files = new ArrayList<>();
 
+  /** The numbers of the files that the user has superseded. */
+  final Set<Integer> superseded = new HashSet<>();
+
   Books copy() {
     Books copy = new Books();
+    copy.superseded.addAll(superseded);
     copy.entries.addAll(entries);
     copy.files.addAll(files);
     return copy;
@@ -84,11 +96,13 @@ final class Books {
 
   /**
    * The books after a perfect load of the file. A person's void outlasts any change of its sale.
+   *
+   * @param shown selects the outdated entries of which the load learns
    */
-  Books with(Export export, int file) {
-    Books next = copy();
-    next.entries.removeIf(entry -> entry.counted != null && entry.isOutdatedBy(export));
-    next.entries.replaceAll(entry -> entry.isIn(export) ? entry.inFile(file, true) : entry);
+  Books with(Export export, int file, Predicate<Entry> shown) {
+    Books next = holding(export, file);
+    next.entries.removeIf(
+        entry -> entry.counted != null && entry.isOutdatedBy(export) && shown.test(entry));
     export
         .rows()
         .forEach(
@@ -98,6 +112,13 @@ final class Books {
                 next.entries.add(new Entry(sale, row, known.isEmpty() ? row : null, Set.of(file)));
               }
             });
+    return next;
+  }
+
+  /** The books after a load that has stored nothing, and has recorded the file. */
+  Books holding(Export export, int file) {
+    Books next = copy();
+    next.entries.replaceAll(entry -> entry.isIn(export) ? entry.inFile(file, true) : entry);
     return next;
   }
 
@@ -131,6 +152,17 @@ final class Books {
     return rows;
   }
 
+  /** The latest file with that name, or with that load or source. */
+  Optional<File> named(String name) {
+    String bare = name.replaceFirst("^s:(.*?)(#[0-9]+)?$", "$1");
+    return files.stream()
+        .filter(
+            file ->
+                file.export().name().equals(bare)
+                    || String.valueOf(file.load()).startsWith(name + "@"))
+        .reduce((earlier, later) -> later);
+  }
+
   /** Whether the export has all that is still true of an earlier file. */
   boolean isReplacedBy(File file, Export export) {
     return where(entry -> entry.files.contains(file.number)).stream()
@@ -142,13 +174,6 @@ final class Books {
     List<Sale> rest = new ArrayList<>(first);
     second.forEach(rest::remove);
     return rest;
-  }
-
-  /** Whether each row still counts, perhaps in another version under its id. */
-  static boolean keeps(List<Sale> before, List<Sale> after) {
-    List<String> ids = minus(after, before).stream().map(Sale::id).toList();
-    return minus(before, after).stream()
-        .allMatch(row -> !row.id().isEmpty() && ids.contains(row.id()));
   }
 
   static boolean same(List<Sale> first, List<Sale> second) {

@@ -88,7 +88,7 @@ final class Exporter {
     Sale old = sales.get(number);
     switch (random.nextInt(5)) {
       case 0, 1 -> sales.put(number, old.costing(old.cents() + 1 + random.nextInt(500)));
-      case 2 -> add(number, new Sale("", sales.get(pick(own)).time(), old.item(), old.cents()));
+      case 2 -> number = move(number, sales.get(pick(own)).time());
       default -> sales.remove(number);
     }
     Sale next = sales.get(number);
@@ -99,6 +99,17 @@ final class Exporter {
         next == null
             ? "The shop cancels %s.".formatted(old)
             : "The shop changes %s to %s.".formatted(old, next));
+  }
+
+  /**
+   * Returns the sale's number afterwards. Nothing ties a row without an id to its old time, so for
+   * any reader the shop has cancelled one sale and made another.
+   */
+  private int move(int number, String time) {
+    Sale old = sales.remove(number);
+    int now = hasIds || time.equals(old.time()) ? number : ++sold;
+    add(now, new Sale("", time, old.item(), old.cents()));
+    return now;
   }
 
   /** Makes an export of some kind, which has at least one row. */

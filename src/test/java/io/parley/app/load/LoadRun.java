@@ -7,12 +7,14 @@ import io.parley.app.load.option.LoadException;
 import io.parley.app.load.option.LoadOptions;
 import io.parley.app.load.option.Option;
 import jakarta.json.JsonObject;
+import jakarta.json.JsonValue;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -20,13 +22,9 @@ import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/**
- * One seed of {@link LoadSimulationTest}: a user who loads a shop's exports. The run ends early
- * once it has needed an excuse that the model cannot follow.
- */
+/** One seed of {@link LoadSimulationTest}: a user who loads a shop's exports. */
 @NullMarked
 final class LoadRun {
   private static final int STEPS = 10;
@@ -34,18 +32,9 @@ final class LoadRun {
 
   private final List<String> steps = new ArrayList<>();
 
-  /**
-   * The loads of repeated or broken files. They may have skipped rows, and are not in the books.
-   */
-  private final List<String> skippingRepeats = new ArrayList<>();
-
-  /** The broken and repeated files that have a load of their own. The books do not have them. */
-  private final List<Export> unlisted = new ArrayList<>();
-
   private final SimulatedNode node = new SimulatedNode();
   private final Random random;
   private final Path folder;
-  private final Consumer<String> excuses;
   private final Consumer<String> events;
   private final Exporter exporter;
   private final LoadOptions usualIds;
@@ -53,14 +42,12 @@ final class LoadRun {
   private Books books = new Books();
   private LoadOptions lastOptions = LoadOptions.NONE;
   private int files;
-  private boolean ended;
 
   /** {@code events} is told what has happened, so that a test can see what its seeds reach. */
-  LoadRun(long seed, Path folder, Consumer<String> excuses, Consumer<String> events) {
+  LoadRun(long seed, Path folder, Consumer<String> events) {
     // Neighbouring seeds would give a Random the same first draws.
     this.random = new Random(new SplittableRandom(seed).nextLong());
     this.folder = folder;
-    this.excuses = excuses;
     this.events = events;
     this.exporter = new Exporter(random, steps::add);
     this.expert = random.nextBoolean();
@@ -76,7 +63,7 @@ final class LoadRun {
   void run() {
     try {
       exporter.sell();
-      for (int step = 0; step < STEPS && !ended; step++) {
+      for (int step = 0; step < STEPS; step++) {
         switch (books.files.isEmpty() ? 0 : random.nextInt(12)) {
           case 1, 2 -> repeat();
           case 3, 4 -> correct();
@@ -110,10 +97,9 @@ final class LoadRun {
         default -> usualIds;
       };
     }
-    Answers answers = new Answers(books, export, false);
     for (Books.File file : books.files) {
       if (file.load() != null
-          && answers.named(file.export().name()).equals(Optional.of(file))
+          && books.named(file.export().name()).equals(Optional.of(file))
           && export.from().compareTo(file.export().from()) <= 0
           && books.isReplacedBy(file, export)
           && random.nextBoolean()) {
@@ -157,7 +143,6 @@ final class LoadRun {
     events.accept("restore");
     node.restore(backup);
     books = saved;
-    ended = false;
     if (random.nextInt(4) > 0) {
       boolean renamed = !options.hasIds() && random.nextInt(3) == 0;
       load(renamed ? export.named("again-" + export.name()) : export, options, false);
@@ -172,13 +157,12 @@ final class LoadRun {
 
   /** Runs the command, again after a crash, and again with each true answer. */
   private void load(Export export, LoadOptions first, boolean repeated) {
-    Books expected = repeated ? books.copy() : books.with(export, ++files);
     Answers answers = new Answers(books, export, repeated);
     boolean plain = isPlain(export, complete(first), repeated);
     Path path = write(export);
     LoadOptions options = first;
     JsonObject choice = null;
-    String name = null;
+    JsonObject report = JsonValue.EMPTY_JSON_OBJECT;
     boolean stored = false;
     boolean crashed = false;
     for (int attempts = 1; !stored; attempts++) {
@@ -194,7 +178,7 @@ final class LoadRun {
           !plain || attempt.messages().isEmpty(), "a plain load neither stops nor warns", attempt);
       stored = attempt.end() == End.FINISHED;
       if (stored) {
-        name = attempt.report().getString("load", null);
+        report = attempt.report();
         if (choice != null) {
           Attempt.requireTotal(choice, "after", node.counted(), "a choice tells its total");
         }
@@ -202,44 +186,87 @@ final class LoadRun {
       }
       List<JsonObject> chosen = answers.to(attempt.messages(), options);
       if (chosen.isEmpty()) {
+        events.accept("stop without a true answer, at " + kind(attempt));
         break;
       }
       events.accept("answer");
+      events.accept("answer to " + kind(attempt));
       choice = chosen.getFirst();
       options = options.with(JsonText.member(choice, "options"));
     }
     options = complete(options);
     List<Sale> counted = node.counted();
     if (!stored) {
-      events.accept("stop without a true answer");
       Broken.unless(
           Books.same(books.counted(), counted),
           crashed ? "a repeat finishes a crashed load" : "a load that stops has changed nothing");
       return;
     }
     events.accept(plain ? "plain load" : "other load");
-    if (repeated) {
-      Broken.unless(
-          Books.same(books.counted(), counted), "a repeat changes nothing", Sale.total(counted));
-      if (name != null) {
-        unlisted.add(export);
-        skippingRepeats.add(name);
-      }
+    String name = report.getString("load", null);
+    String source = report.getString("source");
+    Books expected = expected(export, options, source, repeated);
+    Broken.unless(
+        Books.same(expected.counted(), counted),
+        repeated ? "a repeat changes nothing" : "the total is the model's",
+        "too many:",
+        Books.minus(counted, expected.counted()),
+        "too few:",
+        Books.minus(expected.counted(), counted));
+    if (repeated && name == null) {
       return;
     }
-    ended = !new Verdict(books, export, ids(options), excuses).accepts(expected, counted);
     boolean onlyAdded =
         !options.supersedes()
             && Books.minus(books.counted(), counted).isEmpty()
             && books.where(one -> one.counted() != null && !expected.has(one)).isEmpty();
-    String load = name;
-    boolean own = books.files.stream().noneMatch(file -> Objects.equals(file.load(), load));
-    expected.files.add(new Books.File(files, export, own ? load : null, ids(options), onlyAdded));
+    boolean own = books.files.stream().noneMatch(file -> Objects.equals(file.load(), name));
+    expected.files.add(
+        new Books.File(files, export, own ? name : null, source, ids(options), onlyAdded));
     books = expected;
     steps.add("The total is %s.".formatted(Sale.total(counted)));
-    if (ended) {
-      events.accept("early end");
+  }
+
+  /** The books after a load that has finished. */
+  private Books expected(Export export, LoadOptions options, String source, boolean repeated) {
+    files++;
+    // A file that equals a loaded one, or its beginning, may be a repeat or a short download. Its
+    // load may store nothing, unless the user has said that it is complete.
+    boolean copy =
+        books.files.stream().anyMatch(file -> file.export().text().startsWith(export.text()))
+            && !"void".equals(options.text(Option.MISSING));
+    Set<Integer> superseded = superseded(options, source);
+    Books next;
+    if (repeated || (copy && Books.same(books.counted(), node.counted()))) {
+      events.accept("a copy of a loaded file, which stores nothing");
+      next = books.holding(export, files);
+    } else {
+      next = new Verdict(books, export, options, superseded, events).expected(files);
     }
+    next.superseded.addAll(superseded);
+    return next;
+  }
+
+  /** A source is superseded with all its files, but not by a file that continues it. */
+  private Set<Integer> superseded(LoadOptions options, String source) {
+    Set<Integer> all = new HashSet<>(books.superseded);
+    Optional.ofNullable(options.text(Option.SUPERSEDE))
+        .flatMap(books::named)
+        .map(Books.File::source)
+        .filter(named -> !named.equals(source))
+        .ifPresent(
+            named ->
+                books.files.stream()
+                    .filter(file -> file.source().equals(named))
+                    .forEach(file -> all.add(file.number())));
+    return all;
+  }
+
+  /** The code of the problem at which a run has stopped, or else the beginning of its message. */
+  private static String kind(Attempt attempt) {
+    JsonObject problem = attempt.messages().getFirst();
+    String words = problem.getString("message").replaceAll("\\S*[0-9.]\\w\\S*|\\S*[0-9]\\S*", "…");
+    return problem.getString("code", words.substring(0, Math.min(words.length(), 70)));
   }
 
   private LoadOptions complete(LoadOptions options) {
@@ -277,8 +304,8 @@ final class LoadRun {
     }
     // The beginning of an earlier file may be a download that was cut short.
     return untouched
-        && Stream.concat(books.files.stream().map(Books.File::export), unlisted.stream())
-            .map(Export::text)
+        && books.files.stream()
+            .map(file -> file.export().text())
             .noneMatch(text -> text.startsWith(export.text()) && !text.equals(export.text()))
         && books.lacking(export).isEmpty()
         && books.lookalikes(export).isEmpty()
@@ -289,19 +316,10 @@ final class LoadRun {
   private void loadBroken() {
     Export whole = nextExport();
     LoadOptions options = optionsFor(whole);
-    Attempt attempt = Attempt.of(node, write(exporter.broken(whole)), options, steps::add);
+    var _ = Attempt.of(node, write(exporter.broken(whole)), options, steps::add);
     events.accept("broken file");
-    if (attempt.end() == End.STOPPED && attempt.report().containsKey("load")) {
-      unlisted.add(whole);
-      skippingRepeats.add(attempt.report().getString("load"));
-    }
-    List<Sale> counted = node.counted();
-    Broken.unless(Books.keeps(books.counted(), counted), "a broken file takes no row away");
-    if (!Books.same(books.counted(), counted)) {
-      Broken.unless(attempt.end() == End.STOPPED, "a broken file fails");
-      excuses.accept("a load has failed at a bad line of JSON, and kept the lines before it");
-      ended = true;
-    } else if (random.nextBoolean()) {
+    Broken.unless(Books.same(books.counted(), node.counted()), "a broken file changes nothing");
+    if (random.nextBoolean()) {
       steps.add("The download is repeated.");
       load(whole, options, false);
     }
@@ -345,30 +363,16 @@ final class LoadRun {
       result = new Loader(node, SimulatedNode.STREAM).undo(load, null, false);
     } catch (LoadException e) {
       steps.add("It stops: " + e.getMessage());
-      boolean needed =
-          skippingRepeats.stream().anyMatch(one -> String.valueOf(e.getMessage()).contains(one));
-      Broken.unless(since.size() > 1 || needed, "the latest load can be undone");
+      events.accept("refused undo");
+      Broken.unless(since.size() > 1, "the latest load can be undone");
       Broken.unless(Books.same(books.counted(), node.counted()), "a refused undo changes nothing");
       return;
     }
     events.accept("undo");
-    boolean latest = since.size() == 1 && file.number() == files;
-    List<Sale> keepable =
-        books
-            .where(one -> unlisted.stream().anyMatch(other -> other.rows().containsKey(one.sale())))
-            .stream()
-            .map(Entry::counted)
-            .toList();
+    boolean latest = since.size() == 1;
     books = books.without(file);
     List<Sale> surplus = Books.minus(node.counted(), books.counted());
     List<Sale> deficit = Books.minus(books.counted(), node.counted());
-    if (!surplus.isEmpty()
-        && keepable.containsAll(surplus)
-        && JsonText.number(result, "kept") >= surplus.size()) {
-      excuses.accept("an undo has kept rows for the load of a broken or repeated file");
-      ended = true;
-      return;
-    }
     Broken.unless(surplus.isEmpty(), "an undo voids the rows that no other file has", surplus);
     Broken.unless(deficit.isEmpty(), "an undo keeps the rows of other files", deficit, result);
     if (latest && random.nextBoolean()) {

@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
@@ -19,12 +18,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Loads the exports of a simulated shop into a node in memory, between corrections, undos, crashes
- * and restores. After each load, the rows that count are those of the {@link Books}, or the load
+ * and restores. After each load, the rows that count are those of the {@link Verdict}, or the load
  * has changed nothing. No warning makes up for a wrong total.
  */
 @NullMarked
 class LoadSimulationTest {
-  private final Map<String, Integer> excused = new ConcurrentSkipListMap<>();
   private final Map<String, Integer> reached = new ConcurrentSkipListMap<>();
 
   @Test
@@ -32,10 +30,11 @@ class LoadSimulationTest {
     Seeds seeds = Seeds.of(test, Math.max(20, Trials.of(200)));
     try {
       seeds.run(
-          seed -> new LoadRun(seed, subfolder(folder), counter(excused), counter(reached)).run());
+          seed ->
+              new LoadRun(seed, subfolder(folder), event -> reached.merge(event, 1, Integer::sum))
+                  .run());
     } finally {
       reached.forEach((event, count) -> System.out.printf("Reached %6d  %s%n", count, event));
-      excused.forEach((reason, rows) -> System.out.printf("Excused %6d  %s%n", rows, reason));
     }
     Set<String> wanted =
         Set.of(
@@ -48,10 +47,6 @@ class LoadSimulationTest {
             "restore",
             "undo");
     assertTrue(!seeds.areFixed() || reached.keySet().containsAll(wanted), reached::toString);
-  }
-
-  private static Consumer<String> counter(Map<String, Integer> counts) {
-    return name -> counts.merge(name, 1, Integer::sum);
   }
 
   private static Path subfolder(Path folder) {

@@ -1,130 +1,136 @@
 package io.parley.app.load;
 
 import io.parley.app.load.Books.Entry;
+import io.parley.app.load.option.LoadOptions;
+import io.parley.app.load.option.Option;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Judges what counts after a load. A row may differ from the model only under an excuse, which says
- * why the files cannot show the difference. What the load has printed is no excuse.
+ * States exactly which rows must count after a load. The shop knows more than its file tells, so
+ * each rule below says what the file and the user's options can show. None of them looks at what
+ * the load has stored or printed.
  *
- * @param ids the options that gave the rows ids
+ * @param options those of the run that finished, with the user's answers
+ * @param superseded the numbers of the files that the user has replaced, now or earlier
+ * @param events is told when the books must differ from the shop's truth, and why
  */
 @NullMarked
-record Verdict(Books before, Export export, String ids, Consumer<String> excuses) {
+record Verdict(
+    Books before,
+    Export export,
+    LoadOptions options,
+    Set<Integer> superseded,
+    Consumer<String> events) {
+
+  /** The books after the load of the file with this number. */
+  Books expected(int file) {
+    Books next = before.with(asSeen(), file, this::showsOutdated);
+    keepCorrections(next);
+    return next;
+  }
+
   /**
-   * Adds to the books the outdated rows that still count.
-   *
-   * @return whether the books then describe the stream, so that the run can go on
+   * A file speaks for its own sales, and for the time that it covers. Of a sale that the shop has
+   * cancelled on another day it says nothing, so that one counts until a file covers its day, or
+   * the user has superseded all files that have it.
    */
-  boolean accepts(Books expected, List<Sale> counted) {
-    List<Sale> surplus = Books.minus(counted, expected.counted());
-    List<Sale> deficit = Books.minus(expected.counted(), counted);
-    if (hasDroppedAnEqualRow(surplus, deficit)) {
-      excuses.accept(
-          "a file has lost one of several equal rows, of which a person has corrected one");
+  private boolean showsOutdated(Entry entry) {
+    if (export.rows().containsKey(entry.sale())
+        || (!entry.files().isEmpty() && superseded.containsAll(entry.files()))) {
+      return true;
+    }
+    if (!export.covers(entry.exported())) {
+      events.accept("a changed sale that the file neither has nor covers");
       return false;
     }
-    boolean unchanged = Books.same(before.counted(), counted);
-    for (Entry entry : before.where(one -> one.isOutdatedBy(export))) {
-      if (entry.counted() != null && surplus.remove(entry.counted())) {
-        excuse(
-            whyUnnoticed(entry, unchanged), "an outdated row no longer counts", entry.exported());
-        expected.entries.add(entry);
-      }
+    if (onlyTouches()) {
+      events.accept("a changed sale at the instant where a file of new numbers begins or ends");
+      return false;
     }
-    for (Sale row : deficit) {
-      excuse(whyTakenForAnother(row), "each row of the file counts", row);
-    }
-    for (Sale row : surplus) {
-      excuse(whyBack(row), "no row counts twice, or after a person has voided it", row);
-    }
-    return surplus.isEmpty() && deficit.isEmpty();
+    return true;
   }
 
-  private void excuse(@Nullable String reason, String rule, Sale row) {
-    Broken.unless(reason != null, rule, row);
-    excuses.accept(String.valueOf(reason));
+  /**
+   * An export of the new orders begins within a day, and lacks that day's earlier orders whether or
+   * not they still count. So it says nothing of them, unless the user does.
+   */
+  private boolean onlyTouches() {
+    List<String> times =
+        before.lacking(export).stream().map(one -> one.exported().time()).distinct().toList();
+    return !options.has(Option.MISSING)
+        && export.rows().values().stream().noneMatch(row -> row.id().isEmpty())
+        && before.where(one -> export.rows().containsKey(one.sale())).isEmpty()
+        && (times.equals(List.of(export.from())) || times.equals(List.of(export.to())));
   }
 
-  /** No file tells which of its equal rows has gone, and the loader keeps the corrected one. */
-  private boolean hasDroppedAnEqualRow(List<Sale> surplus, List<Sale> deficit) {
-    return surplus.size() == 1
-        && deficit.size() == 1
-        && !before
-            .where(
-                one ->
-                    one.isOutdatedBy(export)
-                        && surplus.get(0).equals(one.counted())
-                        && deficit.get(0).equals(one.exported()))
-            .isEmpty();
+  /** The file, with the stored sale in the place of each row that nobody can tell from it. */
+  private Export asSeen() {
+    List<Sale> lookalikes = new ArrayList<>(before.lookalikes(export));
+    if (lookalikes.isEmpty() || !takesEqualRowsForStoredOnes()) {
+      return export;
+    }
+    List<Entry> others =
+        new ArrayList<>(
+            before.where(
+                one -> one.counted() != null && !one.isIn(export) && !one.isOutdatedBy(export)));
+    Map<Integer, Sale> rows = new LinkedHashMap<>();
+    export
+        .rows()
+        .forEach(
+            (sale, row) -> {
+              Entry other =
+                  others.stream()
+                      .filter(one -> one.exported().equals(row))
+                      .findFirst()
+                      .orElse(null);
+              boolean isNew = before.where(one -> one.sale() == sale && one.isIn(export)).isEmpty();
+              if (isNew && other != null && lookalikes.remove(row)) {
+                events.accept("another sale that is, row for row, an export of a stored one");
+                others.remove(other);
+                rows.put(other.sale(), row);
+              } else {
+                rows.put(sale, row);
+              }
+            });
+    return new Export(export.name(), export.text(), rows, export.truth());
   }
 
-  private @Nullable String whyUnnoticed(Entry entry, boolean unchanged) {
-    Sale row = entry.exported();
-    if (!row.id().isEmpty() && export.rows().containsKey(entry.sale()) && !unchanged) {
-      return null;
-    }
-    if (!export.covers(row)) {
-      return export.rows().containsKey(entry.sale())
-          ? "a row without a number has moved, and its old time lies outside the file's"
-          : "the shop has changed a row that lies outside the file's time";
-    }
-    if (unchanged
-        && before.files.stream().anyMatch(one -> one.export().text().startsWith(export.text()))) {
-      return "the file equals a loaded one, or its beginning, so nothing was stored";
-    }
-    if (before.files.stream().anyMatch(file -> isLeftBehindBy(file, row))) {
-      return "an outdated row lies in the part of a grown file that was loaded before";
-    }
-    boolean touches = row.time().equals(export.from()) || row.time().equals(export.to());
-    return touches && !row.id().isEmpty() && hasOnlyNewSales()
-        ? "a cancelled row lies at the first or last instant of a file with only new numbers"
-        : null;
+  /**
+   * With row ids, the user has said that equal rows of two files are one event. Without them, a
+   * file that has every stored row of its time, at several times, is byte for byte an overlapping
+   * export. To ask about it would be to ask about each such export.
+   */
+  private boolean takesEqualRowsForStoredOnes() {
+    List<Sale> stored =
+        before.where(one -> one.counted() != null && export.covers(one.exported())).stream()
+            .map(Entry::exported)
+            .toList();
+    return options.has(Option.ROW_IDS)
+        || (!options.has(Option.OVERLAP, Option.NEW_FILE)
+            && Books.minus(stored, List.copyOf(export.rows().values())).isEmpty()
+            && stored.stream().map(Sale::time).distinct().count() > 1);
   }
 
-  /** Whether the export continues the file, and its new rows begin no earlier than this one. */
-  private boolean isLeftBehindBy(Books.File file, Sale row) {
-    return export.text().startsWith(file.export().text())
-        && file.export().covers(row)
-        && !file.export().rows().containsValue(row);
-  }
-
-  private boolean hasOnlyNewSales() {
-    return before.where(one -> export.rows().containsKey(one.sale())).isEmpty();
-  }
-
-  private @Nullable String whyTakenForAnother(Sale row) {
-    if (!before.lookalikes(export).contains(row)) {
-      return null;
+  /**
+   * No file tells which of two equal rows without numbers has gone. If a person has corrected one
+   * of them, that one stays.
+   */
+  private void keepCorrections(Books next) {
+    for (Entry gone :
+        before.where(one -> one.counted() != null && one.isTouched() && !next.has(one))) {
+      next.where(one -> one.isIn(export) && gone.exported().equals(one.counted())).stream()
+          .findFirst()
+          .ifPresent(
+              twin -> {
+                events.accept("a cancelled and corrected row that has an equal one");
+                next.entries.set(next.entries.indexOf(twin), twin.counting(gone.counted()));
+              });
     }
-    if (ids.equals("rowIds")) {
-      return "row ids take equal rows of two files for one";
-    }
-    if (before.files.stream().anyMatch(one -> one.export().text().startsWith(export.text()))) {
-      return "the file equals a loaded one, or its beginning, so nothing was stored";
-    }
-    boolean hasAll =
-        before
-            .where(
-                one ->
-                    one.counted() != null
-                        && export.covers(one.exported())
-                        && !export.rows().containsValue(one.exported()))
-            .isEmpty();
-    return hasAll ? "other sales equal all stored rows of their time" : null;
-  }
-
-  private @Nullable String whyBack(Sale row) {
-    boolean moved =
-        before
-            .where(one -> one.counted() == null && row.equals(export.rows().get(one.sale())))
-            .stream()
-            .anyMatch(one -> !one.exported().time().equals(row.time()));
-    return moved && row.id().isEmpty()
-        ? "a voided row without a number has come back at another time"
-        : null;
   }
 }
