@@ -120,7 +120,7 @@ public final class Erasures {
 
   /** As {@link #eraseKey}, without waiting. */
   public CompletableFuture<Erasure> eraseKeyAsync(String key, String reason) {
-    return post(Map.of("key", Json.quoted(key), "reason", Json.quoted(reason)));
+    return post(new HashMap<>(), key, reason);
   }
 
   /**
@@ -135,17 +135,12 @@ public final class Erasures {
   /** As {@link #eraseKeyIn}, without waiting. */
   public CompletableFuture<Erasure> eraseKeyInAsync(String stream, String key, String reason) {
     return post(
-        Map.of(
-            "stream",
-            Json.quoted(Arguments.stream(stream)),
-            "key",
-            Json.quoted(key),
-            "reason",
-            Json.quoted(reason)));
+        new HashMap<>(Map.of("stream", Json.quoted(Arguments.stream(stream)))), key, reason);
   }
 
-  private CompletableFuture<Erasure> post(Map<String, String> body) {
-    Map<String, String> all = new HashMap<>(body);
+  private CompletableFuture<Erasure> post(Map<String, String> all, String key, String reason) {
+    all.put("key", Json.quoted(key));
+    all.put("reason", Json.quoted(reason));
     if (mentions != null) {
       all.put("mentions", mentions.toString());
     }

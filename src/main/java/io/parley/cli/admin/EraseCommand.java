@@ -104,35 +104,33 @@ public final class EraseCommand extends NodeCommand {
     requireOptions();
     if (check) {
       Fields progress = await(Instant.MAX);
-      print(
-          progress,
-          () ->
-              show(
-                  progress,
-                  progress.flag("finished"),
-                  progress.has("incomplete"),
-                  ErasureProgress.incompleteSearches(progress, any -> true)));
-      return exit(progress.flag("finished"), progress.has("incomplete"));
+      boolean finished = progress.flag("finished");
+      List<String> left = ErasureProgress.incompleteSearches(progress, any -> true);
+      print(progress, () -> show(progress, finished, progress.has("incomplete"), left));
+      return exit(finished, progress.has("incomplete"));
     }
     if (dryRun) {
-      Fields preview = send(path(Objects.requireNonNullElse(reason, "dry run"), "dryRun"));
+      Fields preview = send(path("dryRun=true"));
+      String found =
+          "Found %s to erase at this node".formatted(Units.entries(preview.number("found")));
       print(
           preview,
           () -> {
             terminal().print("Dry run: nothing was erased");
-            terminal()
-                .print(
-                    "Found %s to erase at this node"
-                        .formatted(Units.entries(preview.number("found"))));
+            terminal().print(found);
             preview.texts("warnings").forEach(terminal()::warn);
           });
       return Exit.OK;
     }
-    String path = path(Objects.requireNonNull(reason), partial || keepMentions ? "partial" : null);
+    String path = path(partial || keepMentions ? "partial=true" : "");
     Fields result = confirm.send(terminal(), path, this::send);
     boolean nothing = result.texts("warningCodes").contains("erasure-found-nothing");
     if (!wantsJson()) {
-      showErased(result, nothing);
+      terminal()
+          .print(
+              nothing
+                  ? "Nothing was erased, because this node has no entry of that key"
+                  : erased(result));
     }
     result.texts("warnings").forEach(terminal()::warn);
     if (limit == null) {
@@ -204,18 +202,18 @@ public final class EraseCommand extends NodeCommand {
     }
   }
 
-  /** The path of the request, with a query parameter that is true. */
-  private String path(String why, @Nullable String flag) {
+  private String path(String query) {
     if (entry == null) {
-      return "/log/erasures" + (flag == null ? "" : "?" + flag + "=true");
+      return "/log/erasures" + (query.isEmpty() ? "" : "?" + query);
     }
     String[] parts = entry.split("/", 2);
-    return "/log/entries/%s/%s/payload?reason=%s%s"
-        .formatted(
-            Api.encode(parts[0]),
-            parts[1],
-            Api.encode(why),
-            flag == null ? "" : "&" + flag + "=true");
+    return "/log/entries/%s/%s/payload?reason=%s"
+            .formatted(Api.encode(parts[0]), parts[1], Api.encode(reason()))
+        + (query.isEmpty() ? "" : "&" + query);
+  }
+
+  private String reason() {
+    return Objects.requireNonNullElse(reason, "dry run");
   }
 
   /** Repeats the request for as long as the node is searching its log. */
@@ -239,7 +237,7 @@ public final class EraseCommand extends NodeCommand {
     if (key == null) {
       return api().request(path).DELETE();
     }
-    Fields body = Fields.of("key", key, "reason", Objects.requireNonNullElse(reason, "dry run"));
+    Fields body = Fields.of("key", key, "reason", reason());
     if (stream != null) {
       body.json().addProperty("stream", stream);
     }
@@ -249,15 +247,9 @@ public final class EraseCommand extends NodeCommand {
     return api().request("POST", path, "application/json", body.toString());
   }
 
-  private void showErased(Fields result, boolean nothing) {
-    terminal()
-        .print(
-            nothing
-                ? "Nothing was erased, because this node has no entry of that key"
-                : "Erased %s at this node%s"
-                    .formatted(
-                        Units.entries(result.number("entries")),
-                        result.flag("more") ? "; more may follow in the background" : ""));
+  private static String erased(Fields result) {
+    return "Erased %s at this node".formatted(Units.entries(result.number("entries")))
+        + (result.flag("more") ? "; more may follow in the background" : "");
   }
 
   /** Reads the progress of erasures from the node's status, and updates {@link #keptFromSites}. */
@@ -294,11 +286,8 @@ public final class EraseCommand extends NodeCommand {
     if (finished && incomplete) {
       terminal().print("Incomplete: what was found and chosen is erased, but data may remain");
     } else if (finished) {
-      terminal()
-          .print(
-              sites.isEmpty() && !linked && !progress.has("otherBackups")
-                  ? "Finished everywhere"
-                  : "Finished in this cluster");
+      boolean alone = sites.isEmpty() && !linked && !progress.has("otherBackups");
+      terminal().print(alone ? "Finished everywhere" : "Finished in this cluster");
     } else {
       terminal().print(ErasureProgress.summary(progress));
       ErasureProgress.holds(progress).forEach(hold -> terminal().print("  held by " + hold));

@@ -295,7 +295,10 @@ class ErasureWritesTest {
     assertEquals(List.of("2", "3"), payloads(a));
     appendFrom("phone of ann", null, "4");
     assertEquals(ProblemKind.INCOMPLETE, refusal(ofAnn(erasures), false));
-    assertEquals(1, eraseAnn(true).getInt("entries"));
+    assertJson(
+        "['this erases 1 entry of stream s with the name within a longer text in the id or source. Each goes as a whole, even if it is another customer's']",
+        eraseAnn(true),
+        "warnings");
     assertEquals(List.of("2", "3"), payloads(a));
   }
 

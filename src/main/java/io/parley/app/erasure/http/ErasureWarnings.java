@@ -176,9 +176,12 @@ record ErasureWarnings(Assessed erasure) {
           default -> "";
         };
     String field =
-        place.holder().isInView()
-            ? place.field() == null ? " as the key" : " in the field " + place.field()
-            : place.field() == null ? "" : " in the column " + place.field();
+        switch (place.field()) {
+          case null -> place.holder().isInView() ? " as the key" : "";
+          case Place.IDENTITY -> " in the id or source";
+          case String name ->
+              (place.holder().isInView() ? " in the field " : " in the column ") + name;
+        };
     return "%s of %s %s with the name%s%s"
         .formatted(
             lines

@@ -74,5 +74,8 @@ public record Impact(
    * @param field a column, a field or a {@code latest} value; null for a key or a whole payload
    * @param erasable false if an erasure is forbidden there
    */
-  public record Place(String name, Holder holder, @Nullable String field, boolean erasable) {}
+  public record Place(String name, Holder holder, @Nullable String field, boolean erasable) {
+    /** The field that stands for an entry's id and source. */
+    public static final String IDENTITY = "\0";
+  }
 }

@@ -86,12 +86,11 @@ final class KeyErasure {
     mentions.count(erased, impact);
     // The customer's own entries go even if they arrive later, but a mention must be confirmed.
     if (mentions.hasEvents()) {
-      log.silentPeers()
-          .forEach(
-              peer ->
-                  obstacles.add(
-                      "node %s is unreachable, and may have more entries that hold the name without having it as their key"
-                          .formatted(peer)));
+      for (String peer : log.silentPeers()) {
+        obstacles.add(
+            "node %s is unreachable, and may have more entries that mention the name"
+                .formatted(peer));
+      }
     }
     boolean searched =
         moved.searched() && targets.values().stream().noneMatch(Target::hasUnknownCorrections);

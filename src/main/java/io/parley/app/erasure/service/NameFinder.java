@@ -19,6 +19,7 @@ import io.parley.replica.Entry;
 import io.parley.replica.EntryHeader;
 import io.parley.replica.Identity;
 import io.parley.replica.internal.StatementStreams;
+import io.parley.retention.internal.Originals;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonNumber;
 import jakarta.json.JsonObject;
@@ -109,21 +110,20 @@ final class NameFinder {
     if (name.isNumber()) {
       return Finding.NONE;
     }
-    if (Correction.in(entry)
-        .flatMap(correction -> CorrectionBody.in(entry))
-        .filter(body -> name.in(body.reason()) != Match.NONE)
-        .isPresent()) {
-      return new Finding(false, Set.of(place(entry.stream(), Holder.REASONS, null)));
-    }
     Set<Place> places = new LinkedHashSet<>();
-    Identity identity = entry.attributes().identity();
-    if (identity != null) {
+    // A copy from a site holds its original's identity, and a correction's is Parley's own.
+    Identity identity = Originals.of(entry).orElse(entry).attributes().identity();
+    if (Correction.in(entry).isPresent()) {
+      CorrectionBody.in(entry)
+          .filter(body -> name.in(body.reason()) != Match.NONE)
+          .ifPresent(body -> places.add(place(entry.stream(), Holder.REASONS, null)));
+    } else if (identity != null) {
       Stream.of(identity.id(), identity.source())
           .filter(text -> text != null && name.mayBeIn(text))
           .map(name::in)
           // The id "Mary Ann Lee/7" names its own customer, who is not Ann Lee.
           .filter(match -> match != Match.NONE && (match != Match.WITHIN || !isOfNamesake(entry)))
-          .forEach(match -> places.add(place(entry.stream(), holder(match), null)));
+          .forEach(match -> places.add(place(entry.stream(), holder(match), Place.IDENTITY)));
     }
     return new Finding(false, places);
   }
