@@ -10,13 +10,13 @@ import io.parley.app.sink.http.WebhookBodies;
 import io.parley.app.sink.service.SinkPorts;
 import io.parley.app.sink.service.Sinks;
 import io.parley.app.sink.service.Targets;
-import io.parley.app.sink.webhook.HttpPoster;
 import io.parley.crdt.VersionVector;
 import io.parley.identity.PrivateFile;
 import io.parley.node.DataServices;
 import io.parley.node.Platform;
 import io.parley.node.config.Settings;
 import io.parley.node.writer.Write;
+import io.parley.outbound.HttpCalls;
 import io.parley.outbound.HttpProxy;
 import io.parley.persistence.Address;
 import io.parley.persistence.log.JpaLogTiles;
@@ -66,7 +66,7 @@ final class SinkBenchmark {
   }
 
   private final CleanedNode node;
-  private final HttpPoster poster = new HttpPoster(Thread::new, HttpProxy.SYSTEM);
+  private final HttpCalls poster = new HttpCalls(Thread::new, null, HttpProxy.SYSTEM);
   private final HttpServer server;
   private final String url;
   private final DataServices data;
@@ -95,7 +95,7 @@ final class SinkBenchmark {
         new Targets(
             settings,
             new WebhookBodies(),
-            () -> poster,
+            () -> poster::post,
             name -> Objects.requireNonNull(warehouse),
             now);
     SinkPorts ports =

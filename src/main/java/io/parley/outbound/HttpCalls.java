@@ -3,6 +3,7 @@ package io.parley.outbound;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -65,6 +66,10 @@ public final class HttpCalls implements Closeable {
       int status, Function<String, Optional<String>> headers, byte[] body, boolean whole) {
     public Optional<String> header(String name) {
       return headers.apply(name);
+    }
+
+    public String text() {
+      return new String(body, StandardCharsets.UTF_8);
     }
   }
 

@@ -1,10 +1,13 @@
 package io.parley.api.definition;
 
+import io.parley.api.text.Json;
 import io.parley.node.state.DefinitionService;
 import io.parley.node.writer.Write;
 import io.parley.replica.internal.Definition;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
+import jakarta.json.JsonReader;
+import java.io.StringReader;
 import java.util.List;
 
 /** What {@link Definitions} needs to know about one kind of definition, for one caller. */
@@ -14,7 +17,12 @@ public interface DefinitionType {
     Definition stored();
 
     /** The definition's JSON, without what the caller may not learn. */
-    JsonObject definition();
+    default JsonObject definition() {
+      // It is not validated, so that one from a later release can be shown.
+      try (JsonReader reader = Json.PROVIDER.createReader(new StringReader(stored().json()))) {
+        return reader.readObject();
+      }
+    }
 
     /** The fields that say how it works at this node. */
     JsonObjectBuilder status();

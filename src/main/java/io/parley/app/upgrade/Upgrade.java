@@ -6,8 +6,8 @@ package io.parley.app.upgrade;
  *
  * <ul>
  *   <li>{@code view.index.IndexUpgrade}, whenever a view's index is opened.
- *   <li>{@code sink.sql.TableUpgrade}, whenever a sink's table is opened. Its database belongs to a
- *       user, and may be unreachable when the node starts.
+ *   <li>{@code sink.service.sql.TableUpgrade}, whenever a sink's table is opened. Its database
+ *       belongs to a user, and may be unreachable when the node starts.
  *   <li>{@code site.service.transfer.LinkUpgrade}, whenever the links are checked. Their records
  *       are replicated, so an old one can arrive at any time.
  * </ul>

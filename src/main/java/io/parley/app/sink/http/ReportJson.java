@@ -3,10 +3,9 @@ package io.parley.app.sink.http;
 import io.parley.api.text.Json;
 import io.parley.api.text.WarningJson;
 import io.parley.app.sink.service.SinkStatus;
-import io.parley.app.sink.sql.TableReport;
+import io.parley.app.sink.service.sql.TableReport;
 import io.parley.json.DefinitionJson;
 import io.parley.replica.EntryRef;
-import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObjectBuilder;
 
 /** The JSON of a table's comparison with its view. */
@@ -28,9 +27,10 @@ final class ReportJson {
   }
 
   private static JsonObjectBuilder of(TableReport.Findings findings) {
-    JsonArrayBuilder examples = Json.array();
-    findings.examples().forEach(one -> examples.add(of(one)));
-    return Json.object().add("count", findings.count()).add("examples", examples);
+
+    return Json.object()
+        .add("count", findings.count())
+        .add("examples", Json.array(findings.examples(), ReportJson::of));
   }
 
   private static JsonObjectBuilder of(TableReport.Example example) {

@@ -13,9 +13,7 @@ import io.parley.archive.format.Layout;
 import io.parley.replica.internal.Definition;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
-import jakarta.json.JsonReader;
 import jakarta.json.JsonValue;
-import java.io.StringReader;
 import java.util.Optional;
 
 /**
@@ -34,7 +32,7 @@ record SinkJson(SinkStatus sink, Rights rights, boolean admin) implements Defini
     SinkDefinition definition = sink.definition();
     if (definition == null) {
       // This release cannot tell which parts are confidential.
-      return admin ? unparsed() : JsonValue.EMPTY_JSON_OBJECT;
+      return admin ? DefinitionType.Visible.super.definition() : JsonValue.EMPTY_JSON_OBJECT;
     }
     JsonObjectBuilder json = definition.json();
     if (!admin && definition.destination() instanceof SinkDefinition.Webhook webhook) {
@@ -46,12 +44,6 @@ record SinkJson(SinkStatus sink, Rights rights, boolean admin) implements Defini
               .add("batch", webhook.batch()));
     }
     return json.build();
-  }
-
-  private JsonObject unparsed() {
-    try (JsonReader reader = Json.PROVIDER.createReader(new StringReader(stored().json()))) {
-      return reader.readObject();
-    }
   }
 
   @Override

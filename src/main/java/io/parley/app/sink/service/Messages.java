@@ -37,7 +37,7 @@ record Messages(Sinks.Parts parts, Group group, Target.Corrections corrections) 
     }
     boolean sent = corrections == Target.Corrections.SENT;
     return new Message(
-        entry, false, false, sent ? new SinkLog(parts, null).idOfEvent(entry).orElse(null) : null);
+        entry, false, false, sent ? parts.log(null).idOfEvent(entry).orElse(null) : null);
   }
 
   /**

@@ -1,10 +1,10 @@
 package io.parley.app.sink.service;
 
 import io.parley.app.sink.EntryFormat;
-import io.parley.app.sink.webhook.HttpPoster;
 import io.parley.app.sink.webhook.Poster;
 import io.parley.node.config.Settings;
 import io.parley.node.config.SinkSettings;
+import io.parley.outbound.HttpCalls;
 import java.io.IOException;
 import java.util.Hashtable;
 import java.util.Map;
@@ -38,7 +38,7 @@ public final class ServerSinkPorts implements SinkPorts {
   private final Targets targets;
   private final ThreadFactory factory;
   private final ThreadPoolExecutor threads;
-  private @Nullable HttpPoster poster;
+  private @Nullable HttpCalls calls;
 
   public ServerSinkPorts(
       Settings settings, LongSupplier time, EntryFormat formats, ThreadFactory managed) {
@@ -72,10 +72,10 @@ public final class ServerSinkPorts implements SinkPorts {
   }
 
   private synchronized Poster poster(Settings settings) {
-    if (poster == null) {
-      poster = new HttpPoster(factory, SinkSettings.proxy(settings));
+    if (calls == null) {
+      calls = new HttpCalls(factory, null, SinkSettings.proxy(settings));
     }
-    return poster;
+    return calls::post;
   }
 
   // Only names from the node's own settings get here, and JNDI needs a Hashtable.
@@ -96,13 +96,13 @@ public final class ServerSinkPorts implements SinkPorts {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    closePoster();
+    closeCalls();
   }
 
-  private synchronized void closePoster() {
+  private synchronized void closeCalls() {
     try {
-      if (poster != null) {
-        poster.close();
+      if (calls != null) {
+        calls.close();
       }
     } catch (IOException | LinkageError e) {
       // Payara loads no class of the library any more.

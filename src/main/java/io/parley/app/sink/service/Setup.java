@@ -2,7 +2,7 @@ package io.parley.app.sink.service;
 
 import io.parley.app.sink.SinkDefinition;
 import io.parley.app.sink.Target;
-import io.parley.app.sink.sql.SqlTarget;
+import io.parley.app.sink.service.sql.SqlTarget;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.service.Views;
 import io.parley.crdt.InvalidInputException;

@@ -2,7 +2,8 @@ package io.parley.app.sink.service;
 
 import io.parley.app.sink.SinkDefinition;
 import io.parley.app.sink.Target;
-import io.parley.app.sink.sql.TableReport;
+import io.parley.app.sink.service.sql.NodeLog;
+import io.parley.app.sink.service.sql.TableReport;
 import io.parley.app.view.service.BilledPeriods;
 import io.parley.app.view.service.Views;
 import io.parley.group.Group;
@@ -35,6 +36,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The entry point to the sinks of one node. A <b>sink</b> delivers log entries to a webhook or a
@@ -76,6 +78,10 @@ public final class Sinks {
 
     boolean hasExpiries(List<String> streams) {
       return views.removals().expiries().latest(one -> Patterns.anyCovers(streams, one.name())) > 0;
+    }
+
+    NodeLog log(@Nullable String view) {
+      return new NodeLog(views, reads, writer, store, groups.log(), time, view);
     }
 
     CompletableFuture<?> submit(Consumer<WriteBatch> change) {

@@ -3,7 +3,7 @@ package io.parley.app.sink.service;
 import io.parley.app.sink.EntryFormat;
 import io.parley.app.sink.SinkDefinition;
 import io.parley.app.sink.Target;
-import io.parley.app.sink.sql.SqlTarget;
+import io.parley.app.sink.service.sql.SqlTarget;
 import io.parley.app.sink.webhook.AllowedUrls;
 import io.parley.app.sink.webhook.Poster;
 import io.parley.app.sink.webhook.Secrets;
@@ -59,7 +59,7 @@ public record Targets(
         (SinkDefinition.Sql) definition.destination(),
         definition.reads(),
         dataSources,
-        new SinkLog(parts, definition.view()));
+        parts.log(definition.view()));
   }
 
   /** As {@link #of}, and also reads the secret files. */

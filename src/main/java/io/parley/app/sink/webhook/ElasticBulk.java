@@ -2,6 +2,7 @@ package io.parley.app.sink.webhook;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.parley.outbound.HttpCalls.Response;
 import java.io.ByteArrayOutputStream;
 import java.util.HashSet;
 import java.util.List;
@@ -46,7 +47,7 @@ final class ElasticBulk implements Protocol {
   }
 
   @Override
-  public Receipt read(Poster.Response response, int items) {
+  public Receipt read(Response response, int items) {
     Map<String, @Nullable Object> body = Protocol.members(response);
     if (response.status() / 100 != 2) {
       return "action_request_validation_exception".equals(object(body.get("error")).get("type"))

@@ -5,6 +5,7 @@ import io.parley.app.sink.Message;
 import io.parley.app.sink.SinkDefinition;
 import io.parley.app.sink.TargetException;
 import io.parley.app.view.EventTime;
+import io.parley.outbound.HttpCalls.Response;
 import java.io.IOException;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
@@ -16,7 +17,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -41,7 +41,7 @@ final class Endpoint {
   private final LongSupplier time;
   private @Nullable Secrets secrets;
 
-  record Reply(Poster.Response response, Receipt receipt) {
+  record Reply(Response response, Receipt receipt) {
     boolean is(Receipt.Verdict verdict) {
       return receipt.verdict() == verdict;
     }
@@ -81,8 +81,7 @@ final class Endpoint {
     headers.put("Content-Type", protocol.mediaType());
     int maxBytes = protocol.responseBytes(items.size(), body.length);
     try {
-      Poster.Response response =
-          poster.post(webhook.url(), headers, body, webhook.timeout(), maxBytes);
+      Response response = poster.post(webhook.url(), headers, body, webhook.timeout(), maxBytes);
       return new Reply(response, protocol.read(response, items.size()));
     } catch (IOException e) {
       String cause = e instanceof UnknownHostException ? "the host is unknown" : e.getMessage();
@@ -106,7 +105,7 @@ final class Endpoint {
 
   /** The outage of a reply that has failed. */
   TargetException outage(Reply reply) {
-    Poster.Response response = reply.response();
+    Response response = reply.response();
     String detail = reply.receipt().detail();
     String text = describe(response) + (detail.isEmpty() ? "" : ": " + detail);
     return response.status() == 410
@@ -118,7 +117,7 @@ final class Endpoint {
         : new TargetException(TargetException.Kind.OUTAGE, text, retryAfter(response), null);
   }
 
-  static String describe(Poster.Response response) {
+  static String describe(Response response) {
     String text = "The receiver responded with status " + response.status();
     return response.status() / 100 == 3 ? text + ", and redirects are not followed" : text;
   }
@@ -126,31 +125,34 @@ final class Endpoint {
   /** As {@link #describe}, with the receiver's own words, which may quote an entry. */
   String quote(Reply reply) throws TargetException {
     String detail = reply.receipt().detail();
-    String words = detail.isEmpty() ? reply.response().body() : detail;
+    String words = detail.isEmpty() ? reply.response().text() : detail;
     String body = secrets().hide(words).strip().replaceAll("[\\s\\p{Cc}]+", " ");
     int length = Math.min(SHOWN_CHARS, body.codePointCount(0, body.length()));
     return describe(reply.response())
         + (body.isEmpty() ? "" : ": " + body.substring(0, body.offsetByCodePoints(0, length)));
   }
 
-  private Duration retryAfter(Poster.Response response) {
-    String text = Objects.toString(response.retryAfter(), "").strip();
+  private Duration retryAfter(Response response) {
+    String text = response.header("Retry-After").orElse("").strip();
     Duration asked;
     if (text.matches("[0-9]+")) {
       // A longer number exceeds the limit anyway, and might overflow.
       asked = text.length() > 9 ? MAX_RETRY_AFTER : Duration.ofSeconds(Long.parseLong(text));
     } else {
       // A date in Retry-After is on the receiver's clock, so it is compared with the header Date.
-      Instant now = date(response.date()).orElseGet(() -> EventTime.instant(time.getAsLong()));
+      Instant now =
+          response
+              .header("Date")
+              .flatMap(Endpoint::date)
+              .orElseGet(() -> EventTime.instant(time.getAsLong()));
       asked = Duration.between(now, date(text).orElse(now));
     }
     return asked.isNegative() ? Duration.ZERO : Collections.min(List.of(asked, MAX_RETRY_AFTER));
   }
 
-  private static Optional<Instant> date(@Nullable String text) {
+  private static Optional<Instant> date(String text) {
     try {
-      return Optional.ofNullable(text)
-          .map(one -> DateTimeFormatter.RFC_1123_DATE_TIME.parse(one, Instant::from));
+      return Optional.of(DateTimeFormatter.RFC_1123_DATE_TIME.parse(text, Instant::from));
     } catch (DateTimeException e) {
       return Optional.empty();
     }

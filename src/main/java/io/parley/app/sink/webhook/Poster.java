@@ -1,22 +1,15 @@
 package io.parley.app.sink.webhook;
 
+import io.parley.outbound.HttpCalls.Response;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** Sends one request. Thread-safe. */
 public interface Poster {
   /** How much of a response's body is read, unless the caller asks for more. */
   int RESPONSE_BYTES = 8192;
-
-  /**
-   * What the receiver has responded.
-   *
-   * @param body its beginning
-   */
-  record Response(int status, @Nullable String retryAfter, @Nullable String date, String body) {}
 
   /**
    * Posts a body, and follows no redirect.

@@ -3,6 +3,7 @@ package io.parley.app.sink.webhook;
 import io.parley.app.sink.SinkDefinition;
 import io.parley.crdt.InvalidInputException;
 import io.parley.json.DefinitionJson;
+import io.parley.outbound.HttpCalls.Response;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
 import java.util.Map;
@@ -34,14 +35,14 @@ interface Protocol {
     return Poster.RESPONSE_BYTES;
   }
 
-  default Receipt read(Poster.Response response, int items) {
+  default Receipt read(Response response, int items) {
     return Receipt.of(response);
   }
 
   /** The members of a response's body; none if it is not a JSON object. */
-  static Map<String, @Nullable Object> members(Poster.Response response) {
+  static Map<String, @Nullable Object> members(Response response) {
     try {
-      return DefinitionJson.parse(response.body());
+      return DefinitionJson.parse(response.text());
     } catch (InvalidInputException e) {
       return Map.of();
     }

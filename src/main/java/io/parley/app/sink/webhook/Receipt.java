@@ -1,5 +1,6 @@
 package io.parley.app.sink.webhook;
 
+import io.parley.outbound.HttpCalls.Response;
 import java.util.Set;
 
 /**
@@ -26,12 +27,12 @@ record Receipt(Verdict verdict, Set<Integer> taken, String detail) {
   }
 
   /** The receipt of a receiver that speaks only through its status. */
-  static Receipt of(Poster.Response response) {
+  static Receipt of(Response response) {
     if (response.status() / 100 == 2) {
       return ACCEPTED;
     }
     return REFUSALS.contains(response.status())
-        ? new Receipt(Verdict.REFUSED, Set.of(), response.body())
+        ? new Receipt(Verdict.REFUSED, Set.of(), response.text())
         : failed("");
   }
 

@@ -1,5 +1,6 @@
 package io.parley.app.sink.webhook;
 
+import io.parley.outbound.HttpCalls.Response;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,7 @@ final class SplunkCollector implements Protocol {
   }
 
   @Override
-  public Receipt read(Poster.Response response, int items) {
+  public Receipt read(Response response, int items) {
     if (response.status() != 400) {
       return Receipt.of(response);
     }
@@ -56,6 +57,6 @@ final class SplunkCollector implements Protocol {
     // Without a plausible number no event counts as taken, so all of them are sent again.
     Set<Integer> taken =
         IntStream.range(0, invalid < items ? invalid : 0).boxed().collect(Collectors.toSet());
-    return new Receipt(Receipt.Verdict.REFUSED, taken, response.body());
+    return new Receipt(Receipt.Verdict.REFUSED, taken, response.text());
   }
 }

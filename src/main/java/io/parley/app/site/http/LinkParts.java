@@ -10,27 +10,13 @@ import io.parley.app.site.proto.Gap;
 import io.parley.app.site.proto.Omission;
 import io.parley.app.site.proto.Rules;
 import io.parley.app.site.service.link.LinkStatus;
-import io.parley.replica.internal.Definition;
-import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
-import jakarta.json.JsonReader;
-import java.io.StringReader;
 import java.util.List;
 
 /** The JSON that both ends of a link have in common. Times are in microseconds. */
 final class LinkParts {
   private LinkParts() {}
-
-  /**
-   * A stored definition as JSON. It is not validated, so that one from a later release can be
-   * shown.
-   */
-  static JsonObject definition(Definition stored) {
-    try (JsonReader reader = Json.PROVIDER.createReader(new StringReader(stored.json()))) {
-      return reader.readObject();
-    }
-  }
 
   static JsonObject rules(Rules rules) {
     return new SiteDefinition(
@@ -91,21 +77,22 @@ final class LinkParts {
 
   /** An object with the member {@code omissions}, or an empty one if there are none. */
   static JsonObjectBuilder omissions(List<Omission> ranges) {
-    JsonArrayBuilder all = Json.PROVIDER.createArrayBuilder();
-    for (Omission range : ranges) {
-      all.add(
-          Json.object()
-              .add("cause", cause(range))
-              .add("stream", range.getStream())
-              .add("origin", range.getOrigin())
-              .add("first", range.getFirst())
-              .add("last", range.getLast())
-              .add("entries", range.getCount())
-              .addAll(time("from", range.getFrom()))
-              .addAll(time("to", range.getTo()))
-              .add("message", OmittedRanges.describe(range)));
-    }
-    return ranges.isEmpty() ? Json.object() : Json.object().add("omissions", all);
+    return ranges.isEmpty()
+        ? Json.object()
+        : Json.object().add("omissions", Json.array(ranges, LinkParts::omission));
+  }
+
+  private static JsonObjectBuilder omission(Omission range) {
+    return Json.object()
+        .add("cause", cause(range))
+        .add("stream", range.getStream())
+        .add("origin", range.getOrigin())
+        .add("first", range.getFirst())
+        .add("last", range.getLast())
+        .add("entries", range.getCount())
+        .addAll(time("from", range.getFrom()))
+        .addAll(time("to", range.getTo()))
+        .add("message", OmittedRanges.describe(range));
   }
 
   static String cause(Omission range) {

@@ -9,7 +9,6 @@ import io.parley.app.site.proto.Report;
 import io.parley.app.site.service.hub.SiteStatus;
 import io.parley.app.site.service.link.LinkStatus;
 import io.parley.replica.internal.Definition;
-import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 
 /** The JSON of a site at headquarters. */
@@ -24,11 +23,6 @@ record SiteJson(SiteStatus site, long now) implements DefinitionType.Visible {
   @Override
   public Definition stored() {
     return site.site().stored();
-  }
-
-  @Override
-  public JsonObject definition() {
-    return LinkParts.definition(stored());
   }
 
   @Override

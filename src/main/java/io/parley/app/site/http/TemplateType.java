@@ -7,17 +7,12 @@ import io.parley.app.site.service.hub.Sites;
 import io.parley.node.state.DefinitionService;
 import io.parley.node.writer.Write;
 import io.parley.replica.internal.Definition;
-import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.util.List;
 
 /** Adapts the templates of sites to the routes that all kinds of definitions share. */
 record TemplateType(Sites sites, Confirmation confirmation) implements DefinitionType {
   private record Template(Definition stored, Sites sites) implements Visible {
-    @Override
-    public JsonObject definition() {
-      return LinkParts.definition(stored);
-    }
 
     @Override
     public JsonObjectBuilder status() {

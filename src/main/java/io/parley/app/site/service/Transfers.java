@@ -67,7 +67,7 @@ public final class Transfers {
     this.link =
         parts == null
             ? null
-            : new Link(host, erasures, registers, parts, () -> node.storage().restored());
+            : new Link(host, erasures, registers, senders, parts, () -> node.storage().restored());
     host.data()
         .retention()
         .describeWith(

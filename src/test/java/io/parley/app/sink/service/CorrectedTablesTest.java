@@ -3,7 +3,7 @@ package io.parley.app.sink.service;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.parley.app.sink.sql.TableReport;
+import io.parley.app.sink.service.sql.TableReport;
 import io.parley.app.view.Correction;
 import io.parley.app.view.Versions;
 import io.parley.app.view.ViewDefinition;

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.parley.api.text.Json;
 import io.parley.app.sink.webhook.Poster;
+import io.parley.outbound.HttpCalls.Response;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonReader;
 import jakarta.json.JsonValue;
-import jakarta.ws.rs.core.Response;
 import java.io.IOException;
 import java.io.StringReader;
 import java.net.URI;
@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** A webhook's receiver without a socket. */
 final class Receiver implements Poster {
@@ -32,7 +33,12 @@ final class Receiver implements Poster {
   Behavior behavior = request -> status(204);
 
   static Response status(int status) {
-    return new Response(status, null, null, "");
+    return response(status, Map.of(), "");
+  }
+
+  static Response response(int status, Map<String, String> headers, String body) {
+    return new Response(
+        status, name -> Optional.ofNullable(headers.get(name)), body.getBytes(UTF_8), true);
   }
 
   @Override

@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.parley.api.text.Json;
-import io.parley.app.sink.webhook.HttpPoster;
 import io.parley.app.sink.webhook.Poster;
 import io.parley.local.LocalNetwork;
+import io.parley.outbound.HttpCalls;
 import io.parley.outbound.HttpProxy;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonReader;
@@ -42,7 +42,7 @@ class SiemSinkTest {
   private record Reply(int status, String body) {}
 
   private final LocalNetwork network = new LocalNetwork(1_800_000_000_000_000L, 1);
-  private final HttpPoster http = new HttpPoster(Thread::new, HttpProxy.SYSTEM);
+  private final HttpCalls http = new HttpCalls(Thread::new, null, HttpProxy.SYSTEM);
   private final List<JsonObject> indexed = new CopyOnWriteArrayList<>();
   private final Set<String> ids = ConcurrentHashMap.newKeySet();
 

@@ -8,7 +8,7 @@ import io.parley.api.group.GroupRequest;
 import io.parley.api.group.GroupWrites;
 import io.parley.app.Applications;
 import io.parley.app.sink.http.WebhookBodies;
-import io.parley.app.sink.sql.TableReport;
+import io.parley.app.sink.service.sql.TableReport;
 import io.parley.app.sink.webhook.Poster;
 import io.parley.app.view.service.ViewNode;
 import io.parley.group.Groups;

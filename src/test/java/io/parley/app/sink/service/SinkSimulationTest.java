@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.Seeds;
 import io.parley.Trials;
-import io.parley.app.sink.sql.TableReport;
-import io.parley.app.sink.webhook.Poster;
+import io.parley.app.sink.service.sql.TableReport;
 import io.parley.app.view.Correction;
 import io.parley.app.view.service.ViewNode;
 import io.parley.local.LocalNetwork;
+import io.parley.outbound.HttpCalls.Response;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
 import io.parley.replica.RetentionLimits;
@@ -115,7 +115,7 @@ class SinkSimulationTest {
       database.fault = this::fault;
     }
 
-    private Poster.Response respond(Receiver.Request request) throws IOException {
+    private Response respond(Receiver.Request request) throws IOException {
       meanwhile();
       if (faulty && random.nextInt(12) == 0) {
         if (random.nextBoolean()) {

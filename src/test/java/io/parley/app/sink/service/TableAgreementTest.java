@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.app.sink.Message;
 import io.parley.app.sink.Target;
-import io.parley.app.sink.sql.TableReport;
+import io.parley.app.sink.service.sql.TableReport;
 import io.parley.app.view.EventTime;
 import io.parley.app.view.SampleCopy;
 import io.parley.app.view.service.ViewNode;

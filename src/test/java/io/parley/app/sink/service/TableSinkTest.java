@@ -10,7 +10,7 @@ import io.parley.app.sink.Message;
 import io.parley.app.sink.SinkDefinition;
 import io.parley.app.sink.Target;
 import io.parley.app.sink.TargetException;
-import io.parley.app.sink.sql.SqlTarget;
+import io.parley.app.sink.service.sql.SqlTarget;
 import io.parley.app.view.SampleCopy;
 import io.parley.app.view.index.RemovalSet;
 import io.parley.crdt.Origin;
@@ -446,7 +446,7 @@ class TableSinkTest {
               new SinkDefinition.Sql("jdbc/dwh", null, "t"),
               null,
               name -> database.source,
-              new SinkLog(a.parts, null));
+              a.parts.log(null));
       Target.History history = new Target.History(1, 0, VersionVector.EMPTY, Doubts.NONE, () -> {});
       Target.Past before = new Target.Past(MovedRanges.NONE, RemovalSet.Erasures.NONE);
       target.open(history, VersionVector.EMPTY, before);

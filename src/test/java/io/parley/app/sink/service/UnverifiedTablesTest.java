@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.parley.app.sink.sql.TableReport;
+import io.parley.app.sink.service.sql.TableReport;
 import io.parley.app.view.Correction;
 import io.parley.app.view.SampleCopy;
 import io.parley.app.view.service.ViewNode;

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.app.sink.SinkDefinition;
-import io.parley.app.sink.webhook.Poster;
 import io.parley.app.view.Correction;
 import io.parley.local.LocalNetwork;
 import io.parley.replica.Entry;
@@ -14,6 +13,7 @@ import io.parley.replica.EntryRef;
 import io.parley.replica.internal.IdWindow;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -60,7 +60,7 @@ class WebhookRefusalsTest {
     receiver.behavior =
         request ->
             request.items().stream().anyMatch(item -> bad.test(item.getInt("json")))
-                ? new Poster.Response(code, null, null, request.body())
+                ? Receiver.response(code, Map.of(), request.body())
                 : status(200);
   }
 

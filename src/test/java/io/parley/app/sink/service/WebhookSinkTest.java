@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.standardwebhooks.Webhook;
 import com.standardwebhooks.exceptions.WebhookVerificationException;
-import io.parley.app.sink.webhook.Poster;
 import io.parley.app.view.Correction;
 import io.parley.app.view.EventTime;
 import io.parley.crdt.InvalidInputException;
@@ -139,8 +138,7 @@ class WebhookSinkTest {
     SinkNode.writeSecret(secrets, "token", "Bearer 0123456789");
     receiver.behavior =
         request ->
-            new Poster.Response(
-                400, null, null, "0123456789 may not post to /hooks/a?key=abcdefgh");
+            Receiver.response(400, Map.of(), "0123456789 may not post to /hooks/a?key=abcdefgh");
     append(1);
     a.put(
         SINK,
@@ -170,7 +168,7 @@ class WebhookSinkTest {
     receiver.behavior =
         request ->
             request.body().contains("\"k3\"")
-                ? new Poster.Response(422, null, null, "no\n3")
+                ? Receiver.response(422, Map.of(), "no\n3")
                 : status(200);
     append(1, 2, 3, 4, 5);
     a.put(SINK, definition(",'batch':100"));
@@ -213,7 +211,7 @@ class WebhookSinkTest {
           }
           return receiver.accepted.isEmpty()
               ? status(200)
-              : new Poster.Response(code, null, null, "k2");
+              : Receiver.response(code, Map.of(), "k2");
         };
     append(1, 2, 3);
     a.put(SINK, definition(""));
@@ -237,7 +235,11 @@ class WebhookSinkTest {
   @ValueSource(strings = {"120", "Fri, 01 Jan 2027 00:02:00 GMT"})
   void retryAfterAlsoBindsTheNodeThatTakesOver(String retryAfter) {
     receiver.behavior =
-        request -> new Poster.Response(503, retryAfter, "Fri, 01 Jan 2027 00:00:00 GMT", "");
+        request ->
+            Receiver.response(
+                503,
+                Map.of("Retry-After", retryAfter, "Date", "Fri, 01 Jan 2027 00:00:00 GMT"),
+                "");
     append(1);
     a.put(SINK, definition(""));
     run(3);

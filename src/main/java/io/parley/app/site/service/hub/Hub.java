@@ -89,8 +89,7 @@ public final class Hub {
     this.host = sites.host;
     this.workers = workers;
     this.sender = new Sender(host);
-    this.receiver =
-        new Receiver(host, sites.senders::of, sites.senders::names, sites.contents::covering);
+    this.receiver = new Receiver(host, sites.senders, sites.contents);
     this.locks = new Locks(host);
     this.manifests = sites.manifests;
     this.registers = new RegisterSender(host, index);

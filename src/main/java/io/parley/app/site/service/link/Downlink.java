@@ -12,21 +12,9 @@ import io.parley.app.site.service.transfer.Received;
 import io.parley.app.site.service.transfer.Receiver;
 import io.parley.app.site.service.transfer.Source;
 import io.parley.replica.internal.Provenance;
-import java.util.List;
 
 /** Polls headquarters for erasures, entries and registers. For one thread at a time. */
-final class Downlink {
-  private final Link link;
-  private final Host host;
-  private final Receiver receiver;
-
-  Downlink(Link link) {
-    this.link = link;
-    this.host = link.host;
-    // A site has only one sender, so no log can have come under another name. Nor does it compare
-    // arriving entries with the contents of erased ones.
-    this.receiver = new Receiver(host, origin -> List.of(), List::of, source -> entry -> false);
-  }
+record Downlink(Link link, Host host, Receiver receiver) {
 
   Direction.Step step() {
     Rules rules = link.records.rules().orElseThrow();

@@ -1,7 +1,5 @@
 package io.parley.app.site.service.link;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.parley.app.site.LinkException;
 import io.parley.app.site.Secret;
 import io.parley.app.site.Wire;
@@ -112,8 +110,7 @@ public final class HttpTransport implements Transport, Closeable {
   private LinkException refusal(HttpCalls.Response response, String mediaType) {
     if (mediaType.startsWith("application/problem+json")) {
       try {
-        Map<String, @Nullable Object> problem =
-            DefinitionJson.parse(new String(response.body(), UTF_8));
+        Map<String, @Nullable Object> problem = DefinitionJson.parse(response.text());
         if (problem.get("type") instanceof String type && type.startsWith(PROBLEM)) {
           return new LinkException(
               type.substring(PROBLEM.length()), String.valueOf(problem.get("detail")));

@@ -10,8 +10,10 @@ import io.parley.app.site.proto.Rules;
 import io.parley.app.site.service.transfer.ErasedContents;
 import io.parley.app.site.service.transfer.ErasureSender;
 import io.parley.app.site.service.transfer.Host;
+import io.parley.app.site.service.transfer.Receiver;
 import io.parley.app.site.service.transfer.RegisterIndex;
 import io.parley.app.site.service.transfer.RegisterReceiver;
+import io.parley.app.site.service.transfer.Senders;
 import io.parley.crdt.VersionVector;
 import io.parley.group.Group;
 import io.parley.node.config.LinkSettings;
@@ -121,7 +123,12 @@ public final class Link {
    * @param restored gives the time of the last restore, or 0
    */
   public Link(
-      Host host, ErasureSender erasures, RegisterIndex index, Parts parts, LongSupplier restored) {
+      Host host,
+      ErasureSender erasures,
+      RegisterIndex index,
+      Senders senders,
+      Parts parts,
+      LongSupplier restored) {
     this.restored = restored;
     this.host = host;
     this.parts = parts;
@@ -134,8 +141,8 @@ public final class Link {
     this.omissions = new OmissionScan(this);
     this.monitor = new LinkMonitor(this, host, records, parts, omissions);
     this.up = new Direction(host.time(), this::isSending, uplink::step, parts.threads());
-    this.down =
-        new Direction(host.time(), this::isReceiving, new Downlink(this)::step, parts.threads());
+    Downlink downlink = new Downlink(this, host, new Receiver(host, senders, erasures.contents()));
+    this.down = new Direction(host.time(), this::isReceiving, downlink::step, parts.threads());
     this.lease = new SoleLease(host::submit);
   }
 

@@ -26,8 +26,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -73,25 +71,18 @@ final class Arrivals {
   private final Host host;
   private final Source source;
 
-  /**
-   * @param senders gives the names under which a log was sent
-   * @param names gives the names of all senders
-   */
-  Arrivals(
-      Host host,
-      Source source,
-      List<Original> originals,
-      Position position,
-      Function<Origin, List<String>> senders,
-      Supplier<List<String>> names) {
+  Arrivals(Host host, Source source, List<Original> originals, Position position, Senders senders) {
     this.host = host;
     this.source = source;
     List<Original> foreign =
         originals.stream()
             .filter(one -> !isImported(one.entry()) && !isOriginalImported(one.entry()))
             .toList();
-    requireOneName(foreign, senders);
-    addUnknown(foreign, position, new Rewrites(host, source, position, names));
+    // A site has only one sender, so no log can have come there under another name.
+    if (source.isSite()) {
+      requireOneName(foreign, senders);
+    }
+    addUnknown(foreign, position, new Rewrites(host, source, position, senders));
   }
 
   /** The entries that may be missing here, or may count twice. */
@@ -156,7 +147,7 @@ final class Arrivals {
    * Refuses entries that have already arrived under another site's name. A copy's id and its
    * erasure depend on that name, so they would count twice.
    */
-  private void requireOneName(List<Original> originals, Function<Origin, List<String>> senders) {
+  private void requireOneName(List<Original> originals, Senders senders) {
     Map<Origin, List<Original>> byLog = new LinkedHashMap<>();
     for (Original one : originals) {
       byLog.computeIfAbsent(one.entry().origin(), first -> new ArrayList<>()).add(one);
@@ -166,7 +157,7 @@ final class Arrivals {
     }
     byLog.forEach(
         (origin, entries) ->
-            senders.apply(origin).stream()
+            senders.of(origin).stream()
                 .filter(name -> !name.equals(source.name()))
                 .forEach(name -> requireNotSentAs(name, entries)));
   }

@@ -186,7 +186,7 @@ public final class ErasedContents {
    * At headquarters: selects the arriving entries of a site that must not be stored, because they
    * equal an erased entry whose hash is kept here.
    */
-  public Predicate<Entry> covering(Source source) {
+  Predicate<Entry> covering(Source source) {
     List<ErasedContent> all =
         all().values().stream().filter(one -> one.getSite().equals(source.name())).toList();
     return all.isEmpty() ? entry -> false : covering(all, source.skew());

@@ -40,9 +40,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /**
  * Stores a page of entries that has arrived over a site link, exactly once (invariant I27 of the
@@ -52,16 +50,8 @@ import java.util.function.Supplier;
  * that are here already. The rest are appended as <b>copies</b>, in one commit with the sender's
  * new {@link Position}. A page names the position that it follows, and is ignored if the stored
  * position differs, so a repeated page does no harm. Thread-safe.
- *
- * @param senders gives the names under which a log was sent
- * @param names gives the names of all senders
- * @param erased selects a sender's entries that equal a copy which was erased here
  */
-public record Receiver(
-    Host host,
-    Function<Origin, List<String>> senders,
-    Supplier<List<String>> names,
-    Function<Source, Predicate<Entry>> erased) {
+public record Receiver(Host host, Senders senders, ErasedContents contents) {
   private static final int MAX_POSITION_BYTES = 256 * 1024;
 
   /**
@@ -77,12 +67,7 @@ public record Receiver(
     }
     Arrivals arrivals =
         new Arrivals(
-            host,
-            source,
-            verified(source, page, before.progress()),
-            before.position(),
-            senders,
-            names);
+            host, source, verified(source, page, before.progress()), before.position(), senders);
     ArrivingCorrections corrections =
         new ArrivingCorrections(host, source, page, arrivals.all, before.position());
     List<Hash> identities = new ArrayList<>();
@@ -193,7 +178,8 @@ public record Receiver(
     }
     RemovalSet.Erasures erasures = host.removals().erasures();
     List<Missed> dropped = new ArrayList<>(arrivals.doubtfulRanges());
-    Predicate<Entry> repeatsErased = erased.apply(source);
+    // A site does not compare arriving entries with the contents of erased ones.
+    Predicate<Entry> repeatsErased = source.isSite() ? contents.covering(source) : _ -> false;
     List<Arrival> kept = new ArrayList<>();
     List<Entry> covered = new ArrayList<>();
     for (Arrival one : arrivals.all) {

@@ -10,7 +10,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /**
  * Tells whether an entry that its sender has written again may be here already, although no lookup
@@ -26,21 +25,17 @@ final class Rewrites {
   private final Host host;
   private final Source source;
   private final Position position;
-  private final Supplier<List<String>> names;
+  private final Senders senders;
 
   /** The answers so far, which are the same for most of a page. */
   private final Map<List<?>, Boolean> known = new HashMap<>();
 
-  /**
-   * Takes the sender's position before the page.
-   *
-   * @param names gives the names of all senders, including former ones
-   */
-  Rewrites(Host host, Source source, Position position, Supplier<List<String>> names) {
+  /** Takes the sender's position before the page. */
+  Rewrites(Host host, Source source, Position position, Senders senders) {
     this.host = host;
     this.source = source;
     this.position = position;
-    this.names = names;
+    this.senders = senders;
   }
 
   /**
@@ -63,7 +58,7 @@ final class Rewrites {
         List.of(stream, entry.origin(), note.origin(), findable),
         first ->
             (!findable && hasPassed(position, stream, third))
-                || isSentUnderAnotherName(stream, third)
+                || (source.isSite() && isSentUnderAnotherName(stream, third))
                 || host.state().version().asMap().keySet().stream()
                     .anyMatch(log -> third.test(log) && mayBeImported(log, stream)));
   }
@@ -75,7 +70,7 @@ final class Rewrites {
   }
 
   private boolean isSentUnderAnotherName(String stream, Predicate<Origin> logs) {
-    return names.get().stream()
+    return senders.names().stream()
         .filter(name -> !name.equals(source.name()))
         .anyMatch(name -> hasPassed(Received.from(host.records(), name).position(), stream, logs));
   }
