@@ -1,6 +1,7 @@
 package io.parley.app.statement.service;
 
 import io.parley.app.statement.Account;
+import io.parley.app.statement.Billing;
 import io.parley.app.statement.Chain;
 import io.parley.app.statement.ErasedGroups;
 import io.parley.app.statement.Line;
@@ -23,12 +24,14 @@ import io.parley.app.view.index.ViewReader;
 import io.parley.app.view.index.ViewRow;
 import io.parley.app.view.query.ResultPage;
 import io.parley.app.view.query.Selection;
+import io.parley.app.view.query.Slice;
 import io.parley.app.view.query.Total;
 import io.parley.app.view.query.TotalsQuery;
 import io.parley.app.view.service.BilledPeriods;
 import io.parley.app.view.service.Overruns;
 import io.parley.app.view.service.SiteReports;
 import io.parley.app.view.service.View;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -166,7 +169,34 @@ public final class ClosedTotals implements BilledPeriods.Totals {
   public Omissions omissions(ViewReader rows) {
     return Gaps.ofTotals(parts, ledger.definition(), rows, selection)
         .with(Doubt.EXPIRED, partial || lacksUnbilled(rows))
+        .with(Doubt.MAY_COUNT_VOIDED, !fromStatements.isEmpty() && lacksCredit(rows))
         .with(Doubt.INCLUDES_ERASED, includesErased);
+  }
+
+  /**
+   * Whether a selected period cannot credit an event that a correction has moved to another time or
+   * key. The correction is a conflict only where it has moved to.
+   */
+  private boolean lacksCredit(ViewReader rows) {
+    List<ViewRow> moved = new ArrayList<>();
+    rows.forEachListed(
+        selection.within(new Slice(Set.of(), selection.slice().sites())),
+        row -> {
+          Reading its = row.reading();
+          if (row.correction() != null
+              && row.status() == ViewRow.Status.CONFLICT
+              && selection.matchesSite(row.site())
+              && (its.time() < selection.from()
+                  || its.time() >= selection.to()
+                  || !selection.slice().hasKey(its.key()))) {
+            moved.add(row);
+          }
+        });
+    Billing billing =
+        ledger
+            .history(chain.sealed())
+            .billing(new PeriodRows(rows), each -> each.accept(moved), ledger.view.cursor());
+    return moved.stream().flatMap(row -> billing.owing(row).stream()).anyMatch(this::overlaps);
   }
 
   /** Whether the pages so far lack expired entries, because no statement has what was asked. */
