@@ -34,6 +34,8 @@ import java.util.stream.Stream;
 
 /** Compares statements, totals, {@code recompute} and the table with the model. */
 final class Comparison {
+  private static final String PERIOD_TOTAL = "a period's total";
+
   /** The lines of each statement that some node has shown as final, by its id. */
   final Map<String, String> finals = new HashMap<>();
 
@@ -241,6 +243,7 @@ final class Comparison {
               answers.totals("by=sale,key,site"))
           .check();
     }
+    checkParts(new Answers(company.hq.first()));
     table.check(present, corrections);
     noteRareCases();
     if (allClosed) {
@@ -264,7 +267,7 @@ final class Comparison {
   /** Such a view counts what the log still has. */
   private void checkPeriodless(JsonObject totals) {
     String where = "a view without periods";
-    checkUnmarked(totals, where);
+    checkUnmarked(totals, where, one -> true);
     for (List<Copy> event : events) {
       Optional<Sale> sale = counted(event, Answers.items(totals), where);
       Optional<Copy> first =
@@ -392,28 +395,48 @@ final class Comparison {
     }
   }
 
-  /** Totals that are not partial get no excuse, unless the rules leave an event open. */
-  private void checkUnmarked(JsonObject totals, String where) {
+  /**
+   * Totals that are not partial get no excuse, unless the rules leave an event open. A sale that
+   * may have been erased must count if the log still has all its copies.
+   */
+  private void checkUnmarked(JsonObject totals, String where, Predicate<Copy> selected) {
     if (Answers.isPartial(totals)) {
       unless(mayLackAnything(), "only a gap makes totals partial", where, totals);
       return;
     }
     for (List<Copy> event : events) {
-      if (event.stream().anyMatch(one -> one.state == State.EITHER || model.isInDoubt(one))) {
+      if (event.stream()
+          .anyMatch(
+              one ->
+                  (one.state == State.EITHER && !present.containsAll(event))
+                      || model.isInDoubt(one)
+                      || !selected.test(one))) {
         continue;
       }
       List<Copy> due =
           event.stream()
-              .filter(one -> one.state == State.LIVE && !corrections.isSettled(one))
+              .filter(one -> one.state != State.ERASED && !corrections.isSettled(one))
               .toList();
       Set<Sale> counted =
           counted(event, Answers.items(totals), where).stream().collect(Collectors.toSet());
       unless(
-          due.stream().map(one -> one.sale).collect(Collectors.toSet()).equals(counted),
+          due.stream().map(one -> one.sale).collect(Collectors.toSet()).equals(counted)
+              || (where.equals(PERIOD_TOTAL) && counted.isEmpty() && isLateAndUnread(due)),
           where + " is exact, or partial",
           model.versionsOf(event.get(0)),
           totals);
     }
+  }
+
+  /** Only a range that reaches the append can report such a sale; see {@link #inPlaceOf}. */
+  private boolean isLateAndUnread(List<Copy> copies) {
+    return copies.stream()
+            .allMatch(
+                one ->
+                    !present.contains(one)
+                        && losses.whyUnknown("lost", one).isPresent()
+                        && inPlaceOf(periodAt(model.time(one), periods), one, periods).isPresent())
+        && excuses.use("a closed period's total lacks a late sale that was lost unread", copies);
   }
 
   private static BigDecimal sum(List<Item> items) {
@@ -595,7 +618,7 @@ final class Comparison {
     JsonObject totals = answers.totals("by=sale,key,site" + window);
     List<Item> items = Answers.items(totals);
     requireKnown(items, "a total");
-    checkUnmarked(totals, "a total");
+    checkUnmarked(totals, "a total", one -> true);
     corrections.checkTotals(items, billed);
     // A day of the new rules is only a part of a period that was closed under the old ones.
     boolean cutsPeriods = zoneHasChanged && !window.isEmpty();
@@ -623,6 +646,23 @@ final class Comparison {
             .map(one -> Answers.value(one, "amount"))
             .reduce(BigDecimal.ZERO, BigDecimal::add);
     unless(all.compareTo(sum(items)) == 0, "groups add up to the whole", plain, totals);
+  }
+
+  /** The totals of one period or one shop must have their own mark. */
+  private void checkParts(Answers answers) {
+    for (JsonObject period : periods) {
+      String range = "&from=%s&to=%s".formatted(period.getString("start"), period.getString("end"));
+      checkUnmarked(
+          answers.totals("by=sale,key,site" + range),
+          PERIOD_TOTAL,
+          one -> Bounds.of(period).has(model.time(one)));
+    }
+    for (Cluster shop : company.shops) {
+      checkUnmarked(
+          answers.totals("by=sale,key,site&site=" + shop.name),
+          "a shop's total",
+          one -> one.sale.site().equals(shop.name));
+    }
   }
 
   private void checkChoice(List<Copy> event, Sale sale, boolean includesErased) {

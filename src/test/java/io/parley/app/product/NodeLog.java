@@ -10,6 +10,7 @@ import io.parley.node.state.WholeLog;
 import io.parley.replica.CellKinds;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
+import io.parley.replica.EntryRef;
 import io.parley.replica.OriginState;
 import io.parley.replica.StreamPattern;
 import io.parley.replica.internal.Provenance;
@@ -18,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -50,6 +52,17 @@ record NodeLog(Origin origin, long first, List<Entry> entries) implements Signed
       }
     }
     return all;
+  }
+
+  /**
+   * The sales that a view at this node of headquarters can read. A restore brings back the bodies
+   * of expired entries until the cleaner has run.
+   */
+  static Set<Model.Copy> unexpired(Server node, Model model) {
+    Map<Model.Copy, Entry> kept = sales(node, Company.HQ, model);
+    var expiries = node.views.removals().expiries();
+    kept.values().removeIf(entry -> expiries.covers(EntryRef.of(entry), entry.stream()));
+    return kept.keySet();
   }
 
   /** Whether it is the void that a link stores in place of an erased correction. */

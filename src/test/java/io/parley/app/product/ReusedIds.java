@@ -82,9 +82,7 @@ final class ReusedIds {
     // Reading the log takes time, and few runs have such sales.
     boolean matters = model.copies.stream().anyMatch(one -> !reusing(one).isEmpty());
     Set<Copy> read =
-        matters && company.viewsWork()
-            ? NodeLog.sales(company.hq.first(), Company.HQ, model).keySet()
-            : Set.of();
+        matters && company.viewsWork() ? NodeLog.unexpired(company.hq.first(), model) : Set.of();
     tick.run();
     model.arrivals.stream()
         .map(Arrival::original)

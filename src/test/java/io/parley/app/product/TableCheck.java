@@ -10,15 +10,11 @@ import io.parley.app.product.Model.Sale;
 import io.parley.app.product.Model.State;
 import io.parley.app.sink.service.Repair;
 import io.parley.app.sink.service.SinkStatus;
-import io.parley.replica.Entry;
-import io.parley.replica.EntryRef;
 import io.parley.text.internal.Warning;
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -81,12 +77,9 @@ final class TableCheck {
     }
   }
 
-  /** A restore brings back the bodies of expired entries until the cleaner has run. */
   private Stream<Copy> goneAt(Server node) {
-    Map<Copy, Entry> kept = new HashMap<>(NodeLog.sales(node, Company.HQ, model));
-    var expiries = node.views.removals().expiries();
-    kept.values().removeIf(entry -> expiries.covers(EntryRef.of(entry), entry.stream()));
-    return model.copies.stream().filter(copy -> copy.stored > 0 && !kept.containsKey(copy));
+    Set<Copy> kept = NodeLog.unexpired(node, model);
+    return model.copies.stream().filter(copy -> copy.stored > 0 && !kept.contains(copy));
   }
 
   void dropping() {
