@@ -11644,7 +11644,7 @@ components:
             behind: {type: boolean, description: 'Present if the view has not read the whole log, or the node is far behind its peers'}
             deadLetters: {type: boolean, description: Present if a producer could not deliver records that may belong to the selection}
             unknownKey: {type: boolean, description: 'Present for a link if an entry that is left out may be of its keys, as when that entry has no readable key'}
-            mayCountVoided: {type: boolean, description: 'Present if a voided event may count, because entries were gone before the view read them'}
+            mayCountVoided: {type: boolean, description: 'Present if a voided or replaced event may count, because entries were gone before the view read or credited them'}
         includesErased: {type: boolean, description: 'True if figures from a statement may include entries that were erased. Otherwise absent'}
         warnings: {type: array, items: {type: string}, description: Why the result may not be what was meant}
         warningCodes: {type: array, items: {type: string}, description: 'The stable code of each warning, in the same order'}
