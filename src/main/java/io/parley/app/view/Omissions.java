@@ -19,7 +19,7 @@ public record Omissions(long rejected, long conflicts, Set<Doubt> doubts) {
     EXPIRED("may lack entries that have expired or were lost"),
     DEAD_LETTERS("may lack records that a producer could not deliver (dead letters)"),
     UNKNOWN_KEY("may lack entries that are not counted, and whose customer is unknown"),
-    MAY_COUNT_VOIDED("may count voided events, as entries were gone before the view read them"),
+    MAY_COUNT_VOIDED("may count events that were voided or replaced, because entries are gone"),
     INCLUDES_ERASED("may include billed entries that were erased since");
 
     private final String text;
