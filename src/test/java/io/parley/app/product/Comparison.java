@@ -421,22 +421,28 @@ final class Comparison {
           counted(event, Answers.items(totals), where).stream().collect(Collectors.toSet());
       unless(
           due.stream().map(one -> one.sale).collect(Collectors.toSet()).equals(counted)
-              || (where.equals(PERIOD_TOTAL) && counted.isEmpty() && isLateAndUnread(due)),
+              || (where.equals(PERIOD_TOTAL) && counted.isEmpty() && isReportedElsewhere(due)),
           where + " is exact, or partial",
           model.versionsOf(event.get(0)),
           totals);
     }
   }
 
-  /** Only a range that reaches the append can report such a sale; see {@link #inPlaceOf}. */
-  private boolean isLateAndUnread(List<Copy> copies) {
+  /** Whether a lost sale is reported in another period than its own, whose total has no mark. */
+  private boolean isReportedElsewhere(List<Copy> copies) {
     return copies.stream()
-            .allMatch(
-                one ->
-                    !present.contains(one)
-                        && losses.whyUnknown("lost", one).isPresent()
-                        && inPlaceOf(periodAt(model.time(one), periods), one, periods).isPresent())
-        && excuses.use("a closed period's total lacks a late sale that was lost unread", copies);
+        .allMatch(
+            one -> {
+              JsonObject own = periodAt(model.time(one), periods);
+              return !present.contains(one)
+                  && ((losses.mayHaveBeenIn(Bounds.of(own), one)
+                          && excuses.use(Losses.OLD_ZONE, copies))
+                      || (losses.whyUnknown("lost", one).isPresent()
+                          && inPlaceOf(own, one, periods).isPresent()
+                          && excuses.use(
+                              "a closed period's total lacks a late sale that was lost unread",
+                              copies)));
+            });
   }
 
   private static BigDecimal sum(List<Item> items) {
