@@ -337,7 +337,9 @@ class ErasureWritesTest {
   private void workForAWhile(ViewNode node) {
     for (int i = 0; i < 30; i++) {
       network.round();
-      node.apps.components().work().values().forEach(BooleanSupplier::getAsBoolean);
+      for (BooleanSupplier step : node.apps.components().work().values()) {
+        var _ = step.getAsBoolean();
+      }
     }
   }
 

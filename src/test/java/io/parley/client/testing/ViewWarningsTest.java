@@ -152,10 +152,10 @@ class ViewWarningsTest {
     define("'key':'/n','values':{'n':{'sum':'/n'}}");
     View other = cluster.client().view("other");
     other.define(definition("'key':'/n'"));
-    var unused = other.linkForKey("1", Duration.ofHours(1));
+    var _ = other.linkForKey("1", Duration.ofHours(1));
     String values = "'values':{'n':{'sum':'/n'}}";
     assertEquals(List.of(), define("'key':'/n','fields':{'f':'/n'}," + values));
-    unused = view.linkForKey("1", Duration.ofHours(1), LinkOptions.totals().withFields("f"));
+    var _ = view.linkForKey("1", Duration.ofHours(1), LinkOptions.totals().withFields("f"));
     for (String more :
         List.of(
             "'key':'/n','fields':{'f':'/cost'}," + values,
@@ -177,7 +177,7 @@ class ViewWarningsTest {
   void aNewFormulaForALinkedKeyMustBeConfirmed() {
     add("{'n':1,'cost':2}");
     define("'computed':{'who':'n'},'key':'who'");
-    var unused = view.linkForKey("1", Duration.ofHours(1));
+    var _ = view.linkForKey("1", Duration.ofHours(1));
     assertThrows(
         ConfirmationRequiredException.class, () -> define("'computed':{'who':'cost'},'key':'who'"));
   }

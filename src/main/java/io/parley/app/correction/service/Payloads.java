@@ -6,6 +6,7 @@ import io.parley.app.columns.StreamColumns;
 import io.parley.json.JsonTree;
 import io.parley.json.UnreadableException;
 import io.parley.node.state.RegisterService;
+import io.parley.replica.RegisterCell;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonReader;
 import jakarta.json.JsonValue;
@@ -30,7 +31,11 @@ public final class Payloads {
 
   public static StreamColumns columns(RegisterService registers, String stream) {
     JsonValue value =
-        registers.read(StreamColumns.register(stream)).map(one -> parse(one.value())).orElse(null);
+        registers
+            .read(StreamColumns.register(stream))
+            .map(RegisterCell::value)
+            .map(Payloads::parse)
+            .orElse(null);
     return new StreamColumns(value instanceof JsonObject json ? json : JsonValue.EMPTY_JSON_OBJECT);
   }
 }

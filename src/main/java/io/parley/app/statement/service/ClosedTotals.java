@@ -282,7 +282,7 @@ public final class ClosedTotals implements BilledPeriods.Totals {
     }
     ledger
         .unbilled(rows, chain, period, ledger.view.cursor())
-        .forEach(looseRows::accept, row -> creditRow(row, cells));
+        .forEach(looseRows, row -> creditRow(row, cells));
   }
 
   /**

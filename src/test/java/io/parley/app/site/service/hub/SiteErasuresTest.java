@@ -84,8 +84,9 @@ class SiteErasuresTest {
 
     company.offline.clear();
     company.settle();
-    Stream.of(hq, berlin)
-        .forEach(one -> one.node.apps.components().work().get("late rows").getAsBoolean());
+    for (var one : List.of(hq, berlin)) {
+      var _ = one.node.apps.components().work().get("late rows").getAsBoolean();
+    }
     company.settle();
     List<String> left = List.of("{\"who\":\"ann\",\"new\":1}", "{\"who\":\"bob\"}");
     assertEquals(List.of(left, left, List.of()), everywhere());
