@@ -315,9 +315,9 @@ class DeliveryTest {
   @Test
   void aStallIsShownToOtherSettingsUntilItsReportIsOld() {
     ParleyApi api = new ParleyApi(settings);
-    assertTrue(Stall.reported(settings, api, now).isEmpty());
-    new Stall(now, Stall.reasonFor(List.of("more-0"))).publish(settings, api);
-    assertTrue(Stall.reported(settings, api, now + 10_000).orElseThrow().contains("more-0"));
-    assertTrue(Stall.reported(settings, api, now + 60_000).isEmpty());
+    assertTrue(Stall.reported(api, now).isEmpty());
+    new Stall(now, Stall.reasonFor(List.of("more-0"))).publish(api);
+    assertTrue(Stall.reported(api, now + 10_000).orElseThrow().contains("more-0"));
+    assertTrue(Stall.reported(api, now + 60_000).isEmpty());
   }
 }

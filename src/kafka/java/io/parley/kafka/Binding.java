@@ -2,8 +2,6 @@ package io.parley.kafka;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.gson.Gson;
-import io.parley.app.statement.ProducerProgress;
 import io.parley.app.view.EventTime;
 import io.parley.app.view.Period;
 import io.parley.cli.support.CommandException;
@@ -36,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * the command {@code accept}.
  */
 final class Binding {
-  private static final Gson GSON = new Gson();
+  private static final String REGISTER = "binding";
 
   /**
    * The content of the register.
@@ -72,7 +70,6 @@ final class Binding {
   private final Settings settings;
   private final Broker broker;
   private final ParleyApi parley;
-  private final String register;
   private final Map<String, String> views = new TreeMap<>();
   private final Map<String, List<Long>> truncations = new TreeMap<>();
 
@@ -86,7 +83,6 @@ final class Binding {
     this.settings = settings;
     this.broker = broker;
     this.parley = parley;
-    this.register = ProducerProgress.registerOf(settings.stream) + "/binding";
     int partitions =
         settings.topics.stream()
             .mapToInt(topic -> broker.describe(topic).partitions().size())
@@ -207,7 +203,7 @@ final class Binding {
     broker.move(settings.application, lost);
     broker.move(settings.senderGroup(), unsent);
     if (!now.equals(before)) {
-      parley.put(register, GSON.toJson(now));
+      parley.store(REGISTER, now);
     }
     // The offsets move back only after the register has stored the truncations. Until then, the old
     // committed offset is the only sign of a truncation, and a crash must not remove it.
@@ -220,7 +216,7 @@ final class Binding {
   }
 
   private Optional<Stored> stored() {
-    return parley.register(register, null).map(json -> GSON.fromJson(json, Stored.class));
+    return parley.load(REGISTER, Stored.class);
   }
 
   /**

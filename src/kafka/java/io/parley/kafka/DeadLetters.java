@@ -27,8 +27,10 @@ import org.apache.kafka.common.header.internals.RecordHeaders;
 /**
  * Reads the topic of {@link DeadLetter}s, to count them or to send them again. A record that has
  * several letters is taken once.
+ *
+ * @param ends the offsets before which it reads
  */
-final class DeadLetters {
+record DeadLetters(Consumer<byte[], byte[]> consumer, Map<TopicPartition, Long> ends) {
   /**
    * The dead letters of a period.
    *
@@ -39,17 +41,6 @@ final class DeadLetters {
   record Count(long dated, long undated, boolean whole) {}
 
   record Retried(long sent, long left) {}
-
-  private final Consumer<byte[], byte[]> consumer;
-  private final Map<TopicPartition, Long> ends;
-
-  /**
-   * @param ends the offsets before which it reads
-   */
-  DeadLetters(Consumer<byte[], byte[]> consumer, Map<TopicPartition, Long> ends) {
-    this.consumer = consumer;
-    this.ends = ends;
-  }
 
   Count count(Period period) {
     Set<Place> dated = new HashSet<>();

@@ -2,7 +2,9 @@ package io.parley.kafka;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.gson.Gson;
 import io.parley.app.load.option.JsonText;
+import io.parley.app.statement.ProducerProgress;
 import io.parley.app.statement.Records;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.ConnectionOptions;
@@ -41,6 +43,7 @@ final class ParleyApi {
     }
   }
 
+  private static final Gson GSON = new Gson();
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final Settings settings;
@@ -76,6 +79,16 @@ final class ParleyApi {
 
   void put(String name, String json) {
     var _ = call(write("PUT", RecordReader.JSON, json), pathOf(name), null, Set.of());
+  }
+
+  /** Reads one of the registers in which the program keeps its own state for the stream. */
+  <T> Optional<T> load(String part, Class<T> type) {
+    return register(ProducerProgress.registerOf(settings.stream) + "/" + part, null)
+        .map(json -> GSON.fromJson(json, type));
+  }
+
+  void store(String part, Object state) {
+    put(ProducerProgress.registerOf(settings.stream) + "/" + part, GSON.toJson(state));
   }
 
   private static String pathOf(String register) {

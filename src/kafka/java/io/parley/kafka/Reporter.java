@@ -82,7 +82,7 @@ final class Reporter implements AutoCloseable {
     }
     status.publish(settings, parley);
     if (!stalled.isEmpty()) {
-      new Stall(System.currentTimeMillis(), Stall.reasonFor(stalled)).publish(settings, parley);
+      new Stall(System.currentTimeMillis(), Stall.reasonFor(stalled)).publish(parley);
     }
     return status;
   }

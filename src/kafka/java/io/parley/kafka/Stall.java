@@ -1,7 +1,5 @@
 package io.parley.kafka;
 
-import com.google.gson.Gson;
-import io.parley.app.statement.ProducerProgress;
 import io.parley.cli.support.CommandException;
 import java.util.List;
 import java.util.Optional;
@@ -14,21 +12,20 @@ import java.util.Optional;
  * @param time when the instance saw it, in milliseconds
  */
 record Stall(long time, String reason) {
-  private static final Gson GSON = new Gson();
+  private static final String REGISTER = "stall";
 
   /** An instance repeats its report every ten seconds while the stall lasts. */
   private static final long VALID_MILLIS = 30_000;
 
-  void publish(Settings settings, ParleyApi parley) {
-    parley.put(registerOf(settings), GSON.toJson(this));
+  void publish(ParleyApi parley) {
+    parley.store(REGISTER, this);
   }
 
   /** Empty if no instance has reported one lately. */
-  static Optional<String> reported(Settings settings, ParleyApi parley, long now) {
+  static Optional<String> reported(ParleyApi parley, long now) {
     try {
       return parley
-          .register(registerOf(settings), null)
-          .map(json -> GSON.fromJson(json, Stall.class))
+          .load(REGISTER, Stall.class)
           .filter(stall -> now - stall.time() < VALID_MILLIS)
           .map(Stall::reason);
     } catch (ParleyApi.UnavailableException | CommandException e) {
@@ -45,9 +42,5 @@ record Stall(long time, String reason) {
   static String listOf(List<String> partitions) {
     return String.join(", ", partitions.subList(0, Math.min(10, partitions.size())))
         + (partitions.size() > 10 ? " and others" : "");
-  }
-
-  private static String registerOf(Settings settings) {
-    return ProducerProgress.registerOf(settings.stream) + "/stall";
   }
 }

@@ -33,6 +33,8 @@ record Status(
     long encodedKeys,
     boolean otherTopics,
     ViewReach reach) {
+  private static final String ACCEPTED = "accepted-dead-letters";
+
   static Status of(Settings settings, Broker broker) {
     long lag =
         lagOf(
@@ -77,7 +79,7 @@ record Status(
   void publish(Settings settings, ParleyApi parley) {
     parley.put(
         ProducerProgress.registerOf(settings.stream),
-        json(settings, lacksPlaceholders(settings, parley) ? unaccounted : 0));
+        json(settings, lacksPlaceholders(parley) ? unaccounted : 0));
   }
 
   /**
@@ -85,22 +87,16 @@ record Status(
    * returns whether there were any.
    */
   boolean acceptDeadLetters(Settings settings, ParleyApi parley) {
-    if (!lacksPlaceholders(settings, parley)) {
+    if (!lacksPlaceholders(parley)) {
       return false;
     }
-    parley.put(acceptedRegister(settings), Long.toString(unaccounted));
+    parley.store(ACCEPTED, unaccounted);
     publish(settings, parley);
     return true;
   }
 
-  private boolean lacksPlaceholders(Settings settings, ParleyApi parley) {
-    return unaccounted > 0
-        && unaccounted
-            > parley.register(acceptedRegister(settings), null).map(Long::valueOf).orElse(0L);
-  }
-
-  private static String acceptedRegister(Settings settings) {
-    return ProducerProgress.registerOf(settings.stream) + "/accepted-dead-letters";
+  private boolean lacksPlaceholders(ParleyApi parley) {
+    return unaccounted > 0 && unaccounted > parley.load(ACCEPTED, Long.class).orElse(0L);
   }
 
   private String json(Settings settings, long lastUnaccounted) {
@@ -146,7 +142,7 @@ record Status(
     List<String> lines = lines(settings);
     Optional<String> reason =
         broker.hasMembers(settings.application)
-            ? Stall.reported(settings, parley, System.currentTimeMillis())
+            ? Stall.reported(parley, System.currentTimeMillis())
             : Optional.of("no instance is running");
     if (reason.isEmpty() && otherTopics) {
       reason = Optional.of("the instances have not flushed with these parley.topics yet");

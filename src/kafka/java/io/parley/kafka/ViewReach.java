@@ -3,7 +3,6 @@ package io.parley.kafka;
 import static java.util.function.BinaryOperator.maxBy;
 
 import com.google.gson.Gson;
-import io.parley.app.statement.ProducerProgress;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
 import java.util.ArrayList;
@@ -39,6 +38,7 @@ record ViewReach(NavigableMap<String, String> periods) {
    */
   private static final int MAX_VIEWS = 16;
 
+  private static final String REGISTER = "accepted-views";
   private static final Gson GSON = new Gson();
 
   /** The content of the register with the findings that the user has accepted. */
@@ -72,9 +72,7 @@ record ViewReach(NavigableMap<String, String> periods) {
   List<String> overlaps(Settings settings, ParleyApi parley) {
     List<Finding> open = findings(settings);
     if (!open.isEmpty()) {
-      parley
-          .register(registerOf(settings), null)
-          .ifPresent(json -> open.removeAll(GSON.fromJson(json, Accepted.class).all()));
+      parley.load(REGISTER, Accepted.class).ifPresent(accepted -> open.removeAll(accepted.all()));
     }
     return open.stream()
         .map(
@@ -100,7 +98,7 @@ record ViewReach(NavigableMap<String, String> periods) {
   void accept(Settings settings, ParleyApi parley) {
     List<Finding> all = findings(settings);
     if (!all.isEmpty()) {
-      parley.put(registerOf(settings), GSON.toJson(new Accepted(all)));
+      parley.store(REGISTER, new Accepted(all));
     }
   }
 
@@ -114,9 +112,5 @@ record ViewReach(NavigableMap<String, String> periods) {
           }
         });
     return all;
-  }
-
-  private static String registerOf(Settings settings) {
-    return ProducerProgress.registerOf(settings.stream) + "/accepted-views";
   }
 }
