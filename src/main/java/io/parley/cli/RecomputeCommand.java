@@ -1,5 +1,7 @@
 package io.parley.cli;
 
+import static io.parley.cli.support.CommandException.refuse;
+
 import io.parley.archive.store.S3Store;
 import io.parley.cli.signer.SiteOptions;
 import io.parley.cli.signer.SiteProofs;
@@ -124,10 +126,9 @@ final class RecomputeCommand implements Callable<Integer> {
     Set<Cause> accepted = accepted();
     Policy policy = trust.policy();
     SiteProofs proofs = sites.proofs(policy);
-    if (complete && !proofs.hasKeys()) {
-      throw CommandException.usage(
-          "--require-complete needs a policy with the keys of sites; fetch one with parley policy --sites");
-    }
+    refuse(
+        complete && !proofs.hasKeys(),
+        "--require-complete needs a policy with the keys of sites; fetch one with parley policy --sites");
     boolean visible = Objects.requireNonNullElse(progress, terminal.interactive());
     try (Workspace workspace = new Workspace(temporary, SORT_BYTES, terminal, visible);
         S3Store store = bucket.open(url, connection, terminal)) {
@@ -160,9 +161,7 @@ final class RecomputeCommand implements Callable<Integer> {
   }
 
   private Set<Cause> accepted() {
-    if (partial && !accept.isEmpty()) {
-      throw CommandException.usage("give either --accept or --partial");
-    }
+    refuse(partial && !accept.isEmpty(), "give either --accept or --partial");
     return accept.stream().map(RecomputeCommand::cause).collect(Collectors.toSet());
   }
 
@@ -186,13 +185,10 @@ final class RecomputeCommand implements Callable<Integer> {
           "PERIOD: got \"%s\", want a period such as 2027-01-05, 2027-W01, 2027-01 or 2027-Q1, several with commas, or all"
               .formatted(period));
     }
-    if (number != null && periods.size() != 1) {
-      throw CommandException.usage("NUMBER needs exactly one PERIOD");
-    }
-    if (number != null && complete) {
-      throw CommandException.usage(
-          "--require-complete checks all statements of a period, so leave NUMBER out");
-    }
+    refuse(number != null && periods.size() != 1, "NUMBER needs exactly one PERIOD");
+    refuse(
+        number != null && complete,
+        "--require-complete checks all statements of a period, so leave NUMBER out");
     if (number != null && number < 1) {
       throw CommandException.usage("NUMBER: got %s, want 1 or more".formatted(number));
     }

@@ -1,5 +1,7 @@
 package io.parley.cli;
 
+import static io.parley.cli.support.CommandException.refuse;
+
 import io.parley.cli.signer.SiteOptions;
 import io.parley.cli.statement.FileCheck;
 import io.parley.cli.statement.Inclusion;
@@ -135,14 +137,12 @@ final class VerifyCommand implements Callable<Integer> {
             || expected != null
             || extract != null;
     // Exactly one of the two kinds of options must be given.
-    if (receipt != arguments.isEmpty()) {
-      throw CommandException.usage(
-          "give either the options of a receipt or a statement (--policy or --key) or those of a checkpoint's proof (--root, and --state or --chunk)");
-    }
-    if (!more.isEmpty() && (!receipt || expected != null || extract != null)) {
-      throw CommandException.usage(
-          "--payload, --extract and a checkpoint's proof need exactly one FILE");
-    }
+    refuse(
+        receipt != arguments.isEmpty(),
+        "give either the options of a receipt or a statement (--policy or --key) or those of a checkpoint's proof (--root, and --state or --chunk)");
+    refuse(
+        !more.isEmpty() && (!receipt || expected != null || extract != null),
+        "--payload, --extract and a checkpoint's proof need exactly one FILE");
     if (!receipt) {
       arguments.addAll(List.of("--proof", first.toString()));
       return Verify.run(arguments, terminal.out(), terminal.err());
@@ -200,17 +200,15 @@ final class VerifyCommand implements Callable<Integer> {
         if (sought.length > 0) {
           throw CommandException.usage("--includes needs statement files, but got " + file);
         }
-        if (sites.required) {
-          throw CommandException.usage(
-              "--require-sites needs a statement file; for one entry, use parley receipt --original");
-        }
+        refuse(
+            sites.required,
+            "--require-sites needs a statement file; for one entry, use parley receipt --original");
         show(UserFiles.parse(file, in, text -> receipt(text).verify(policy)), terminal);
         return Optional.empty();
       }
-      if (expected != null || extract != null) {
-        throw CommandException.usage(
-            "--payload and --extract need a receipt, not a statement file");
-      }
+      refuse(
+          expected != null || extract != null,
+          "--payload and --extract need a receipt, not a statement file");
       FileCheck.Result result = FileCheck.verify(file, in, policy, sites.proofs(policy), sought);
       result.report().forEach(terminal::print);
       return Optional.of(result);
@@ -226,9 +224,7 @@ final class VerifyCommand implements Callable<Integer> {
     boolean piped = Path.of("-").equals(extract);
     if (piped) {
       terminal.out().writeBytes(payload(entry));
-      if (terminal.out().checkError()) {
-        throw CommandException.usage("could not write the payload to standard output");
-      }
+      refuse(terminal.out().checkError(), "could not write the payload to standard output");
     } else if (extract != null) {
       write(payload(entry), extract);
     }

@@ -1,10 +1,10 @@
 package io.parley.client;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * What a {@link CustomerLink} shows. Immutable.
@@ -51,7 +51,7 @@ public final class LinkOptions {
    * @since 2.0.0
    */
   public LinkOptions withValues(String... names) {
-    return with("values", listOf(names));
+    return with("values", Json.array(List.of(names), Json::quoted));
   }
 
   /**
@@ -60,11 +60,7 @@ public final class LinkOptions {
    * @since 2.0.0
    */
   public LinkOptions withFields(String... names) {
-    return with("fields", listOf(names));
-  }
-
-  private static String listOf(String... names) {
-    return Stream.of(names).map(Json::quoted).collect(Collectors.joining(",", "[", "]"));
+    return with("fields", Json.array(List.of(names), Json::quoted));
   }
 
   /** Your name on the page, in place of the setting {@code parley.issuer-name}. */

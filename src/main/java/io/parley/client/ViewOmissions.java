@@ -7,34 +7,29 @@ package io.parley.client;
  */
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know the Javadoc tag for hiding.
 public final class ViewOmissions {
-  private final long rejected;
-  private final long conflicts;
-  private final boolean expired;
+  private final JsonObject omitted;
   private final boolean includesErased;
   private final boolean partial;
 
   ViewOmissions(JsonObject page) {
-    JsonObject omitted = page.object("omitted");
-    this.rejected = omitted.findNumber("rejected").orElse(0);
-    this.conflicts = omitted.findNumber("conflicts").orElse(0);
-    this.expired = omitted.isTrue("expired");
+    this.omitted = page.object("omitted");
     this.includesErased = page.isTrue("includesErased");
     this.partial = page.isTrue("partial");
   }
 
   /** The number of entries that the view cannot read, and that may belong to the query. */
   public long rejected() {
-    return rejected;
+    return omitted.findNumber("rejected").orElse(0);
   }
 
   /** The number of entries that may belong to the query, and conflict with a counted one. */
   public long conflicts() {
-    return conflicts;
+    return omitted.findNumber("conflicts").orElse(0);
   }
 
   /** Whether entries that belong to the query may have expired or been lost. */
   public boolean expired() {
-    return expired;
+    return omitted.isTrue("expired");
   }
 
   /** Whether figures from a statement include entries that were erased since. */
@@ -55,7 +50,7 @@ public final class ViewOmissions {
   @Override
   public String toString() {
     return "ViewOmissions[rejected=%s, conflicts=%s, expired=%s, includesErased=%s]"
-        .formatted(rejected, conflicts, expired, includesErased);
+        .formatted(rejected(), conflicts(), expired(), includesErased);
   }
 
   /**

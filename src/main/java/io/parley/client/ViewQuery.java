@@ -43,7 +43,7 @@ public class ViewQuery {
 
   final Nodes nodes;
   final String path;
-  private final ViewSelection selection;
+  final ViewSelection selection;
   final Shape shape;
 
   /**
@@ -68,10 +68,6 @@ public class ViewQuery {
     this.path = path;
     this.selection = selection;
     this.shape = shape;
-  }
-
-  ViewSelection selection() {
-    return selection;
   }
 
   private ViewQuery selecting(ViewSelection other) {

@@ -36,27 +36,27 @@ public final class ViewTotal {
 
   /** The start of its window, even if the query begins later; empty without a window. */
   public Optional<OffsetDateTime> start() {
-    return text("start").map(OffsetDateTime::parse);
+    return total.findText("start").map(OffsetDateTime::parse);
   }
 
   /** The start of the next window; empty without a window. */
   public Optional<OffsetDateTime> end() {
-    return text("end").map(OffsetDateTime::parse);
+    return total.findText("end").map(OffsetDateTime::parse);
   }
 
   /** Empty unless the totals are by key and this group's entries have one. */
   public Optional<String> key() {
-    return text("key");
+    return total.findText("key");
   }
 
   /** Empty unless the totals are by stream. */
   public Optional<String> stream() {
-    return text("stream");
+    return total.findText("stream");
   }
 
   /** Empty unless the totals are by site and this group's entries came from one. */
   public Optional<String> site() {
-    return text("site");
+    return total.findText("site");
   }
 
   /** The fields that the totals are by, except those that this group's entries lack. */
@@ -104,7 +104,7 @@ public final class ViewTotal {
 
   /** The entries behind it, newest first, as the view has them now. */
   public Stream<ViewEntry> entries() {
-    ViewSelection selection = query.selection();
+    ViewSelection selection = query.selection;
     if (total.has("start")) {
       selection = selection.within(start().orElseThrow(), end().orElseThrow(), query::dayStarts);
     }
@@ -129,10 +129,6 @@ public final class ViewTotal {
     return value.isEmpty() ? selection.missing(name) : selection.with(parameter, value);
   }
 
-  private Optional<String> text(String name) {
-    return total.findText(name);
-  }
-
   private List<Object> content() {
     return List.of(start(), end(), key(), stream(), site(), fields(), values());
   }
@@ -151,7 +147,7 @@ public final class ViewTotal {
   public String toString() {
     StringJoiner text = new StringJoiner(", ", "ViewTotal[", "]");
     for (String name : List.of("start", "key", "stream", "site")) {
-      text(name).ifPresent(value -> text.add(name + "=" + value));
+      total.findText(name).ifPresent(value -> text.add(name + "=" + value));
     }
     return text.add("fields=" + fields()).add("values=" + values()).toString();
   }

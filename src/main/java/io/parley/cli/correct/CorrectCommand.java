@@ -1,11 +1,13 @@
 package io.parley.cli.correct;
 
-import com.google.gson.JsonObject;
+import static io.parley.cli.support.CommandException.refuse;
+
+import com.google.gson.JsonElement;
 import io.parley.cli.remote.Api;
 import io.parley.cli.remote.DefinitionFile;
 import io.parley.cli.remote.EntryName;
 import io.parley.cli.remote.Fields;
-import io.parley.cli.remote.NodeCommand;
+import io.parley.cli.remote.PlainCommand;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
 import io.parley.cli.support.Terminal;
@@ -30,7 +32,7 @@ import picocli.CommandLine.Parameters;
       "Example: parley correct sales --id 100-02 --set Total=19.00 --reason typo",
       "The original stays in the log. Views and tables follow, and the next supplement credits what was billed.%n"
     })
-public final class CorrectCommand extends NodeCommand {
+public final class CorrectCommand extends PlainCommand {
   @Parameters(
       index = "0",
       paramLabel = "STREAM",
@@ -101,7 +103,7 @@ public final class CorrectCommand extends NodeCommand {
   @Nullable Integer lines;
 
   @Override
-  protected Exit run() {
+  protected void execute() {
     if (list) {
       checkListing();
       new CorrectionList(api(), terminal(), wantsJson())
@@ -110,7 +112,6 @@ public final class CorrectCommand extends NodeCommand {
       checkCorrection();
       correct();
     }
-    return Exit.OK;
   }
 
   private void checkListing() {
@@ -139,59 +140,42 @@ public final class CorrectCommand extends NodeCommand {
     refuse(keepsPayload && key == null, "--keep-payload needs --key");
   }
 
-  private static void refuse(boolean wrong, String message) {
-    if (wrong) {
-      throw CommandException.usage(message);
-    }
-  }
-
   private String path() {
     return "/streams/" + Api.segment("STREAM", stream) + "/corrections";
   }
 
   private void correct() {
-    JsonObject request = request(voids);
+    Fields request = request(voids);
     if (keepsPayload || !assignments.isEmpty()) {
       addChangedPayload(request);
     } else if (!voids && text) {
-      request.addProperty("text", readPayload().replaceFirst("\\r?\\n\\z", ""));
+      request.with("text", readPayload().replaceFirst("\\r?\\n\\z", ""));
     } else if (!voids) {
       String message = "the new payload is not one JSON value; for plain text, add --text";
-      request.add(
-          "json", Fields.value(readPayload()).orElseThrow(() -> CommandException.usage(message)));
+      JsonElement payload =
+          Fields.value(readPayload()).orElseThrow(() -> CommandException.usage(message));
+      request.json().add("json", payload);
     }
-    if (key != null) {
-      request.addProperty("key", key);
-    }
-    Fields result = dryRun ? trial(request) : api().postOnce(path(), new Fields(request));
+    request.with("key", key);
+    Fields result = dryRun ? trial(request) : api().postOnce(path(), request);
     if (result.has("warning")) {
-      terminal().warn(result.text("warning"));
+      warn(result.text("warning"));
     }
     print(result, describe(result));
   }
 
   /** Names the event and the reason. */
-  private JsonObject request(boolean isVoid) {
-    JsonObject request = new JsonObject();
-    if (isVoid) {
-      request.addProperty("op", "void");
-    }
+  private Fields request(boolean isVoid) {
+    Fields request = Fields.of().with("op", isVoid ? "void" : null);
     if (entry != null) {
       try {
         EntryName name = EntryName.parse(entry);
-        request.addProperty("origin", name.origin().toString());
-        request.addProperty("sequence", name.sequence());
+        request.with("origin", name.origin().toString()).with("sequence", name.sequence());
       } catch (IllegalArgumentException e) {
         throw new CommandException(Exit.USAGE, "--entry: " + CommandException.reason(e), e);
       }
-    } else {
-      request.addProperty("id", id);
     }
-    if (source != null) {
-      request.addProperty("source", source);
-    }
-    request.addProperty("reason", reason);
-    return request;
+    return request.with("id", id).with("source", source).with("reason", reason);
   }
 
   private String readPayload() {
@@ -205,18 +189,18 @@ public final class CorrectCommand extends NodeCommand {
     return UserFiles.verbatimInput(terminal(), wanted);
   }
 
-  private void addChangedPayload(JsonObject request) {
+  private void addChangedPayload(Fields request) {
     List<Assignment> changes = assignments.stream().map(Assignment::parse).toList();
     // The dry run of a void finds the event's current entry.
     CurrentPayload current = CurrentPayload.read(api(), trial(request(true)));
     byte[] payload = keepsPayload ? current.bytes() : current.changed(changes);
-    request.addProperty("mediaType", current.mediaType());
-    request.addProperty("base64", Base64.getEncoder().encodeToString(payload));
+    request.with("mediaType", current.mediaType());
+    request.with("base64", Base64.getEncoder().encodeToString(payload));
   }
 
   /** Sends a request as a dry run, and fails if the real request would. */
-  private Fields trial(JsonObject request) {
-    Fields result = api().change("POST", path() + "?dryRun=true", new Fields(request));
+  private Fields trial(Fields request) {
+    Fields result = api().change("POST", path() + "?dryRun=true", request);
     return switch (result.text("outcome")) {
       case "unknown" ->
           throw new CommandException(

@@ -7,9 +7,7 @@ import io.parley.cli.remote.NodeCommand;
 import io.parley.cli.support.Backoff;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
-import io.parley.cli.support.OutputFile;
 import io.parley.cli.support.OutputOptions;
-import io.parley.cli.support.ProgressBar;
 import io.parley.cli.support.Times;
 import io.parley.cli.view.CsvDownload;
 import java.net.http.HttpRequest;
@@ -21,7 +19,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -179,15 +176,7 @@ public final class TailCommand extends NodeCommand {
             + (raw ? "&raw=true" : "")
             + filter
             + (after == null ? "" : "&after=" + Api.encode(after));
-    CsvDownload download = new CsvDownload(api(), path);
-    Optional<OutputFile> file = output.file();
-    if (file.isEmpty()) {
-      download.print(terminal());
-      return;
-    }
-    try (ProgressBar bar = progress("downloading", ProgressBar.UNKNOWN)) {
-      download.save(file.get(), bar);
-    }
+    new CsvDownload(api(), path).to(output.file(), terminal(), this::progress);
   }
 
   private void printFeed(

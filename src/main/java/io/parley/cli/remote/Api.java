@@ -132,9 +132,14 @@ public final class Api {
     return request(path).POST(BodyPublishers.noBody());
   }
 
+  /** Sends a request that is safe to repeat, with retries. */
+  public Fields call(HttpRequest.Builder request) {
+    return retrying(() -> send(request)).body();
+  }
+
   /** Reads, with retries. */
   public Fields get(String path) {
-    return retrying(() -> send(request(path))).body();
+    return call(request(path));
   }
 
   /** Empty if the node does not know the name in the path. */
@@ -163,20 +168,19 @@ public final class Api {
 
   /** Makes a change that is safe to repeat, with retries. */
   public Fields change(String method, String path, Fields body) {
-    return retrying(() -> send(request(method, path, "application/json", body.toString()))).body();
+    return call(request(method, path, "application/json", body.toString()));
   }
 
   /** Posts a change that must not happen twice. Its retries have the same idempotency key. */
   public Fields postOnce(String path, Fields body) {
-    HttpRequest.Builder request =
+    return call(
         request("POST", path, "application/json", body.toString())
-            .header("Idempotency-Key", UUID.randomUUID().toString());
-    return retrying(() -> send(request)).body();
+            .header("Idempotency-Key", UUID.randomUUID().toString()));
   }
 
   /** Deletes, with retries. */
   public Fields delete(String path) {
-    return retrying(() -> send(request(path).DELETE())).body();
+    return call(request(path).DELETE());
   }
 
   /** Repeats calls after temporary failures, for as long as {@code --retry} says. */

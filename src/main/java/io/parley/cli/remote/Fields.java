@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -121,6 +122,13 @@ public record Fields(JsonObject json) {
 
   public List<Fields> objects(String name) {
     return array(name).map(item -> new Fields(item.getAsJsonObject())).toList();
+  }
+
+  /** Removes the {@code items} of a list that are not wanted. */
+  public void keepItems(Predicate<Fields> wanted) {
+    json.getAsJsonArray("items")
+        .asList()
+        .removeIf(item -> !wanted.test(new Fields(item.getAsJsonObject())));
   }
 
   public List<String> texts(String name) {

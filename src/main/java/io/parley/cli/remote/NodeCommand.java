@@ -106,6 +106,14 @@ public abstract class NodeCommand implements Callable<Integer> {
     print(result, () -> terminal().print(line));
   }
 
+  protected final void note(String text) {
+    terminal().error("note: " + text);
+  }
+
+  protected final void warn(String text) {
+    terminal().warn(text);
+  }
+
   protected final ProgressBar progress(String label, long total) {
     return new ProgressBar(
         terminal().err(),

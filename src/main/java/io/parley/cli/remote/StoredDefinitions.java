@@ -6,13 +6,13 @@ import io.parley.cli.support.Json;
 import io.parley.cli.support.Terminal;
 import java.util.Optional;
 
-/** Stores and shows the definition of a sink, a site or a template. */
+/** Stores and shows the definition of a view, a sink, a site or a template. */
 public final class StoredDefinitions {
   private StoredDefinitions() {}
 
   /** Stores a definition, with retries. */
   public static Fields put(Api api, String path, String json) {
-    return api.retrying(() -> api.send(api.request("PUT", path, "application/json", json))).body();
+    return api.call(api.request("PUT", path, "application/json", json));
   }
 
   public static Fields of(Fields stored) {

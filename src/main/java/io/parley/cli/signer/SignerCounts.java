@@ -1,5 +1,7 @@
 package io.parley.cli.signer;
 
+import io.parley.app.statement.IdentitySet;
+import io.parley.app.view.rows.Key;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +11,14 @@ import java.util.function.LongFunction;
 
 /** Counts who has signed the billed or the credited entries of a line or a statement. */
 public final class SignerCounts {
+  /**
+   * Stands for a second copy of an <b>original</b>, which is an entry as a site has signed it. The
+   * copies' ids may differ, because a site that was renamed has its key under two names, and the
+   * name is part of each copy's id.
+   */
+  public static final Signer REPEATED =
+      new Signer.Refuted("has the same original as another entry");
+
   private final LongFunction<String> amount;
 
   /** By site, how many entries it is proved to have signed. */
@@ -17,7 +27,7 @@ public final class SignerCounts {
   /** By site, how many entries name a site of which the policy has no key. */
   private final Map<String, Long> keyless = new TreeMap<>();
 
-  private final SeenOriginals originals = new SeenOriginals();
+  private final IdentitySet originals = new IdentitySet();
   private final String ofAbsent;
 
   /** How many entries are headquarters' own, and no copies from a site. */
@@ -33,12 +43,8 @@ public final class SignerCounts {
    *
    * @param all how many entries the line or the statement says that it has
    * @param amount writes a number with its noun
+   * @param ofAbsent the phrase for those that are never added
    */
-  public SignerCounts(long all, LongFunction<String> amount) {
-    this(all, amount, "absent, and so not checked");
-  }
-
-  /** The same with another phrase for those that are never added. */
   public SignerCounts(long all, LongFunction<String> amount, String ofAbsent) {
     this.ofAbsent = ofAbsent;
     this.absent = all;
@@ -47,7 +53,14 @@ public final class SignerCounts {
 
   /** Returns the entry's {@link Signer.Refuted#fault}, if it has one. */
   public Optional<String> add(Signer entry) {
-    return addDistinct(originals.add(entry));
+    if (entry instanceof Signer.Site site) {
+      Key original = new Key(site.original().bytes());
+      if (originals.has(original)) {
+        return addDistinct(REPEATED);
+      }
+      originals.add(original);
+    }
+    return addDistinct(entry);
   }
 
   /** The same for a caller that finds repeated originals itself. */

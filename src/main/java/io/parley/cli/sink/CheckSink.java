@@ -1,8 +1,9 @@
 package io.parley.cli.sink;
 
+import static io.parley.cli.support.CommandException.refuse;
+
 import io.parley.cli.remote.EntryName;
 import io.parley.cli.remote.Fields;
-import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
 import io.parley.cli.support.Units;
 import java.time.Duration;
@@ -39,12 +40,12 @@ final class CheckSink extends OneSink {
 
   @Override
   protected Exit run() {
-    if (!repair && (deleteLost || acceptExpired)) {
-      throw new CommandException(Exit.USAGE, "--delete-lost and --accept-expired need --repair");
-    }
+    refuse(
+        !repair && (deleteLost || acceptExpired),
+        "--delete-lost and --accept-expired need --repair");
     Fields report = repair ? repair() : post("check", LONGEST);
     print(report, () -> show(report));
-    report.texts("warnings").forEach(terminal()::warn);
+    report.texts("warnings").forEach(this::warn);
     return report.flag("ok") && !(repair && report.flag("unverified")) ? Exit.OK : Exit.FAILED;
   }
 
@@ -89,7 +90,7 @@ final class CheckSink extends OneSink {
   private void showFindings(String label, Fields findings) {
     showCount(label, findings.number("count"));
     for (Fields one : findings.objects("examples")) {
-      List<String> columns = one.has("columns") ? one.texts("columns") : List.of();
+      List<String> columns = one.texts("columns");
       terminal()
           .print(
               "  "

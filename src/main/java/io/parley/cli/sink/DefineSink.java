@@ -1,10 +1,11 @@
 package io.parley.cli.sink;
 
+import static io.parley.cli.support.CommandException.refuse;
+
 import io.parley.cli.remote.ConfirmOption;
 import io.parley.cli.remote.DefinitionFile;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.remote.StoredDefinitions;
-import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -46,9 +47,7 @@ final class DefineSink extends OneSink {
         sink, StoredDefinitions.outcome("sink " + name, before, sink) + SinkTables.ifPaused(sink));
     Fields sent = Fields.parse(text).orElseThrow();
     if (before.isPresent() && (sent.has("start") || sent.has("paused"))) {
-      terminal()
-          .error(
-              "warning: start and paused count only for a new sink; use sinks rewind, pause or resume");
+      warn("start and paused count only for a new sink; use sinks rewind, pause or resume");
     }
     return Exit.OK;
   }
@@ -61,10 +60,9 @@ final class DefineSink extends OneSink {
           "--stream",
           "--webhook");
     }
-    if (file != null) {
-      throw CommandException.usage(
-          "give the definition either as a file or as options; a file may have \"start\" and \"paused\"");
-    }
+    refuse(
+        file != null,
+        "give the definition either as a file or as options; a file may have \"start\" and \"paused\"");
     return options.definition().toString();
   }
 }

@@ -1,9 +1,9 @@
 package io.parley.cli.sink;
 
-import com.google.gson.JsonElement;
+import static io.parley.cli.support.CommandException.refuse;
+
 import com.google.gson.JsonObject;
 import io.parley.cli.remote.Fields;
-import io.parley.cli.support.CommandException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -108,32 +108,15 @@ final class DefinitionOptions {
   }
 
   Fields definition() {
-    if (streams.isEmpty() == (view == null)) {
-      throw CommandException.usage("give either --stream or --view");
-    }
-    if (forWebhook() && forTable()) {
-      throw CommandException.usage("give the options of either a webhook or a table, not both");
-    }
-    if (!forWebhook() && !forTable()) {
-      throw CommandException.usage("give --webhook and --secret, or --table and --data-source");
-    }
-    JsonObject json =
-        (view == null ? Fields.of("streams", streams) : Fields.of("view", view)).json();
-    if (forWebhook()) {
-      json.add("webhook", webhook());
-    } else {
-      json.add("sql", sql());
-    }
-    if (start != null) {
-      json.addProperty("start", Start.parse("--start", start));
-    }
-    if (park) {
-      json.addProperty("park", true);
-    }
-    if (paused) {
-      json.addProperty("paused", true);
-    }
-    return new Fields(json);
+    refuse(streams.isEmpty() == (view == null), "give either --stream or --view");
+    refuse(forWebhook() && forTable(), "give the options of either a webhook or a table, not both");
+    refuse(
+        !forWebhook() && !forTable(), "give --webhook and --secret, or --table and --data-source");
+    return (view == null ? Fields.of("streams", streams) : Fields.of("view", view))
+        .with(forWebhook() ? "webhook" : "sql", forWebhook() ? webhook() : sql())
+        .with("start", start == null ? null : Start.parse("--start", start))
+        .with("park", park ? true : null)
+        .with("paused", paused ? true : null);
   }
 
   private boolean forWebhook() {
@@ -152,30 +135,21 @@ final class DefinitionOptions {
   }
 
   private JsonObject webhook() {
-    if (view != null) {
-      throw CommandException.usage("--view needs a table; give a webhook --stream");
-    }
+    refuse(view != null, "--view needs a table; give a webhook --stream");
     boolean unsigned = "splunk".equals(format) || "elastic".equals(format);
-    if (url == null || (secret == null && !unsigned)) {
-      throw CommandException.usage(
-          "a webhook needs --webhook URL, and --secret with the name of a file in the nodes' folder parley.sinks.secrets");
-    }
-    JsonObject json = Fields.of("url", url).json();
-    json.addProperty("secret", secret);
-    json.addProperty("format", format);
-    json.addProperty("batch", batch);
-    json.addProperty("timeout", timeout);
-    json.asMap().values().removeIf(JsonElement::isJsonNull);
-    if (corrections && skipCorrections) {
-      throw CommandException.usage("give either --corrections or --skip-corrections");
-    }
-    if (corrections || skipCorrections) {
-      json.addProperty("corrections", corrections);
-    }
-    if (!headers.isEmpty()) {
-      json.add("headers", headerFiles());
-    }
-    return json;
+    refuse(
+        url == null || (secret == null && !unsigned),
+        "a webhook needs --webhook URL, and --secret with the name of a file in the nodes' folder parley.sinks.secrets");
+    refuse(corrections && skipCorrections, "give either --corrections or --skip-corrections");
+    return Fields.of()
+        .with("url", url)
+        .with("secret", secret)
+        .with("format", format)
+        .with("batch", batch)
+        .with("timeout", timeout)
+        .with("corrections", corrections || skipCorrections ? corrections : null)
+        .with("headers", headers.isEmpty() ? null : headerFiles())
+        .json();
   }
 
   /**
@@ -186,26 +160,21 @@ final class DefinitionOptions {
     JsonObject files = new JsonObject();
     for (String header : headers) {
       String[] parts = header.split("=", 2);
-      if (parts.length < 2 || !parts[0].matches("[\\w-]+")) {
-        throw CommandException.usage(
-            "--header: got another text, want HEADER=NAME with the name of a file in the nodes' folder parley.sinks.secrets");
-      }
-      if (files.has(parts[0])) {
-        throw CommandException.usage("--header: got a header twice, want each once");
-      }
+      refuse(
+          parts.length < 2 || !parts[0].matches("[\\w-]+"),
+          "--header: got another text, want HEADER=NAME with the name of a file in the nodes' folder parley.sinks.secrets");
+      refuse(files.has(parts[0]), "--header: got a header twice, want each once");
       files.addProperty(parts[0], parts[1]);
     }
     return files;
   }
 
   private JsonObject sql() {
-    if (table == null || dataSource == null) {
-      throw CommandException.usage("a table needs --table and --data-source");
-    }
-    JsonObject json = Fields.of("dataSource", dataSource, "table", table).json();
-    if (schema != null) {
-      json.addProperty("schema", schema);
-    }
-    return json;
+    refuse(table == null || dataSource == null, "a table needs --table and --data-source");
+    return Fields.of()
+        .with("dataSource", dataSource)
+        .with("table", table)
+        .with("schema", schema)
+        .json();
   }
 }

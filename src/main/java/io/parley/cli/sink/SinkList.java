@@ -1,15 +1,13 @@
 package io.parley.cli.sink;
 
 import io.parley.cli.remote.Fields;
-import io.parley.cli.remote.NodeCommand;
-import io.parley.cli.support.Exit;
+import io.parley.cli.remote.PlainCommand;
 
 /** Prints all sinks. */
-abstract class SinkList extends NodeCommand {
+abstract class SinkList extends PlainCommand {
   @Override
-  protected final Exit run() {
+  protected final void execute() {
     Fields sinks = api().get("/sinks");
     print(sinks, () -> SinkTables.list(sinks).print(terminal()));
-    return Exit.OK;
   }
 }

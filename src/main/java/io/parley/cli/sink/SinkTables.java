@@ -57,9 +57,7 @@ final class SinkTables {
     if (sink.has("lost")) {
       facts.row("lost", lost(sink.object("lost")));
     }
-    if (sink.has("problem")) {
-      facts.row("problem", sink.text("problem"));
-    }
+    facts.rowIfAny("problem", sink.text("problem"));
     if (sink.has("overrun")) {
       facts.row("overrun", overrun(sink));
     }

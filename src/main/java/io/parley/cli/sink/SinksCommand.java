@@ -145,10 +145,9 @@ public final class SinksCommand extends SinkList implements ParkedCommand.Owner 
                   sink.has("start") ? Units.time(sink.text("start")) : "the beginning",
                   SinkTables.ifPaused(sink)));
       if (sink.has("skipped")) {
-        terminal()
-            .error(
-                "warning: the sink has skipped %s; rewind it to that time to deliver them"
-                    .formatted(SinkTables.skipped(sink)));
+        warn(
+            "the sink has skipped %s; rewind it to that time to deliver them"
+                .formatted(SinkTables.skipped(sink)));
       }
       return Exit.OK;
     }

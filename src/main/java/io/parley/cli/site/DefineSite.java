@@ -1,10 +1,10 @@
 package io.parley.cli.site;
 
+import static io.parley.cli.support.CommandException.refuse;
+
 import io.parley.cli.remote.ConfirmOption;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.remote.StoredDefinitions;
-import io.parley.cli.support.CommandException;
-import io.parley.cli.support.Exit;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -43,7 +43,7 @@ final class DefineSite extends TokenCommand {
   @Mixin ConfirmOption confirm = new ConfirmOption();
 
   @Override
-  protected Exit run() {
+  protected void execute() {
     String path = path();
     String json = definition();
     Supplier<Fields> put =
@@ -51,29 +51,25 @@ final class DefineSite extends TokenCommand {
     Optional<Fields> before = api().find(path);
     if (before.isEmpty()) {
       issue(put, "Created the site " + name);
-      return Exit.OK;
+      return;
     }
     Fields site = put.get();
     if (site.has("token")) {
       // Someone deleted the site after it was read.
       issue(() -> site, "Created the site " + name);
-      return Exit.OK;
+      return;
     }
     print(site, StoredDefinitions.outcome("site " + name, before, site));
     if (output.path != null) {
-      terminal()
-          .error("warning: no token was saved, because the site existed; see parley sites token");
+      warn("no token was saved, because the site existed; see parley sites token");
     }
-    return Exit.OK;
   }
 
   private String definition() {
     if (template == null) {
       return rules.definition(file, terminal());
     }
-    if (file != null || rules.anyGiven()) {
-      throw CommandException.usage("give either --template or rules, not both");
-    }
+    refuse(file != null || rules.anyGiven(), "give either --template or rules, not both");
     return Fields.of("template", template).toString();
   }
 }

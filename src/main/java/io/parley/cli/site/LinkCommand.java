@@ -3,8 +3,7 @@ package io.parley.cli.site;
 import io.parley.cli.remote.Api;
 import io.parley.cli.remote.ApiException;
 import io.parley.cli.remote.Fields;
-import io.parley.cli.remote.NodeCommand;
-import io.parley.cli.support.Exit;
+import io.parley.cli.remote.PlainCommand;
 import io.parley.cli.support.Units;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -53,21 +52,18 @@ public final class LinkCommand extends ShowLink {
   @Command(
       name = "pause",
       description = "Stops sending and receiving. Retention still keeps what is not delivered.")
-  static final class Pause extends NodeCommand {
+  static final class Pause extends PlainCommand {
     @Override
-    protected Exit run() {
-      print(api().retrying(() -> api().send(api().post("/link/pause"))).body(), "Paused the link");
-      return Exit.OK;
+    protected void execute() {
+      print(api().call(api().post("/link/pause")), "Paused the link");
     }
   }
 
   @Command(name = "resume", description = "Continues a paused link.")
-  static final class Resume extends NodeCommand {
+  static final class Resume extends PlainCommand {
     @Override
-    protected Exit run() {
-      print(
-          api().retrying(() -> api().send(api().post("/link/resume"))).body(), "Resumed the link");
-      return Exit.OK;
+    protected void execute() {
+      print(api().call(api().post("/link/resume")), "Resumed the link");
     }
   }
 }

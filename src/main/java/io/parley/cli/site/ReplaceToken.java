@@ -1,8 +1,6 @@
 package io.parley.cli.site;
 
 import io.parley.cli.remote.ConfirmOption;
-import io.parley.cli.support.Exit;
-import java.net.http.HttpRequest;
 import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -18,17 +16,14 @@ final class ReplaceToken extends TokenCommand {
   @Mixin ConfirmOption confirm = new ConfirmOption();
 
   @Override
-  protected Exit run() {
+  protected void execute() {
     if (!confirm.given()) {
       ask();
     }
     // The request has no idempotency key. The node cannot repeat a token, so a retry must make
     // another.
-    HttpRequest.Builder request = api().post(path() + "/token");
     issue(
-        () -> api().retrying(() -> api().send(request)).body(),
-        "Replaced the token of the site " + name);
-    return Exit.OK;
+        () -> api().call(api().post(path() + "/token")), "Replaced the token of the site " + name);
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.parley.cli.site;
 
-import com.google.gson.JsonObject;
+import static io.parley.cli.support.CommandException.refuse;
+
 import io.parley.cli.remote.DefinitionFile;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.support.CommandException;
@@ -10,6 +11,7 @@ import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -62,31 +64,17 @@ final class RuleOptions {
           "--down",
           "--registers");
     }
-    if (file != null) {
-      throw CommandException.usage("give the definition either as a file or as options");
-    }
-    if (!selectsData()) {
-      throw CommandException.usage(
-          "give --up, --down or --registers too, because the whole definition is replaced");
-    }
-    JsonObject json =
-        Fields.of("up", upRules(), "down", Fields.of("streams", down, "registers", registers))
-            .json();
-    if (quota != null) {
-      json.add("quota", Fields.of("bytesPerDay", bytes(quota)).json());
-    }
-    return json.toString();
-  }
-
-  private JsonObject upRules() {
-    JsonObject json = Fields.of("streams", up).json();
-    if (noErasures) {
-      json.addProperty("erasures", false);
-    }
-    if (corrections) {
-      json.addProperty("corrections", true);
-    }
-    return json;
+    refuse(file != null, "give the definition either as a file or as options");
+    refuse(
+        !selectsData(),
+        "give --up, --down or --registers too, because the whole definition is replaced");
+    Fields upRules =
+        Fields.of("streams", up)
+            .with("erasures", noErasures ? false : null)
+            .with("corrections", corrections ? true : null);
+    return Fields.of("up", upRules, "down", Fields.of("streams", down, "registers", registers))
+        .with("quota", quota == null ? null : Map.of("bytesPerDay", bytes(quota)))
+        .toString();
   }
 
   boolean anyGiven() {

@@ -1,15 +1,14 @@
 package io.parley.cli.site;
 
 import io.parley.cli.remote.Fields;
-import io.parley.cli.remote.NodeCommand;
+import io.parley.cli.remote.PlainCommand;
 import io.parley.cli.support.CommandException;
-import io.parley.cli.support.Exit;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
 
 /** Prints all sites, or those in some states. */
-abstract class SiteList extends NodeCommand {
+abstract class SiteList extends PlainCommand {
   private static final String STATES =
       "invited, connected, failing, forked, paused, offline, revoked";
 
@@ -21,7 +20,7 @@ abstract class SiteList extends NodeCommand {
   List<String> states = new ArrayList<>();
 
   @Override
-  protected final Exit run() {
+  protected final void execute() {
     for (String state : states) {
       // A misspelt state would match nothing, which looks like good news.
       if (!List.of(STATES.split(", ", -1)).contains(state)) {
@@ -34,20 +33,14 @@ abstract class SiteList extends NodeCommand {
       LinkCommand.find(api()).ifPresent(this::noteOwnLink);
     }
     if (!states.isEmpty()) {
-      sites
-          .json()
-          .getAsJsonArray("items")
-          .asList()
-          .removeIf(site -> !states.contains(new Fields(site.getAsJsonObject()).text("state")));
+      sites.keepItems(site -> states.contains(site.text("state")));
     }
     print(sites, () -> SiteTables.list(sites).print(terminal()));
-    return Exit.OK;
   }
 
   private void noteOwnLink(Fields link) {
-    terminal()
-        .error(
-            "note: this node is itself a site, and its headquarters at %s lists the sites; see parley link"
-                .formatted(link.text("url")));
+    note(
+        "this node is itself a site, and its headquarters at %s lists the sites; see parley link"
+            .formatted(link.text("url")));
   }
 }

@@ -63,26 +63,26 @@ final class SiteTables {
     facts.row("enrolled", Units.time(site.text("enrolled")));
     addContact(facts, site);
     facts.row("complete until", Units.time(site.text("complete")));
-    addIfAny(facts, "manifests until", Units.time(site.text("listedUntil")));
+    facts.rowIfAny("manifests until", Units.time(site.text("listedUntil")));
     facts.row("received", counts(site.object("received")));
     facts.row("received today", Units.bytes(site.object("received").number("bytesToday")));
     Fields erasures = site.object("erasures");
-    addIfAny(facts, "never arrived", undelivered(site.object("undelivered")));
+    facts.rowIfAny("never arrived", undelivered(site.object("undelivered")));
     if (erasures.number("bySite") > 0) {
       facts.row("erased by site", Units.entries(erasures.number("bySite")));
     }
-    addIfAny(facts, "erasures", unconfirmed(erasures));
+    facts.rowIfAny("erasures", unconfirmed(erasures));
     if (erasures.number("spared") > 0) {
       facts.row(
           "not erased",
           Units.entries(erasures.number("spared"))
               + (keepsCopies(site.object("rules")) ? "" : " in locked streams"));
     }
-    addIfAny(facts, "problem", site.text("problem"));
-    addIfAny(facts, "forked logs", String.join(", ", site.texts("forked")));
-    addIfAny(facts, "lost", LinkCommand.loss(site));
+    facts.rowIfAny("problem", site.text("problem"));
+    facts.rowIfAny("forked logs", String.join(", ", site.texts("forked")));
+    facts.rowIfAny("lost", LinkCommand.loss(site));
     addGaps(facts, site.object("gap"), site.object("downGap"));
-    addIfAny(facts, "template", site.object("definition").text("template"));
+    facts.rowIfAny("template", site.object("definition").text("template"));
     addRules(facts, site.object("rules"));
     return facts;
   }
@@ -95,7 +95,7 @@ final class SiteTables {
     facts.row("sent", counts(link.object("sent")));
     facts.row("received", counts(link.object("received")));
     facts.row("HQ's corrections", hqCorrections(link.object("hqCorrections")));
-    addIfAny(facts, "lost", LinkCommand.loss(link));
+    facts.rowIfAny("lost", LinkCommand.loss(link));
     addGaps(facts, link.object("sent").object("gap"), link.object("received").object("gap"));
     addRules(facts, link.object("rules"));
     link.texts("warnings").forEach(message -> facts.row("warning", message));
@@ -120,7 +120,7 @@ final class SiteTables {
         Fields entry = error.object("entry");
         facts.row("refused entry", entry.text("origin") + "/" + entry.number("sequence"));
       }
-      addIfAny(facts, "failing since", Units.time(error.text("since")));
+      facts.rowIfAny("failing since", Units.time(error.text("since")));
     }
     facts.row("last contact", Units.time(end.text("lastContact")));
     facts.row("node", end.text("node"));
@@ -137,8 +137,8 @@ final class SiteTables {
   }
 
   private static void addGaps(Table facts, Fields up, Fields down) {
-    addIfAny(facts, "gap", gap("up", up));
-    addIfAny(facts, "gap", gap("down", down));
+    facts.rowIfAny("gap", gap("up", up));
+    facts.rowIfAny("gap", gap("down", down));
   }
 
   private static void addRules(Table facts, Fields rules) {
@@ -174,12 +174,6 @@ final class SiteTables {
       parts.add("an unknown number lost");
     }
     return String.join(", ", parts);
-  }
-
-  private static void addIfAny(Table facts, String name, String value) {
-    if (!value.isEmpty()) {
-      facts.row(name, value);
-    }
   }
 
   private static String problems(Fields site) {

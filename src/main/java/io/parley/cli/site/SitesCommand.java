@@ -3,7 +3,6 @@ package io.parley.cli.site;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.remote.StoredDefinitions;
 import io.parley.cli.support.CommandException;
-import io.parley.cli.support.Exit;
 import java.net.http.HttpRequest;
 import java.util.UUID;
 import java.util.regex.Matcher;
@@ -41,7 +40,7 @@ public final class SitesCommand extends SiteList {
     boolean onlyDefinition;
 
     @Override
-    protected Exit run() {
+    protected void execute() {
       Fields site = api().get(path());
       if (onlyDefinition) {
         Fields definition = StoredDefinitions.of(site);
@@ -49,7 +48,6 @@ public final class SitesCommand extends SiteList {
       } else {
         print(site, () -> SiteTables.site(site).print(terminal()));
       }
-      return Exit.OK;
     }
   }
 
@@ -58,10 +56,8 @@ public final class SitesCommand extends SiteList {
       description = "Ends a site's access at once. Only a new token lets it connect again.")
   static final class Revoke extends OneSite {
     @Override
-    protected Exit run() {
-      HttpRequest.Builder request = api().post(path() + "/revoke");
-      print(api().retrying(() -> api().send(request)).body(), "Revoked the site " + name);
-      return Exit.OK;
+    protected void execute() {
+      print(api().call(api().post(path() + "/revoke")), "Revoked the site " + name);
     }
   }
 
@@ -71,14 +67,11 @@ public final class SitesCommand extends SiteList {
           "Lets a forked site send again, as after a restore from a dump. Entries that have arrived are left out.")
   static final class Resync extends OneSite {
     @Override
-    protected Exit run() {
+    protected void execute() {
       // Without the key, a retry is refused once the site is no longer forked.
       HttpRequest.Builder request =
           api().post(path() + "/resync").header("Idempotency-Key", UUID.randomUUID().toString());
-      print(
-          api().retrying(() -> api().send(request)).body(),
-          "The site %s will send its entries again".formatted(name));
-      return Exit.OK;
+      print(api().call(request), "The site %s will send its entries again".formatted(name));
     }
   }
 
@@ -94,7 +87,7 @@ public final class SitesCommand extends SiteList {
     String entry = "";
 
     @Override
-    protected Exit run() {
+    protected void execute() {
       Matcher parts = Pattern.compile("([^/]+)/([0-9]{1,18})").matcher(entry);
       if (!parts.matches()) {
         throw CommandException.usage(
@@ -105,7 +98,6 @@ public final class SitesCommand extends SiteList {
       print(
           api().postOnce(path() + "/set-aside", body),
           "Set aside the entry %s of the site %s".formatted(entry, name));
-      return Exit.OK;
     }
   }
 
@@ -115,20 +107,18 @@ public final class SitesCommand extends SiteList {
       description = "Revokes a site and deletes its definition. Its entries and keys stay.")
   static final class Delete extends OneSite {
     @Override
-    protected Exit run() {
+    protected void execute() {
       api().delete(path());
       print(Fields.of("name", name), "Deleted the site " + name);
-      return Exit.OK;
     }
   }
 
   @Command(name = "keys", description = "Lists the keys that have signed a site's entries.")
   static final class Keys extends OneSite {
     @Override
-    protected Exit run() {
+    protected void execute() {
       Fields keys = api().get(path() + "/keys");
       print(keys, () -> SiteTables.keys(keys).print(terminal()));
-      return Exit.OK;
     }
   }
 
@@ -137,10 +127,9 @@ public final class SitesCommand extends SiteList {
       description = "Prints a policy that trusts only a site's keys, for verify --policy.")
   static final class Policy extends OneSite {
     @Override
-    protected Exit run() {
+    protected void execute() {
       String policy = api().retrying(() -> api().text(api().request(path() + "/policy")));
       print(Fields.of("policy", policy), () -> policy.lines().forEach(terminal()::text));
-      return Exit.OK;
     }
   }
 }

@@ -1,15 +1,13 @@
 package io.parley.cli.site;
 
 import io.parley.cli.remote.Fields;
-import io.parley.cli.remote.NodeCommand;
-import io.parley.cli.support.Exit;
+import io.parley.cli.remote.PlainCommand;
 
 /** Prints all templates. */
-abstract class TemplateList extends NodeCommand {
+abstract class TemplateList extends PlainCommand {
   @Override
-  protected final Exit run() {
+  protected final void execute() {
     Fields templates = api().get("/site-templates");
     print(templates, () -> SiteTables.templates(templates).print(terminal()));
-    return Exit.OK;
   }
 }

@@ -3,9 +3,8 @@ package io.parley.cli.site;
 import io.parley.cli.remote.Api;
 import io.parley.cli.remote.ConfirmOption;
 import io.parley.cli.remote.Fields;
-import io.parley.cli.remote.NodeCommand;
+import io.parley.cli.remote.PlainCommand;
 import io.parley.cli.remote.StoredDefinitions;
-import io.parley.cli.support.Exit;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +26,7 @@ final class TemplatesCommand extends TemplateList {
   @Command(name = "list", description = "Lists templates (the default).")
   static final class ListAll extends TemplateList {}
 
-  abstract static class OneTemplate extends NodeCommand {
+  abstract static class OneTemplate extends PlainCommand {
     @Parameters(index = "0", paramLabel = "TEMPLATE", description = "The template's name.")
     String name = "";
 
@@ -39,10 +38,9 @@ final class TemplatesCommand extends TemplateList {
   @Command(name = "show", description = "Prints a template's definition, as define reads it.")
   static final class Show extends OneTemplate {
     @Override
-    protected Exit run() {
+    protected void execute() {
       Fields definition = StoredDefinitions.of(api().get(path()));
       print(definition, () -> StoredDefinitions.print(definition, terminal()));
-      return Exit.OK;
     }
   }
 
@@ -64,14 +62,13 @@ final class TemplatesCommand extends TemplateList {
     @Mixin ConfirmOption confirm = new ConfirmOption();
 
     @Override
-    protected Exit run() {
+    protected void execute() {
       String path = path();
       String json = rules.definition(file, terminal());
       Optional<Fields> before = api().find(path);
       Fields template =
           confirm.send(terminal(), path, to -> StoredDefinitions.put(api(), to, json));
       print(template, StoredDefinitions.outcome("template " + name, before, template));
-      return Exit.OK;
     }
   }
 
@@ -81,10 +78,9 @@ final class TemplatesCommand extends TemplateList {
       description = "Deletes a template that no site uses.")
   static final class Delete extends OneTemplate {
     @Override
-    protected Exit run() {
+    protected void execute() {
       api().delete(path());
       print(Fields.of("name", name), "Deleted the template " + name);
-      return Exit.OK;
     }
   }
 }

@@ -102,8 +102,7 @@ abstract class TokenCommand extends OneSite {
     terminal().print("");
     terminal().print("  bin/parley-server --link " + url + " --token-file /path/to/that/file");
     if (!url.startsWith("https:")) {
-      terminal()
-          .error("note: a site on another machine needs an https URL; see parley.http.public-url");
+      note("a site on another machine needs an https URL; see parley.http.public-url");
     }
   }
 }

@@ -110,7 +110,7 @@ record Absences(
         <= 1;
   }
 
-  private ManifestChains chainsOf(String site) {
+  ManifestChains chainsOf(String site) {
     return Objects.requireNonNull(sites.get(site));
   }
 }

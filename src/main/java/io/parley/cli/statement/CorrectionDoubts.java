@@ -1,12 +1,9 @@
 package io.parley.cli.statement;
 
 import io.parley.app.statement.Billing;
-import io.parley.app.statement.Chain;
 import io.parley.app.statement.Heading;
-import io.parley.app.statement.Summary;
 import io.parley.app.view.Correction;
 import io.parley.app.view.Fate;
-import io.parley.app.view.Fates;
 import io.parley.app.view.index.Revision;
 import io.parley.app.view.index.ViewRow;
 import org.jspecify.annotations.NullMarked;
@@ -22,21 +19,7 @@ import org.jspecify.annotations.NullMarked;
  * row's event, and {@link Coverage} defines <i>gone</i> and <i>unseen</i>.
  */
 @NullMarked
-final class CorrectionDoubts {
-  private final StoredStatement stored;
-  private final Summary summary;
-  private final Fates fates;
-  private final boolean mayHaveNewConflicts;
-  private final Coverage coverage;
-
-  CorrectionDoubts(StoredStatement stored, Coverage coverage, Chain chain) {
-    this.mayHaveNewConflicts = chain.mayHaveNewConflicts(stored.statement);
-    this.stored = stored;
-    this.summary = stored.statement.summary();
-    this.fates = summary.account().total();
-    this.coverage = coverage;
-  }
-
+record CorrectionDoubts(StoredStatement stored, Coverage coverage, boolean mayHaveNewConflicts) {
   /**
    * Whether the statement may have seen the row voided, although this source does not. Either the
    * correction is unseen, or it can no longer be matched to the row.
@@ -73,8 +56,8 @@ final class CorrectionDoubts {
     Correction correction = row.correction();
     // A statement without a predecessor has nothing to credit.
     return correction != null
-        && summary.previous() != null
-        && summary.heading().rules() >= Heading.CORRECTION_RULES
+        && stored.statement.summary().previous() != null
+        && stored.statement.heading().rules() >= Heading.CORRECTION_RULES
         && mayHaveNewConflicts
         && (!copies.gone().isEmpty() || coverage.unseen(rows) > 0);
   }
@@ -90,8 +73,7 @@ final class CorrectionDoubts {
    * other one would have voided the row at the node too.
    */
   boolean mayOutliveCorrections(ViewRow row, Copies copies) {
-    return row.identity() != null
-        && stored.lists(row)
+    return stored.lists(row)
         && copies.corrections().stream()
             .filter(coverage::covers)
             .allMatch(
@@ -109,7 +91,8 @@ final class CorrectionDoubts {
    * entries.
    */
   private boolean mayHaveVoided() {
-    return summary.heading().rules() >= Heading.CORRECTION_RULES && fates.mayHave(Fate.VOIDED);
+    return stored.statement.heading().rules() >= Heading.CORRECTION_RULES
+        && stored.statement.summary().account().total().mayHave(Fate.VOIDED);
   }
 
   private static boolean isBefore(ViewRow one, ViewRow other) {

@@ -96,7 +96,7 @@ final class Coverage {
     this.stored = stored;
     this.logs = logs;
     this.cursor = summary.cursor();
-    Summary last = earlier.isEmpty() ? null : earlier.get(earlier.size() - 1).summary();
+    Summary last = earlier.isEmpty() ? null : earlier.getLast().summary();
     this.previousCursor = last == null ? VersionVector.EMPTY : last.cursor();
     summary.logs().forEach(log -> read.put(log.origin(), log));
     if (last != null) {

@@ -4,6 +4,7 @@ import static io.parley.cli.statement.StatementFile.require;
 
 import io.parley.app.statement.Heading;
 import io.parley.app.statement.Records;
+import io.parley.app.view.EventTime;
 import io.parley.app.view.Measure;
 import io.parley.cli.signer.SiteProofs;
 import io.parley.cli.support.Units;
@@ -17,10 +18,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -158,7 +157,7 @@ public final class FileCheck {
   }
 
   private static String opened(SignedTotals totals) {
-    return MICROS.format(Instant.EPOCH.plus(totals.opening().timestamp(), ChronoUnit.MICROS));
+    return MICROS.format(EventTime.instant(totals.opening().timestamp()));
   }
 
   /**

@@ -91,7 +91,9 @@ final class Recount {
     this.summary = stored.statement.summary();
     this.heading = summary.heading();
     this.statements = statements;
-    this.doubts = new CorrectionDoubts(stored, coverage, statements.chain());
+    this.doubts =
+        new CorrectionDoubts(
+            stored, coverage, statements.chain().mayHaveNewConflicts(stored.statement));
     Chain before = statements.chain().before(stored.statement);
     this.billing = new Billing(view, before, summary.cursor(), List.of(), lists::of);
   }
@@ -104,10 +106,9 @@ final class Recount {
     if (heading.rules() == Heading.FIRST_RULES) {
       return !coverage.isVoided(row) && billing.countsByFirstRules(row, copies.present());
     }
-    boolean listed = row.identity() != null && stored.lists(row);
     // An empty window judges the row as if its node had remembered no earlier id.
-    return billing.judge(listed ? row.within(IdWindow.EMPTY) : row, copies.present()).status()
-        == ViewRow.Status.COUNTED;
+    ViewRow judged = stored.lists(row) ? row.within(IdWindow.EMPTY) : row;
+    return billing.judge(judged, copies.present()).status() == ViewRow.Status.COUNTED;
   }
 
   /**
@@ -131,7 +132,7 @@ final class Recount {
           ? Verdict.MAY_BE_CORRECTED
           : Verdict.NOT_BILLED;
     }
-    boolean listed = row.identity() != null && stored.lists(row);
+    boolean listed = stored.lists(row);
     // The rules bill the row. The rest asks whether entries that the source lacks may have given
     // the node a reason not to. The first reason is a correction, but a statement that lists the
     // row has evidently not left it out for one.

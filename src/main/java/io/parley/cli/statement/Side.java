@@ -60,8 +60,8 @@ enum Side {
   SignerCounts signers(long all) {
     return new SignerCounts(
         all,
-        count ->
-            Units.entries(count).replace(" entr", this == BILLED ? " entr" : " credited entr"));
+        count -> Units.entries(count).replace(" entr", this == BILLED ? " entr" : " credited entr"),
+        "absent, and so not checked");
   }
 
   /** Counts who has signed the corrections that cause credits. */

@@ -84,7 +84,6 @@ final class SiteEvent {
   /** The listings of each entry. Several manifests may list one entry, in different states. */
   private final Map<List<?>, List<Listed>> listed = new LinkedHashMap<>();
 
-  private final Map<String, ManifestChains> sites;
   private final List<CompletenessReport> reports;
   private final Absences absences;
 
@@ -96,9 +95,8 @@ final class SiteEvent {
 
   SiteEvent(Context context) {
     this.context = context;
-    this.sites = context.sites();
     this.reports = context.reports();
-    this.absences = new Absences(stored, listed.values(), sites);
+    this.absences = new Absences(stored, listed.values(), context.sites());
     this.gone = new GoneVersions(stored, context.reads());
   }
 
@@ -146,7 +144,7 @@ final class SiteEvent {
    */
   private void checkSigned(Stored one) {
     String site = Objects.requireNonNull(one.site());
-    long last = chainsOf(site).last();
+    long last = absences.chainsOf(site).last();
     for (CompletenessReport report : reports) {
       // The entry is newer than the site's last manifest, so others from that time may be absent
       // unnoticed. A site without any manifest is reported by CompletenessReport.
@@ -231,10 +229,6 @@ final class SiteEvent {
         .filter(one -> one.unread() == null)
         .map(Stored::time)
         .orElse(NO_TIME);
-  }
-
-  private ManifestChains chainsOf(String site) {
-    return Objects.requireNonNull(sites.get(site));
   }
 
   private static boolean isInPeriod(CompletenessReport report, Stored one) {

@@ -4,7 +4,6 @@ import io.parley.app.statement.Summary;
 import io.parley.app.view.index.Revision;
 import io.parley.app.view.index.ViewRow;
 import io.parley.app.view.rows.Bytes;
-import io.parley.cli.signer.SeenOriginals;
 import io.parley.cli.signer.Signer;
 import io.parley.cli.signer.SignerCounts;
 import io.parley.cli.signer.SiteProofs;
@@ -111,7 +110,7 @@ final class StatementSigners {
 
   /**
    * Counts the copies of one original of a site, and refutes each that counts it again. {@link
-   * SeenOriginals} says why there may be two.
+   * SignerCounts#REPEATED} says why there may be two.
    */
   static void addCopies(Iterable<Bytes.Reader> copies, IntFunction<StatementSigners> byNumber) {
     int inPeriod = 0;
@@ -124,7 +123,7 @@ final class StatementSigners {
       boolean repeated = (in.count() == 1 && inPeriod++ > 0) || !seen.add(counts);
       Signer signer = Signer.read(in);
       counts
-          .addDistinct(repeated ? SeenOriginals.REPEATED : signer)
+          .addDistinct(repeated ? SignerCounts.REPEATED : signer)
           .ifPresent(fault -> signers.note(in.natural(), in.name(), fault));
     }
   }

@@ -120,11 +120,13 @@ final class StoredStatement {
     return IdentityBlock.find(identities, identity).size();
   }
 
-  /** Whether it lists a row that has an identity and a body, or an equal copy of it. */
+  /** Whether it lists a row with a body, or an equal copy of it. Only identities are listed. */
   boolean lists(ViewRow row) {
-    return IdentityBlock.find(identities, Objects.requireNonNull(row.identity())).stream()
-        .map(IdentityBlock.Listed::sighting)
-        .anyMatch(one -> one == null || one.isSameAppend(row.sighting()));
+    Key identity = row.identity();
+    return identity != null
+        && IdentityBlock.find(identities, identity).stream()
+            .map(IdentityBlock.Listed::sighting)
+            .anyMatch(one -> one == null || one.isSameAppend(row.sighting()));
   }
 
   private boolean matches(MessageDigest digest) {

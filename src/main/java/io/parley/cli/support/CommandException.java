@@ -31,6 +31,13 @@ public class CommandException extends RuntimeException {
     return new CommandException(Exit.USAGE, message);
   }
 
+  /** Fails with a usage error if the arguments are wrong. */
+  public static void refuse(boolean wrong, String message) {
+    if (wrong) {
+      throw usage(message);
+    }
+  }
+
   /** A file of the user's cannot be read, parsed or written. */
   public static CommandException file(Path file, Exception cause) {
     return new CommandException(Exit.USAGE, file + ": " + reason(cause), cause);

@@ -26,6 +26,13 @@ public final class Table {
     rows.add(Stream.of(cells).map(cell -> cell.isEmpty() ? "-" : Terminal.escaped(cell)).toList());
   }
 
+  /** Adds a named fact, unless it is empty. */
+  public void rowIfAny(String name, String value) {
+    if (!value.isEmpty()) {
+      row(name, value);
+    }
+  }
+
   public void print(Terminal terminal) {
     lines(terminal::print);
   }

@@ -61,12 +61,6 @@ public record Terminal(
         .map(String::new);
   }
 
-  /** Whether a person can answer. A script may print to a terminal, but read from a pipe. */
-  public boolean canAsk() {
-    // An input that a test has supplied needs no console.
-    return interactive && (!in.equals(System.in) || console().isPresent());
-  }
-
   public void warn(String warning) {
     error("warning: " + warning);
   }

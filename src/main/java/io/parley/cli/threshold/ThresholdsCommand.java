@@ -2,9 +2,8 @@ package io.parley.cli.threshold;
 
 import io.parley.cli.remote.Api;
 import io.parley.cli.remote.Fields;
-import io.parley.cli.remote.NodeCommand;
-import io.parley.cli.support.Exit;
 import io.parley.cli.support.Table;
+import io.parley.cli.view.OneView;
 import io.parley.replica.internal.StatementStreams;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -23,24 +22,7 @@ import picocli.CommandLine.Parameters;
       ThresholdsCommand.Usage.class
     })
 public final class ThresholdsCommand {
-  abstract static class OfView extends NodeCommand {
-    @Parameters(index = "0", paramLabel = "VIEW", description = "The view's name.")
-    String name = "";
-
-    abstract void execute();
-
-    final String path() {
-      return "/views/" + Api.segment("VIEW", name);
-    }
-
-    @Override
-    protected final Exit run() {
-      execute();
-      return Exit.OK;
-    }
-  }
-
-  abstract static class OneThreshold extends OfView {
+  abstract static class OneThreshold extends OneView {
     @Parameters(index = "1", paramLabel = "NAME", description = "The threshold's name.")
     String threshold = "";
 
@@ -50,12 +32,12 @@ public final class ThresholdsCommand {
   }
 
   @Command(name = "list", description = "Lists a view's thresholds.")
-  static final class ListAll extends OfView {
+  static final class ListAll extends OneView {
     @Option(names = "--key", paramLabel = "KEY", description = "Only those that apply to this key.")
     @Nullable String key;
 
     @Override
-    void execute() {
+    protected void execute() {
       Fields all = api().list(path() + "/thresholds", key == null ? "" : "&key=" + Api.encode(key));
       Table table = new Table("NAME", "KEY", "VALUE", ">AT");
       for (Fields one : all.objects("items")) {
@@ -64,12 +46,9 @@ public final class ThresholdsCommand {
             one.has("key") ? one.text("key") : "(each)",
             one.text("value"),
             one.text("at"));
-        numberWarning(one).ifPresent(terminal()::warn);
+        numberWarning(one).ifPresent(this::warn);
         if (one.has("problem")) {
-          terminal()
-              .error(
-                  "warning: %s is not checked: %s"
-                      .formatted(one.text("name"), one.text("problem")));
+          warn("%s is not checked: %s".formatted(one.text("name"), one.text("problem")));
         }
       }
       print(all, () -> table.print(terminal()));
@@ -95,13 +74,10 @@ public final class ThresholdsCommand {
     @Nullable String key;
 
     @Override
-    void execute() {
-      Fields body = Fields.of("value", value, "at", at);
-      if (key != null) {
-        body.json().addProperty("key", key);
-      }
-      Fields stored = api().change("PUT", ownPath(), body);
-      numberWarning(stored).ifPresent(terminal()::warn);
+    protected void execute() {
+      Fields stored =
+          api().change("PUT", ownPath(), Fields.of("value", value, "at", at).with("key", key));
+      numberWarning(stored).ifPresent(this::warn);
       print(
           stored,
           "Set the threshold %s. Its notices go to the stream %s"
@@ -115,14 +91,14 @@ public final class ThresholdsCommand {
       description = "Deletes a threshold. Its notices stay.")
   static final class Delete extends OneThreshold {
     @Override
-    void execute() {
+    protected void execute() {
       api().delete(ownPath());
       print(Fields.of("name", threshold), "Deleted the threshold " + threshold);
     }
   }
 
   @Command(name = "usage", description = "Shows a key's totals beside its thresholds.")
-  static final class Usage extends OfView {
+  static final class Usage extends OneView {
     @Option(names = "--key", required = true, paramLabel = "KEY", description = "The key.")
     String key = "";
 
@@ -136,13 +112,13 @@ public final class ThresholdsCommand {
     boolean partial;
 
     @Override
-    void execute() {
+    protected void execute() {
       String query =
           "key="
               + Api.encode(key)
               + (period == null ? "" : "&period=" + Api.encode(period))
               + (partial ? "&partial=true" : "");
-      Fields usage = api().retrying(() -> api().get(path() + "/usage?" + query));
+      Fields usage = api().get(path() + "/usage?" + query);
       Table table = new Table("PERIOD", "NAME", "VALUE", ">TOTAL", ">AT", "CROSSED");
       for (Fields one : usage.objects("items")) {
         table.row(
@@ -155,7 +131,7 @@ public final class ThresholdsCommand {
       }
       print(usage, () -> table.print(terminal()));
       if (usage.objects("items").stream().anyMatch(one -> one.flag("partial"))) {
-        terminal().error("warning: these totals are partial");
+        warn("these totals are partial");
       }
     }
   }

@@ -7,7 +7,6 @@ import io.parley.cli.support.Backoff;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
 import io.parley.cli.support.Units;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -42,25 +41,24 @@ public final class CloseCommand extends OnePeriod {
   boolean dryRun;
 
   @Override
-  void execute() {
+  protected void execute() {
     if (dryRun) {
       Fields status = get(periodPath() + (partial ? "?partial=true" : ""));
       print(status, () -> Accounts.bySite(period, Accounts.ofPeriod(status)).print(terminal()));
       if (StatementTables.isExcluded(status)) {
-        terminal().error("note: " + StatementTables.exclusion(period));
+        note(StatementTables.exclusion(period));
       } else {
         String values =
             StatementTables.values(status.object("unbilledValues"), status.object("definition"));
         if (status.number("unbilled") > 0 && !values.isEmpty()) {
-          terminal().error("note: the next statement bills " + values);
+          note("the next statement bills " + values);
         }
         if (status.has("omission")) {
-          terminal()
-              .warn(
-                  status.text("omission")
-                      + (partial ? "" : " To accept a partial result, add --partial"));
+          warn(
+              status.text("omission")
+                  + (partial ? "" : " To accept a partial result, add --partial"));
         }
-        warn(status);
+        showWarnings(status);
       }
     } else {
       closeAndShow();
@@ -69,7 +67,7 @@ public final class CloseCommand extends OnePeriod {
 
   private void closeAndShow() {
     Optional<Fields> before = status();
-    before.ifPresent(this::warn);
+    before.ifPresent(this::showWarnings);
     Closed closed;
     try {
       closed = close();
@@ -81,7 +79,7 @@ public final class CloseCommand extends OnePeriod {
       status().ifPresent(this::showAccount);
     } catch (CommandException e) {
       // The period is closed, so a view that has fallen behind since must not fail the command.
-      terminal().warn("the account cannot be shown: " + CommandException.reason(e));
+      warn("the account cannot be shown: " + CommandException.reason(e));
     }
     Fields known = before.orElseGet(Fields::of);
     Fields statement = closed.statement();
@@ -92,17 +90,14 @@ public final class CloseCommand extends OnePeriod {
             + StatementTables.title(statement)
             + (values.isEmpty() ? "" : "; " + values));
     for (Fields supplement : statement.objects("supplements")) {
-      terminal()
-          .error(
-              "note: it comes with %s; %s"
-                  .formatted(
-                      StatementTables.title(supplement),
-                      StatementTables.values(supplement.object("values"), Fields.of())));
+      note(
+          "it comes with %s; %s"
+              .formatted(
+                  StatementTables.title(supplement),
+                  StatementTables.values(supplement.object("values"), Fields.of())));
     }
     List<String> shown = known.texts("warnings");
-    statement.texts("warnings").stream()
-        .filter(one -> !shown.contains(one))
-        .forEach(terminal()::warn);
+    statement.texts("warnings").stream().filter(one -> !shown.contains(one)).forEach(this::warn);
   }
 
   /** Empty if the period has no account to show. */
@@ -111,7 +106,7 @@ public final class CloseCommand extends OnePeriod {
       return Optional.of(get(periodPath())).filter(one -> !StatementTables.isExcluded(one));
     } catch (ApiException e) {
       // The closing decides whether the command fails, and gives its own reason.
-      terminal().warn("the account cannot be shown: " + CommandException.reason(e));
+      warn("the account cannot be shown: " + CommandException.reason(e));
       return Optional.empty();
     }
   }
@@ -120,14 +115,13 @@ public final class CloseCommand extends OnePeriod {
     Accounts.bySite(period, Accounts.ofPeriod(status)).report(terminal());
   }
 
-  private void warn(Fields status) {
+  private void showWarnings(Fields status) {
     if (status.number("credits") > 0) {
-      terminal()
-          .error(
-              "note: the next statement credits %s that a correction has voided or replaced"
-                  .formatted(Units.entries(status.number("credits"))));
+      note(
+          "the next statement credits %s that a correction has voided or replaced"
+              .formatted(Units.entries(status.number("credits"))));
     }
-    status.texts("warnings").forEach(terminal()::warn);
+    status.texts("warnings").forEach(this::warn);
   }
 
   private Closed close() {
@@ -152,12 +146,10 @@ public final class CloseCommand extends OnePeriod {
   }
 
   private Api.Reply post() {
-    Query query = new Query();
-    query.add("force", force ? "true" : null);
-    query.add("partial", partial ? "true" : null);
-    String path = periodPath() + "/statements" + (force || partial ? "?" + query : "");
+    String path =
+        new Query().flag("force", force).flag("partial", partial).at(periodPath() + "/statements");
     try {
-      return filling().await(() -> api().send(api().request(path).POST(BodyPublishers.noBody())));
+      return filling().await(() -> api().send(api().post(path)));
     } catch (ApiException e) {
       if (e.is("period-waiting")) {
         throw new CommandException(

@@ -13,6 +13,8 @@ import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -52,13 +54,19 @@ public final class CsvDownload {
     return rows;
   }
 
-  /** Starts again after a broken transfer. */
-  public void save(OutputFile file, ProgressBar bar) {
-    file.save(part -> retrying(() -> file.write(part, bar, this::transfer)));
-  }
-
-  public void print(Terminal terminal) {
-    retrying(() -> printOnce(new CsvPrinter(terminal)));
+  /** Prints the CSV, or saves it. A file is started again after a broken transfer. */
+  public void to(
+      Optional<OutputFile> target,
+      Terminal terminal,
+      BiFunction<String, Long, ProgressBar> progress) {
+    if (target.isEmpty()) {
+      retrying(() -> printOnce(new CsvPrinter(terminal)));
+      return;
+    }
+    OutputFile file = target.get();
+    try (ProgressBar bar = progress.apply("downloading", ProgressBar.UNKNOWN)) {
+      file.save(part -> retrying(() -> file.write(part, bar, this::transfer)));
+    }
   }
 
   private <T> T retrying(Supplier<T> attempt) {

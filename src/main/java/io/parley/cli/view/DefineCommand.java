@@ -1,5 +1,7 @@
 package io.parley.cli.view;
 
+import static io.parley.cli.support.CommandException.refuse;
+
 import io.parley.cli.remote.ApiException;
 import io.parley.cli.remote.ConfirmOption;
 import io.parley.cli.remote.DefinitionFile;
@@ -7,9 +9,8 @@ import io.parley.cli.remote.EntryName;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.remote.FormulaException;
 import io.parley.cli.remote.Payloads;
-import io.parley.cli.support.CommandException;
+import io.parley.cli.remote.StoredDefinitions;
 import io.parley.cli.support.Table;
-import java.net.http.HttpRequest;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -68,32 +69,27 @@ final class DefineCommand extends OneView {
   @Nullable Integer count;
 
   @Override
-  void execute() {
-    if (count != null && !dryRun) {
-      throw CommandException.usage("--lines needs --dry-run");
-    }
-    if (ifAbsent && (dryRun || from != null)) {
-      throw CommandException.usage("--if-absent takes no --from or --dry-run");
-    }
+  protected void execute() {
+    refuse(count != null && !dryRun, "--lines needs --dry-run");
+    refuse(ifAbsent && (dryRun || from != null), "--if-absent takes no --from or --dry-run");
     Query query = new Query();
     query.add("from", from);
-    query.add("ifAbsent", ifAbsent ? "true" : null);
+    query.flag("ifAbsent", ifAbsent);
     String path = path();
     // The node gets the text itself, so that it alone decides what the definition means.
     String text = DefinitionFile.read(file, terminal());
     if (dryRun) {
       query.add("dryRun", "true");
       query.add("limit", Objects.toString(count, "20"));
-      Fields trial = put(path + "?" + query, text);
+      Fields trial = put(query.at(path), text);
       print(trial, () -> showTrial(Fields.parse(text).orElseThrow(), trial.objects("items")));
-      trial.texts("warnings").forEach(warning -> terminal().error("note: " + warning));
-      trial.texts("dropped").forEach(terminal()::warn);
+      trial.texts("warnings").forEach(this::note);
+      trial.texts("dropped").forEach(this::warn);
     } else {
       Optional<Fields> before = api().find(path);
-      String target = from == null && !ifAbsent ? path : path + "?" + query;
-      Fields view = confirm.send(terminal(), target, to -> define(to, text, before));
+      Fields view = confirm.send(terminal(), query.at(path), to -> define(to, text, before));
       print(view, outcome(before, view));
-      view.texts("warnings").forEach(terminal()::warn);
+      view.texts("warnings").forEach(this::warn);
     }
   }
 
@@ -107,9 +103,8 @@ final class DefineCommand extends OneView {
   }
 
   private Fields put(String path, String text) {
-    HttpRequest.Builder request = api().request("PUT", path, "application/json", text);
     try {
-      return api().retrying(() -> api().send(request)).body();
+      return StoredDefinitions.put(api(), path, text);
     } catch (ApiException e) {
       throw FormulaException.explain(e, Fields.parse(text).orElseThrow());
     }
@@ -134,7 +129,7 @@ final class DefineCommand extends OneView {
     // The sign tells a computed value from a field or a value of the same name.
     computed.forEach(one -> headings.add("=" + EntryColumns.heading(one)));
     headings.addAll(List.of("OUTCOME", "REASON", "PAYLOAD"));
-    Table table = new Table(columns.headings(headings.toArray(String[]::new)));
+    Table table = columns.table(headings.toArray(String[]::new));
     for (Fields entry : entries) {
       List<String> cells = new ArrayList<>();
       computed.forEach(one -> cells.add(computedCell(entry, one)));
@@ -159,10 +154,7 @@ final class DefineCommand extends OneView {
     for (Fields entry : entries) {
       String reason = entry.object("errors").text(computed);
       if (!reason.isEmpty() && reasons.add(reason)) {
-        terminal()
-            .error(
-                "note: computed.%s fails for %s: %s"
-                    .formatted(computed, EntryName.textOf(entry), reason));
+        note("computed.%s fails for %s: %s".formatted(computed, EntryName.textOf(entry), reason));
       }
     }
   }

@@ -5,6 +5,7 @@ import com.google.gson.JsonElement;
 import io.parley.cli.remote.EntryName;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.remote.Payloads;
+import io.parley.cli.support.Table;
 import io.parley.cli.support.Units;
 import io.parley.cli.view.column.ValueColumn;
 import java.util.ArrayList;
@@ -25,13 +26,13 @@ final class EntryColumns {
     return name.toUpperCase(Locale.ROOT);
   }
 
-  /** Followed by the caller's own. */
-  String[] headings(String... last) {
+  /** A table with these columns, followed by the caller's own. */
+  Table table(String... last) {
     List<String> all = new ArrayList<>(List.of("TIME", "ENTRY", "STREAM", "KEY"));
     fields.forEach(name -> all.add(heading(name)));
     values.forEach(value -> all.add(value.heading()));
     all.addAll(List.of(last));
-    return all.toArray(String[]::new);
+    return new Table(all.toArray(String[]::new));
   }
 
   String[] cells(Fields entry, String... last) {

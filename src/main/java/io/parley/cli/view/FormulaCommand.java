@@ -1,10 +1,11 @@
 package io.parley.cli.view;
 
+import static io.parley.cli.support.CommandException.refuse;
+
 import io.parley.cli.remote.Api;
 import io.parley.cli.remote.ApiException;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.remote.FormulaException;
-import io.parley.cli.support.CommandException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -32,11 +33,9 @@ final class FormulaCommand extends OneView {
   boolean delete;
 
   @Override
-  void execute() {
+  protected void execute() {
     String[] parts = assignment.split("=", 2);
-    if (delete == (parts.length == 2)) {
-      throw CommandException.usage("give NAME=FORMULA, or NAME with --delete");
-    }
+    refuse(delete == (parts.length == 2), "give NAME=FORMULA, or NAME with --delete");
     String column = parts[0].strip();
     String path = path() + "/formulas/" + Api.anyName("NAME", column);
     if (delete) {

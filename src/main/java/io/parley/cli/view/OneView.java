@@ -1,14 +1,15 @@
 package io.parley.cli.view;
 
 import io.parley.cli.remote.Api;
+import io.parley.cli.remote.PlainCommand;
 import picocli.CommandLine.Parameters;
 
 /** A command about one view. */
-abstract class OneView extends ViewCommand {
+public abstract class OneView extends PlainCommand {
   @Parameters(index = "0", paramLabel = "VIEW", description = "The view's name.")
-  String name = "";
+  protected String name = "";
 
-  final String path() {
+  protected final String path() {
     return "/views/" + Api.segment("VIEW", name);
   }
 }

@@ -21,7 +21,7 @@ public final class PeriodsCommand extends PeriodicView {
   boolean account;
 
   @Override
-  void execute() {
+  protected void execute() {
     Query query = new Query();
     query.add("state", state);
     Fields periods = Pages.all(this::get, path() + "/periods", query, 1000);
@@ -40,7 +40,7 @@ public final class PeriodsCommand extends PeriodicView {
             .filter(Accounts::leavesOut)
             .toList();
     if (!uneven.isEmpty()) {
-      terminal().error("note: these periods have, or may have, entries that are not billable:");
+      note("these periods have, or may have, entries that are not billable:");
       Accounts.byPeriod(uneven).report(terminal());
     }
   }

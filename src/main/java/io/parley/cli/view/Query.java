@@ -34,6 +34,16 @@ final class Query {
     parameters.add(Api.encode(name) + "=" + Api.encode(value));
   }
 
+  Query flag(String name, boolean set) {
+    add(name, set ? "true" : null);
+    return this;
+  }
+
+  /** The path with these parameters, if there are any. */
+  String at(String path) {
+    return parameters.length() == 0 ? path : path + "?" + parameters;
+  }
+
   /** One parameter with commas between the names. */
   void addNames(String name, List<String> names) {
     add(name, names.isEmpty() ? null : String.join(",", names));

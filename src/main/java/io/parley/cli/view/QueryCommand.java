@@ -1,5 +1,7 @@
 package io.parley.cli.view;
 
+import static io.parley.cli.support.CommandException.refuse;
+
 import io.parley.cli.remote.Api;
 import io.parley.cli.remote.ApiException;
 import io.parley.cli.remote.Fields;
@@ -8,7 +10,6 @@ import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
 import io.parley.cli.support.OutputFile;
 import io.parley.cli.support.OutputOptions;
-import io.parley.cli.support.ProgressBar;
 import io.parley.cli.support.Table;
 import io.parley.cli.support.Units;
 import java.time.Duration;
@@ -36,15 +37,7 @@ abstract class QueryCommand extends OneView {
           Map.entry("mayCountVoided", "count voided events"));
 
   /** How a table shows the items of a result. */
-  static final class Layout {
-    final Table table;
-    final Function<Fields, String[]> cells;
-
-    Layout(String[] headings, Function<Fields, String[]> cells) {
-      this.table = new Table(headings);
-      this.cells = cells;
-    }
-  }
+  record Layout(Table table, Function<Fields, String[]> cells) {}
 
   @Option(
       names = "--stream",
@@ -109,14 +102,14 @@ abstract class QueryCommand extends OneView {
   }
 
   @Override
-  final void execute() {
+  protected final void execute() {
     checkArguments();
     Optional<OutputFile> file = output.file();
     Query query = new Query();
     streams.forEach(stream -> query.add("stream", stream));
     query.add("separator", separator);
-    query.add("raw", raw ? "true" : null);
-    query.add("partial", partial ? "true" : null);
+    query.flag("raw", raw);
+    query.flag("partial", partial);
     addTo(query);
     try {
       printResult(query, file);
@@ -151,13 +144,7 @@ abstract class QueryCommand extends OneView {
 
   private Fields download(Filling filling, String path, Optional<OutputFile> file) {
     CsvDownload download = new CsvDownload(api(), filling, path).first(maxRows());
-    if (file.isEmpty()) {
-      download.print(terminal());
-    } else {
-      try (ProgressBar bar = progress("downloading", ProgressBar.UNKNOWN)) {
-        download.save(file.get(), bar);
-      }
-    }
+    download.to(file, terminal(), this::progress);
     if (download.rows().hasOnlyHeader()
         || download.omissions().object("omitted").flag("warnings")) {
       // CSV has no place for warnings, so they are read from one row of the same query as JSON.
@@ -169,18 +156,13 @@ abstract class QueryCommand extends OneView {
   }
 
   private void checkArguments() {
-    if (csv && (wantsJson() || (partial && !resource.equals("totals")))) {
-      throw CommandException.usage("--csv takes no --json, and --partial only for totals");
-    }
-    if (!csv && (separator != null || output.path != null)) {
-      throw CommandException.usage("--separator and --output need --csv");
-    }
-    if (!csv && raw) {
-      throw CommandException.usage("--raw needs --csv");
-    }
-    if (lines != null && lines < 1) {
-      throw CommandException.usage("--lines: got %s, want 1 or more".formatted(lines));
-    }
+    refuse(
+        csv && (wantsJson() || (partial && !resource.equals("totals"))),
+        "--csv takes no --json, and --partial only for totals");
+    refuse(
+        !csv && (separator != null || output.path != null), "--separator and --output need --csv");
+    refuse(!csv && raw, "--raw needs --csv");
+    refuse(lines != null && lines < 1, "--lines: got %s, want 1 or more".formatted(lines));
   }
 
   /** Returns the last page. */
@@ -205,7 +187,7 @@ abstract class QueryCommand extends OneView {
     } while (!after.isEmpty() && left > 0);
     warnings.forEach(this::note);
     if (incomplete) {
-      terminal().error("warning: the result is partial");
+      warn("the result is partial");
     }
     return page;
   }
@@ -219,16 +201,12 @@ abstract class QueryCommand extends OneView {
     return filling.await(() -> api().send(api().request(url)).body());
   }
 
-  private void note(String warning) {
-    terminal().error("note: " + warning);
-  }
-
   private void printItems(List<Fields> items, Layout layout) {
     if (wantsJson()) {
       items.forEach(item -> terminal().json(item.toString()));
     } else {
-      items.forEach(item -> layout.table.row(layout.cells.apply(item)));
-      layout.table.flush(terminal());
+      items.forEach(item -> layout.table().row(layout.cells().apply(item)));
+      layout.table().flush(terminal());
     }
     terminal().requireOutput();
   }
@@ -240,21 +218,19 @@ abstract class QueryCommand extends OneView {
   private void noteOmissions(Fields page, Fields view) {
     Fields omitted = page.object("omitted");
     if (!uncounted(omitted).isEmpty()) {
-      terminal()
-          .error(
-              "note: these totals leave out %s; see parley views rejected %s"
-                  .formatted(uncounted(omitted), name));
+      note(
+          "these totals leave out %s; see parley views rejected %s"
+              .formatted(uncounted(omitted), name));
     } else if (!uncounted(view).isEmpty()) {
-      terminal()
-          .error(
-              "note: the view has %s, which no total or search includes; see parley views rejected %s"
-                  .formatted(uncounted(view), name));
+      note(
+          "the view has %s, which no total or search includes; see parley views rejected %s"
+              .formatted(uncounted(view), name));
     }
     DOUBTS.stream()
         .filter(doubt -> omitted.flag(doubt.getKey()))
-        .forEach(doubt -> terminal().error("warning: these totals may " + doubt.getValue()));
+        .forEach(doubt -> warn("these totals may " + doubt.getValue()));
     if (page.flag("includesErased")) {
-      terminal().error("note: these totals include billed entries that were erased since");
+      note("these totals include billed entries that were erased since");
     }
   }
 

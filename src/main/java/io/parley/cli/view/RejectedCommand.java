@@ -2,6 +2,7 @@ package io.parley.cli.view;
 
 import io.parley.cli.remote.EntryName;
 import io.parley.cli.remote.Fields;
+import io.parley.cli.support.Table;
 import io.parley.cli.support.Units;
 import picocli.CommandLine.Command;
 
@@ -24,7 +25,7 @@ final class RejectedCommand extends QueryCommand {
   @Override
   Layout layout(Fields definition) {
     return new Layout(
-        new String[] {"APPENDED", "ENTRY", "STREAM", "OUTCOME", "REASON"},
+        new Table("APPENDED", "ENTRY", "STREAM", "OUTCOME", "REASON"),
         entry ->
             new String[] {
               Units.time(entry.text("timestamp")),

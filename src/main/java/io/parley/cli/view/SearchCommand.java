@@ -39,6 +39,6 @@ public final class SearchCommand extends QueryCommand {
   Layout layout(Fields definition) {
     EntryColumns columns = new EntryColumns(definition);
     return new Layout(
-        columns.headings("PAYLOAD"), entry -> columns.cells(entry, EntryColumns.payload(entry)));
+        columns.table("PAYLOAD"), entry -> columns.cells(entry, EntryColumns.payload(entry)));
   }
 }

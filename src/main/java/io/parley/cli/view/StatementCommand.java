@@ -1,6 +1,7 @@
 package io.parley.cli.view;
 
-import com.google.gson.JsonArray;
+import static io.parley.cli.support.CommandException.refuse;
+
 import io.parley.cli.remote.ApiException;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.statement.StatementFile;
@@ -112,7 +113,7 @@ public final class StatementCommand extends OnePeriod {
   @Nullable Integer witnesses;
 
   @Override
-  void execute() {
+  protected void execute() {
     checkArguments();
     if (receipt != null) {
       saveReceipt(receipt);
@@ -153,12 +154,6 @@ public final class StatementCommand extends OnePeriod {
         "--receipt takes no --csv, --unbilled, --site or --by");
   }
 
-  private static void refuse(boolean wrong, String message) {
-    if (wrong) {
-      throw CommandException.usage(message);
-    }
-  }
-
   private List<String> groups() {
     return Stream.concat(Stream.of("key"), by.stream().map(String::strip)).distinct().toList();
   }
@@ -170,9 +165,9 @@ public final class StatementCommand extends OnePeriod {
     query.addNames("by", by.isEmpty() ? List.of() : groups());
     query.add("site", site);
     query.add("separator", separator);
-    query.add("raw", raw ? "true" : null);
-    query.add("ids", ids ? "true" : null);
-    query.add("partial", partial ? "true" : null);
+    query.flag("raw", raw);
+    query.flag("ids", ids);
+    query.flag("partial", partial);
     return query;
   }
 
@@ -237,7 +232,7 @@ public final class StatementCommand extends OnePeriod {
             printContent(statement);
           });
       boolean lacksKey = key != null && statement.objects("items").isEmpty();
-      warn(statement, lacksKey ? erasedLines(named.get(i)) : statement.number("erased"));
+      showWarnings(statement, lacksKey ? erasedLines(named.get(i)) : statement.number("erased"));
     }
     noteUnbilled(status);
   }
@@ -246,18 +241,17 @@ public final class StatementCommand extends OnePeriod {
    * Prints a statement's warnings. The node's warning about gone lines counts only one page, so it
    * is replaced by one with the count of all pages.
    */
-  private void warn(Fields statement, long erasedLines) {
+  private void showWarnings(Fields statement, long erasedLines) {
     List<String> warnings = new ArrayList<>(statement.texts("warnings"));
     int ofOnePage = statement.texts("warningCodes").indexOf("statement-lines-gone");
     if (ofOnePage >= 0) {
       warnings.remove(ofOnePage);
     }
-    warnings.forEach(terminal()::warn);
+    warnings.forEach(this::warn);
     if (erasedLines > 0) {
-      terminal()
-          .warn(
-              "statement %s has lost %s of its lines to an erasure or to expiry"
-                  .formatted(statement.text("number"), Units.number(erasedLines)));
+      warn(
+          "statement %s has lost %s of its lines to an erasure or to expiry"
+              .formatted(statement.text("number"), Units.number(erasedLines)));
     }
   }
 
@@ -287,7 +281,7 @@ public final class StatementCommand extends OnePeriod {
     printLines(statement, statement.object("definition"));
     // The account is about all keys.
     if (key == null && Accounts.leavesOut(statement)) {
-      terminal().error("note: statement %s has this account:".formatted(statement.text("number")));
+      note("statement %s has this account:".formatted(statement.text("number")));
       recorded.report(terminal());
     }
   }
@@ -295,15 +289,11 @@ public final class StatementCommand extends OnePeriod {
   private void printUnbilled() {
     Fields result = Pages.all(this::get, periodPath() + "/unbilled", query(), PAGE);
     if (key != null) {
-      JsonArray items = new JsonArray();
-      result.objects("items").stream()
-          .filter(item -> item.text("key").equals(key))
-          .forEach(item -> items.add(item.json()));
-      result.json().add("items", items);
+      result.keepItems(item -> item.text("key").equals(key));
     }
     print(result, () -> printLines(result, api().get(path()).object("definition")));
     if (result.flag("partial")) {
-      terminal().warn("the result is partial");
+      warn("the result is partial");
     }
   }
 
@@ -313,28 +303,28 @@ public final class StatementCommand extends OnePeriod {
 
   private void noteUnbilled(Fields status) {
     if (status.number("unbilled") > 0) {
-      terminal()
-          .error(
-              "note: no statement has %s%s of %s yet; see --unbilled"
-                  .formatted(
-                      Units.entries(status.number("unbilled")),
-                      StatementTables.withCredits(status),
-                      period));
+      note(
+          "no statement has %s%s of %s yet; see --unbilled"
+              .formatted(
+                  Units.entries(status.number("unbilled")),
+                  StatementTables.withCredits(status),
+                  period));
     }
   }
 
   private void download() {
     Optional<OutputFile> file = output.file();
     if (unbilled) {
-      transfer(csvOf(periodPath() + "/unbilled"), file);
+      csvOf(periodPath() + "/unbilled").to(file, terminal(), this::progress);
       return;
     }
     Fields status = get(periodPath());
     Fields statement = selectOne(status);
     CsvDownload download = csvOf(pathOf(statement));
-    transfer(download, file);
+    download.to(file, terminal(), this::progress);
     CsvDownload.Rows rows = download.rows();
-    warn(statement, key != null && rows.hasOnlyHeader() ? erasedLines(statement) : rows.erased());
+    showWarnings(
+        statement, key != null && rows.hasOnlyHeader() ? erasedLines(statement) : rows.erased());
     noteUnbilled(status);
   }
 
@@ -342,24 +332,14 @@ public final class StatementCommand extends OnePeriod {
     return new CsvDownload(api(), filling(), path + "?" + query());
   }
 
-  private void transfer(CsvDownload download, Optional<OutputFile> file) {
-    if (file.isEmpty()) {
-      download.print(terminal());
-      return;
-    }
-    try (ProgressBar bar = progress("downloading", ProgressBar.UNKNOWN)) {
-      download.save(file.get(), bar);
-    }
-  }
-
   private void saveReceipt(Path target) {
     OutputFile file = output.named(target);
     Fields status = get(periodPath());
     Fields statement = selectOne(status);
     Query query = query();
-    query.add("entries", entries ? "true" : null);
-    query.add("corrections", corrections ? "true" : null);
-    query.add("totalsOnly", totalsOnly ? "true" : null);
+    query.flag("entries", entries);
+    query.flag("corrections", corrections);
+    query.flag("totalsOnly", totalsOnly);
     query.add("witnesses", Objects.toString(witnesses, null));
     StatementFile saved = fetch(pathOf(statement) + "/receipt?" + query, file);
     print(
@@ -372,17 +352,15 @@ public final class StatementCommand extends OnePeriod {
         "Saved the line of key \"%s\" in statement %s of %s as %s"
             .formatted(key, statement.text("number"), period, target));
     if (!totalsOnly) {
-      StatementTables.disclosure(status.object("definition")).ifPresent(terminal()::warn);
+      StatementTables.disclosure(status.object("definition")).ifPresent(this::warn);
     }
     if (!saved.isSealed()) {
-      terminal()
-          .error("warning: the statement is provisional; save the file again once it is final");
+      warn("the statement is provisional; save the file again once it is final");
     }
     if (entries && saved.entryReceipts() < saved.entries()) {
-      terminal()
-          .error(
-              "warning: the file has only %s of the key's %s, so nobody can add them up again"
-                  .formatted(Units.number(saved.entryReceipts()), Units.entries(saved.entries())));
+      warn(
+          "the file has only %s of the key's %s, so nobody can add them up again"
+              .formatted(Units.number(saved.entryReceipts()), Units.entries(saved.entries())));
     }
   }
 

@@ -2,6 +2,7 @@ package io.parley.cli.view;
 
 import io.parley.cli.remote.Fields;
 import io.parley.cli.support.DashedValue;
+import io.parley.cli.support.Table;
 import io.parley.cli.view.column.ValueColumn;
 import io.parley.cli.view.column.WindowColumn;
 import java.util.ArrayList;
@@ -104,7 +105,7 @@ public final class TotalsCommand extends QueryCommand {
     stored.forEach(
         (column, formula) -> {
           if (formula.has("problem")) {
-            terminal().warn(formula.text("problem"));
+            warn(formula.text("problem"));
           } else if (window != null || !formula.flag("needsWindow")) {
             values.add(column);
           }
@@ -148,7 +149,7 @@ public final class TotalsCommand extends QueryCommand {
     groups.forEach(group -> headings.add(EntryColumns.heading(group)));
     shown.forEach(value -> headings.add(value.heading()));
     return new Layout(
-        headings.toArray(String[]::new),
+        new Table(headings.toArray(String[]::new)),
         total -> {
           List<String> cells = cells(total, groups, shown);
           if (windows != null) {

@@ -44,9 +44,7 @@ final class ViewTables {
     if (view.number("rules") == 1) {
       facts.row("rules", "1 (it does not understand JSON in strings, * in paths, or NULL)");
     }
-    if (view.has("problem")) {
-      facts.row("problem", view.text("problem"));
-    }
+    facts.rowIfAny("problem", view.text("problem"));
     for (String count : List.of("lag", "entries", "duplicates", "conflicts", "rejected")) {
       facts.row(count, Units.number(view.number(count)));
     }
@@ -72,14 +70,10 @@ final class ViewTables {
     if (state.equals("ready") && view.has("rebuilding")) {
       return "ready, rebuilding " + percent(view, "rebuilding");
     }
-    return state.equals("filling") ? "filling, " + percent(view) : state;
+    return state.equals("filling") ? "filling, " + percent(view, "progress") : state;
   }
 
   /** Rounded down, so that 100% means all. */
-  static String percent(Fields view) {
-    return percent(view, "progress");
-  }
-
   static String percent(Fields view, String share) {
     return (view.has(share)
             ? view.json().get(share).getAsBigDecimal().movePointRight(2).intValue()

@@ -2,7 +2,7 @@ package io.parley.cli.view;
 
 import io.parley.cli.remote.ConfirmOption;
 import io.parley.cli.remote.Fields;
-import io.parley.cli.support.Json;
+import io.parley.cli.remote.StoredDefinitions;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,7 +32,7 @@ public final class ViewsCommand extends ViewList {
     boolean onlyDefinition;
 
     @Override
-    void execute() {
+    protected void execute() {
       Fields view = api().get(path());
       Fields definition = view.object("definition");
       print(
@@ -42,18 +42,17 @@ public final class ViewsCommand extends ViewList {
               ViewTables.facts(view).print(terminal());
               terminal().print("");
             }
-            Json.write(definition.json()).lines().forEach(terminal()::json);
+            StoredDefinitions.print(definition, terminal());
             if (!onlyDefinition) {
               printEarlier(view.objects("earlier"));
             }
           });
-      view.texts("warnings").forEach(terminal()::warn);
+      view.texts("warnings").forEach(this::warn);
       List<Fields> earlier = view.objects("earlier");
       if (onlyDefinition && !earlier.isEmpty()) {
-        terminal()
-            .error(
-                "note: earlier periods have another definition. To keep it, define this one with --from %s or a later period"
-                    .formatted(earlier.get(earlier.size() - 1).text("until")));
+        note(
+            "earlier periods have another definition. To keep it, define this one with --from %s or a later period"
+                .formatted(earlier.get(earlier.size() - 1).text("until")));
       }
     }
 
@@ -75,7 +74,7 @@ public final class ViewsCommand extends ViewList {
                 from.compareTo(bound) < 0
                     ? "Before %s:".formatted(bound)
                     : "Defined from %s on, but dropped by a later change:".formatted(from));
-        Json.write(earlier.get(i).object("definition").json()).lines().forEach(terminal()::json);
+        StoredDefinitions.print(earlier.get(i).object("definition"), terminal());
       }
     }
   }
@@ -91,11 +90,11 @@ public final class ViewsCommand extends ViewList {
     @Mixin ConfirmOption confirm = new ConfirmOption();
 
     @Override
-    void execute() {
+    protected void execute() {
       Fields preview = api().get(path() + "/deletion");
       if (dryRun) {
         print(preview, "Dry run: nothing was deleted");
-        preview.texts("warnings").forEach(terminal()::warn);
+        preview.texts("warnings").forEach(this::warn);
       } else {
         confirm.send(terminal(), path(), api()::delete);
         print(preview, "Deleted the view " + name);

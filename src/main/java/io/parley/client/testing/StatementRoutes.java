@@ -14,16 +14,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Serves the routes for the periods of views and their statements in the in-memory cluster. */
-final class StatementRoutes {
+record StatementRoutes(MemoryStatements statements, MemoryHeads heads) {
   private static final String PERIOD = "views/*/periods/*";
-
-  private final MemoryStatements statements;
-  private final MemoryHeads heads;
-
-  StatementRoutes(MemoryStatements statements, MemoryHeads heads) {
-    this.statements = statements;
-    this.heads = heads;
-  }
 
   void addTo(Map<String, BiFunction<MemoryNode, Call, Reply>> routes) {
     routes.put(

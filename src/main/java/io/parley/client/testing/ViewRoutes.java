@@ -20,7 +20,7 @@ final class ViewRoutes {
 
   static void addTo(Map<String, BiFunction<MemoryNode, Call, Reply>> routes) {
     routes.put("GET views", (node, call) -> Reply.json(definitions(node).list()));
-    routes.put("GET views/*", ViewRoutes::one);
+    routes.put("GET views/*", (node, call) -> Reply.json(definitions(node).one(call.segment(1))));
     routes.put("PUT views/*", ViewRoutes::put);
     routes.put("DELETE views/*", ViewRoutes::delete);
     routes.put("GET views/*/deletion", (node, call) -> Reply.json(deletion(node, call).preview()));
@@ -31,10 +31,6 @@ final class ViewRoutes {
     routes.put("PUT views/*/thresholds/*", ViewRoutes::putThreshold);
     routes.put("DELETE views/*/thresholds/*", ViewRoutes::deleteThreshold);
     routes.put("GET views/*/usage", ViewRoutes::usage);
-  }
-
-  private static Reply one(MemoryNode node, Call call) {
-    return Reply.json(definitions(node).one(call.segment(1)));
   }
 
   private static Reply put(MemoryNode node, Call call) {

@@ -1,11 +1,10 @@
-package io.parley.cli.view;
+package io.parley.cli.remote;
 
-import io.parley.cli.remote.NodeCommand;
 import io.parley.cli.support.Exit;
 
 /** A command that succeeds unless it throws. */
-abstract class ViewCommand extends NodeCommand {
-  abstract void execute();
+public abstract class PlainCommand extends NodeCommand {
+  protected abstract void execute();
 
   @Override
   protected final Exit run() {
