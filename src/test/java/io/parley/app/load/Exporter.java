@@ -5,6 +5,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,10 @@ final class Exporter {
   private final Random random;
   private final Consumer<String> log;
   private final TreeMap<Integer, Sale> sales = new TreeMap<>();
+
+  /** The numbers of the sales that have been exported as each row. */
+  private final Map<Sale, Set<Integer>> exportedAs = new HashMap<>();
+
   private LocalDateTime now = LocalDateTime.of(2026, 3, 1, 9, 0);
   private int sold;
   private int soldElsewhere = OTHER_TILL;
@@ -48,6 +53,10 @@ final class Exporter {
     hasEqualRows = random.nextBoolean();
     reusesName = random.nextInt(3) == 0;
     hasOtherTill = random.nextInt(6) == 0;
+  }
+
+  boolean hadAnotherLike(int number, Sale row) {
+    return !Set.of(number).containsAll(exportedAs.getOrDefault(row, Set.of()));
   }
 
   /** Adds sales. The last day may get more of them later. */
@@ -180,6 +189,7 @@ final class Exporter {
     StringBuilder text = new StringBuilder(json ? "" : String.join(",", columns) + "\n");
     for (int number : order) {
       rows.put(number, sales.get(number));
+      exportedAs.computeIfAbsent(sales.get(number), _ -> new TreeSet<>()).add(number);
       text.append(line(sales.get(number), columns)).append('\n');
     }
     Export export =

@@ -32,6 +32,7 @@ final class LoadRun {
 
   private final List<String> steps = new ArrayList<>();
 
+  private final List<Entry> erased = new ArrayList<>();
   private final SimulatedNode node = new SimulatedNode();
   private final Random random;
   private final Path folder;
@@ -64,14 +65,16 @@ final class LoadRun {
     try {
       exporter.sell();
       for (int step = 0; step < STEPS; step++) {
-        switch (books.files.isEmpty() ? 0 : random.nextInt(12)) {
+        switch (books.files.isEmpty() ? 0 : random.nextInt(13)) {
           case 1, 2 -> repeat();
           case 3, 4 -> correct();
           case 5 -> undo();
           case 6 -> loadBroken();
           case 7 -> loseLoad();
+          case 8 -> erase();
           default -> loadNext();
         }
+        requireErased();
       }
     } catch (RuntimeException | AssertionError e) {
       throw new AssertionError("\n" + String.join("\n", steps) + "\n" + e.getMessage(), e);
@@ -327,13 +330,7 @@ final class LoadRun {
 
   /** A person corrects or voids an entry that no other one equals. */
   private void correct() {
-    List<Sale> exported = books.entries.stream().map(Entry::exported).toList();
-    List<Entry> candidates =
-        books.where(
-            one ->
-                !one.isTouched()
-                    && Collections.frequency(exported, one.exported()) == 1
-                    && books.where(other -> other.sale() == one.sale()).size() == 1);
+    List<Entry> candidates = unmistakable();
     if (candidates.isEmpty()) {
       return;
     }
@@ -347,6 +344,42 @@ final class LoadRun {
     node.correct(entry.exported(), right);
     books.entries.set(books.entries.indexOf(entry), entry.counting(right));
     Broken.unless(Books.same(books.counted(), node.counted()), "a correction counts");
+  }
+
+  /** For the totals, an erasure is a void. But the loader can no longer read the row. */
+  private void erase() {
+    List<Entry> candidates = unmistakable();
+    if (candidates.isEmpty()) {
+      return;
+    }
+    Entry entry = pick(candidates);
+    steps.add("A person erases %s.".formatted(entry.exported()));
+    events.accept("erasure");
+    node.erase(entry.exported());
+    erased.add(entry);
+    books.entries.set(books.entries.indexOf(entry), entry.counting(null));
+    Broken.unless(Books.same(books.counted(), node.counted()), "an erasure counts");
+  }
+
+  /** No payload has an erased row, unless that is the row of another sale too. */
+  private void requireErased() {
+    for (Entry entry : erased) {
+      Broken.unless(
+          exporter.hadAnotherLike(entry.sale(), entry.exported())
+              || node.holding(entry.exported()).isEmpty(),
+          "no erased entry is left",
+          entry.exported());
+    }
+  }
+
+  /** The entries that count as they were loaded, and that no other one equals. */
+  private List<Entry> unmistakable() {
+    List<Sale> exported = books.entries.stream().map(Entry::exported).toList();
+    return books.where(
+        one ->
+            !one.isTouched()
+                && Collections.frequency(exported, one.exported()) == 1
+                && books.where(other -> other.sale() == one.sale()).size() == 1);
   }
 
   /** Undoes a load that has only added rows, as have all later ones. */

@@ -17,9 +17,9 @@ import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Loads the exports of a simulated shop into a node in memory, between corrections, undos, crashes
- * and restores. After each load, the rows that count are those of the {@link Verdict}, or the load
- * has changed nothing. No warning makes up for a wrong total.
+ * Loads the exports of a simulated shop into a node in memory, between corrections, erasures,
+ * undos, crashes and restores. After each load, the rows that count are those of the {@link
+ * Verdict}, or the load has changed nothing. No warning makes up for a wrong total.
  */
 @NullMarked
 class LoadSimulationTest {
@@ -42,6 +42,7 @@ class LoadSimulationTest {
             "broken file",
             "correction",
             "crash",
+            "erasure",
             "plain load",
             "repeat",
             "restore",

@@ -35,7 +35,11 @@ final class SimulatedNode implements Target {
   private static final JsonReaderFactory READERS =
       JsonLibrary.PROVIDER.createReaderFactory(Map.of());
 
-  private record Write(String path, String body) {}
+  private record Write(String method, String path, String body) {
+    Write(String path, String body) {
+      this("POST", path, body);
+    }
+  }
 
   private final List<Write> writes = new ArrayList<>();
   private DirectNode node = start();
@@ -126,13 +130,40 @@ final class SimulatedNode implements Target {
     var _ = corrections(correction + "\n", false);
   }
 
+  /** Erases each entry with the row, also a voided one, as the erasure of a customer does. */
+  void erase(Sale row) {
+    for (JsonObject entry : holding(row)) {
+      String path =
+          "/log/entries/%s/%d/payload?reason=asked&confirm=true"
+              .formatted(entry.getString("origin"), JsonText.number(entry, "sequence"));
+      var _ = write(new Write("DELETE", path, ""));
+    }
+  }
+
+  /** The entries and corrections whose payload is the row, whether or not they count. */
+  List<JsonObject> holding(Sale row) {
+    List<JsonObject> all = new ArrayList<>();
+    for (JsonObject entry : JsonText.objects(entries(null), "items")) {
+      JsonObject json = JsonText.member(entry, "json");
+      JsonObject cells =
+          entry.containsKey("correction") ? parse(json.getString("text", "{}")) : json;
+      if (cells.containsKey("Total") && saleIn(cells).equals(row)) {
+        all.add(entry);
+      }
+    }
+    return all;
+  }
+
   private List<JsonObject> viewEntries() {
     node.advanceViews();
     return JsonText.objects(get("/views/v/entries?limit=1000"), "items");
   }
 
   private static Sale sale(JsonObject entry) {
-    JsonObject row = entry.getJsonObject("json");
+    return saleIn(entry.getJsonObject("json"));
+  }
+
+  private static Sale saleIn(JsonObject row) {
     String total = row.get("Total").toString().replace("\"", "");
     return new Sale(
         row.getString("Order ID", ""),
@@ -143,7 +174,7 @@ final class SimulatedNode implements Target {
 
   @Override
   public boolean isUntouched() {
-    return writes.stream().noneMatch(write -> write.path.equals(CORRECTIONS));
+    return writes.stream().allMatch(write -> write.path.startsWith("/batch"));
   }
 
   @Override
@@ -202,7 +233,7 @@ final class SimulatedNode implements Target {
   private DirectNode.Response send(Write write) {
     counted = null;
     node.tick();
-    return node.call("POST", write.path, LINES, write.body);
+    return node.call(write.method, write.path, LINES, write.body);
   }
 
   private JsonObject get(String path) {
@@ -221,12 +252,16 @@ final class SimulatedNode implements Target {
   }
 
   private static JsonObject parse(DirectNode.Response response) {
-    try (JsonReader reader = READERS.createReader(new StringReader(response.body()))) {
-      JsonObject json = reader.readObject();
-      if (response.status() >= 400) {
-        throw new Failure(response.status(), json.getString("detail", ""), null);
-      }
-      return json;
+    JsonObject json = parse(response.body());
+    if (response.status() >= 400) {
+      throw new Failure(response.status(), json.getString("detail", ""), null);
+    }
+    return json;
+  }
+
+  private static JsonObject parse(String text) {
+    try (JsonReader reader = READERS.createReader(new StringReader(text))) {
+      return reader.readObject();
     }
   }
 

@@ -104,17 +104,18 @@ record Verdict(
   /**
    * With row ids, the user has said that equal rows of two files are one event. Without them, a
    * file that has every stored row of its time, at several times, is byte for byte an overlapping
-   * export. To ask about it would be to ask about each such export.
+   * export. To ask about it would be to ask about each such export. An answer of the user overrules
+   * both.
    */
   private boolean takesEqualRowsForStoredOnes() {
     List<Sale> stored =
         before.where(one -> one.counted() != null && export.covers(one.exported())).stream()
             .map(Entry::exported)
             .toList();
-    return options.has(Option.ROW_IDS)
-        || (!options.has(Option.OVERLAP, Option.NEW_FILE)
-            && Books.minus(stored, List.copyOf(export.rows().values())).isEmpty()
-            && stored.stream().map(Sale::time).distinct().count() > 1);
+    return !options.has(Option.OVERLAP, Option.NEW_FILE)
+        && (options.has(Option.ROW_IDS)
+            || (Books.minus(stored, List.copyOf(export.rows().values())).isEmpty()
+                && stored.stream().map(Sale::time).distinct().count() > 1));
   }
 
   /**
