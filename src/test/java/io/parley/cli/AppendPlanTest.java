@@ -236,9 +236,11 @@ class AppendPlanTest extends ExportsFixture {
   }
 
   @Test
-  void pipedJsonWithoutIdsIsWarnedOf() {
-    piped("{\"n\":1}\n{\"n\":10}\n", "append s").expect(0, "count twice");
-    assertEquals("", piped("{\"n\":1}\n{\"n\":10}\n", "append s --id-field n").expect(0).err());
+  void pipedJsonWithoutATimeIsKnownOnlyByIds() {
+    String lines = "{\"n\":1}\n{\"n\":10}\n";
+    piped(lines, "append s").expect(0, "Appended 2");
+    piped(lines, "append s").expect(0, "Appended 2");
+    piped(lines, "append s --id-field n").expect(0, "Appended 0");
   }
 
   @Test

@@ -152,7 +152,7 @@ class AppendSupersedeTest extends ExportsFixture {
     parley(command, file).expect(3, "nothing was changed");
     assertEquals("2 for 3", totals());
     parley("erase --yes --key b --reason asked").expect(0);
-    parley(command, file).expect(6, "may bring them back");
+    parley(command, file).expect(6, "may be one of them");
     parley(command + " --removed-rows restore", file).expect(0, "voided 1");
     assertEquals("1 for 5", totals());
   }

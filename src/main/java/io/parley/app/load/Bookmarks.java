@@ -122,6 +122,12 @@ final class Bookmarks {
         + (stored.alias.equals(stored.source) ? "" : line(prefix + id(stored.alias), link));
   }
 
+  /** The same for a source whose history has changed. One with marks must stay recognisable. */
+  String save(Stored old, Bookmark bookmark, History history) {
+    return save(
+        new Stored(old.source, old.alias, bookmark, history), !old.bookmark.marks().isEmpty());
+  }
+
   /** The line of a batch that saves a file's fingerprint. */
   String index(String source, Bookmark end) {
     return line(prefix + id(source) + ".f" + end.fingerprint(), JsonValue.EMPTY_JSON_OBJECT);
@@ -130,11 +136,6 @@ final class Bookmarks {
   /** The value that {@link RecentFiles} reads. */
   JsonObject recent() {
     return permitted(() -> target.register(prefix + RECENT)).orElse(JsonValue.EMPTY_JSON_OBJECT);
-  }
-
-  /** The same for a pipe, which needs no right to registers. */
-  JsonObject recentIfReadable() {
-    return Failure.ignoring(Set.of(403), this::recent).orElse(JsonValue.EMPTY_JSON_OBJECT);
   }
 
   void saveRecent(JsonObject value) {

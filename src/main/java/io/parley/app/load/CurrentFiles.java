@@ -29,7 +29,7 @@ final class CurrentFiles {
 
   private final boolean byColumns;
   private @Nullable Stored lastOwner;
-  private @Nullable Boolean allHaveIds;
+  private @Nullable List<Stored> all;
 
   CurrentFiles(Bookmarks bookmarks) {
     this(bookmarks, List.of(), false);
@@ -54,20 +54,18 @@ final class CurrentFiles {
         .or(() -> source == null ? Optional.empty() : bookmarks.cached(Bookmarks.id(source)));
   }
 
-  /** Whether the stream has files, and all their rows have ids. */
-  boolean allHaveIds() {
-    if (allHaveIds == null) {
-      List<Stored> all = bookmarks.all().toList();
-      allHaveIds = !all.isEmpty() && all.stream().noneMatch(one -> "".equals(one.history().ids()));
+  /** All files of the stream, also those that are undone or superseded. */
+  List<Stored> all() {
+    if (all == null) {
+      all = bookmarks.all().toList();
     }
-    return allHaveIds;
+    return all;
   }
 
   private Optional<Stored> listing(StoredRows.Event event) {
     if (withIds == null) {
       withIds =
-          bookmarks
-              .all()
+          all().stream()
               .filter(one -> one.history().successor() == null)
               // An undo rewinds the bookmark of a file with ids, whose other loads still count.
               .filter(one -> one.bookmark().lines() > 0 || one.history().isCurrent())

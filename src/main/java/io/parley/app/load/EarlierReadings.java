@@ -106,7 +106,8 @@ record EarlierReadings(Target target, Bookmarks bookmarks, Input input) {
     if (doubtful.isEmpty()) {
       return;
     }
-    TimeCoverage time = TimeCoverage.read(input);
+    TimeCoverage time = new TimeCoverage();
+    var _ = FileRows.read(input, (line, _) -> time.see(line.fields()));
     long rows = Bookmark.readWhile(input, read -> true).lines();
     for (Stored old : doubtful) {
       JsonObject covered = recent.coverageOf(old.source());

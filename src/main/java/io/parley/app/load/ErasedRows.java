@@ -6,7 +6,9 @@ import io.parley.app.load.option.JsonText;
 import io.parley.app.load.option.LoadOptions;
 import io.parley.app.load.option.Option;
 import jakarta.json.JsonObject;
+import jakarta.json.JsonValue;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -23,6 +25,9 @@ final class ErasedRows {
   /** The {@link TimeCoverage#summary} of each file with such entries; empty if it is unknown. */
   private final Set<JsonObject> times = new HashSet<>();
 
+  /** Whether an erased entry is in no file's record. */
+  private boolean hasUnlisted;
+
   /** {@code source} is the file's own, if earlier runs have dealt with its beginning. */
   ErasedRows(LoadOptions options, CurrentFiles files, RecentFiles recent, String source) {
     this.options = options;
@@ -33,19 +38,42 @@ final class ErasedRows {
 
   void see(Event event) {
     Stored holder = files.of(event).orElse(null);
-    // Files with ids list their entries, so any other entry was a correction, or a program's.
-    if (holder == null
-        ? !files.allHaveIds()
-        : !holder.source().equals(source) && !hasItsId(event, holder.history())) {
-      times.add(recent.coverageOf(holder == null ? "" : holder.source()));
+    if (holder != null && !holder.source().equals(source) && !hasItsId(event, holder.history())) {
+      add(holder);
+    } else if (holder == null && !hasUnlisted) {
+      // Only current files with ids list their entries. This one may be of any other file, also of
+      // one that is undone or superseded, or of a pipe. It is enough to note that once.
+      hasUnlisted = true;
+      if (!allShareIds()) {
+        times.add(JsonValue.EMPTY_JSON_OBJECT);
+        files.all().stream()
+            .filter(one -> !one.source().equals(source) && !sharesIds(one.history()))
+            .forEach(this::add);
+      }
     }
+  }
+
+  private void add(Stored file) {
+    List<JsonObject> covered =
+        file.history().loads().stream()
+            .map(load -> load.coverage)
+            .filter(one -> !one.isEmpty())
+            .toList();
+    times.addAll(covered.isEmpty() ? List.of(recent.coverageOf(file.source())) : covered);
   }
 
   /** A file may also list an entry that it has matched by its columns, and that has no id. */
   private boolean hasItsId(Event event, History holder) {
-    return options.has(Option.ID_FIELD)
-        && holder.sharesIds(options)
-        && (files.allHaveIds() || holder.live().anyMatch(one -> one.added.contains(event.entry())));
+    return sharesIds(holder)
+        && (allShareIds() || holder.live().anyMatch(one -> one.added.contains(event.entry())));
+  }
+
+  private boolean allShareIds() {
+    return !files.all().isEmpty() && files.all().stream().allMatch(one -> sharesIds(one.history()));
+  }
+
+  private boolean sharesIds(History file) {
+    return options.has(Option.ID_FIELD) && file.sharesIds(options);
   }
 
   /**

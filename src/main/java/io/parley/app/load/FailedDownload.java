@@ -16,31 +16,18 @@ import org.jspecify.annotations.Nullable;
  * comparison with the earlier file shows them: they are a web page, or end too early. A restated
  * file may lose a few rows.
  */
-final class FailedDownload {
+record FailedDownload(Input input, Stored earlier) {
   /** A smaller file may lose most of its rows to an ordinary restatement. */
   private static final int MANY_ROWS = 10;
 
   private static final Pattern MARKUP =
       Pattern.compile("(?i)\\s*<(!doctype|!--|html|head|body|title|h1|\\?xml|error)\\b");
 
-  private final Input input;
-  private final Stored earlier;
-  private Bookmark read = Bookmark.START;
-
-  /** Whether the file begins like HTML or XML. */
-  private boolean markup;
-
-  FailedDownload(Input input, Stored earlier) {
-    this.input = input;
-    this.earlier = earlier;
-  }
-
   /** Reads the file, which a dry run has found free of faults, and refuses it if it is suspect. */
   void requireUnlikely() throws IOException {
     if (earlier.bookmark().lines() == 0) {
       return;
     }
-    scan();
     String sign = sign();
     if (sign != null) {
       throw LoadException.refusal(
@@ -51,25 +38,23 @@ final class FailedDownload {
     }
   }
 
-  private void scan() throws IOException {
+  /** Whether the file begins like HTML or XML. */
+  private boolean isMarkup() throws IOException {
     input.rewind();
-    for (Line line = input.next(); line != null; line = input.next()) {
-      if (read.lines() == 0) {
-        // The first line of a table has become the names of its columns.
-        markup =
-            Stream.concat(Stream.of(line.text()), line.fields().keySet().stream())
-                .anyMatch(text -> MARKUP.matcher(text.toString()).lookingAt());
-      }
-      read = read.after(line);
-    }
+    Line first = input.next();
+    // The first line of a table has become the names of its columns.
+    return first != null
+        && Stream.concat(Stream.of(first.text()), first.fields().keySet().stream())
+            .anyMatch(text -> MARKUP.matcher(text.toString()).lookingAt());
   }
 
   /** Why the file looks like a failed download; null if it does not. */
-  private @Nullable String sign() {
+  private @Nullable String sign() throws IOException {
+    Bookmark read = Bookmark.readWhile(input, _ -> true);
     Bookmark old = earlier.bookmark();
     // The user may be loading lines of markup on purpose. That is assumed if the earlier file began
     // with the same line.
-    if (markup && !old.sharesFirst(1, read)) {
+    if (isMarkup() && !old.sharesFirst(1, read)) {
       return "it is a web page";
     }
     long lost = old.lines() - read.lines();

@@ -48,7 +48,7 @@ final class FileRows extends RowHashes {
 
   private long rows;
   private long size;
-  private boolean whole = true;
+  private final boolean whole;
 
   /**
    * Reads the file.
@@ -63,17 +63,19 @@ final class FileRows extends RowHashes {
     this.compared = comparesAll ? row -> true : open;
     Totals.Finder sums = new Totals.Finder();
     IdColumns candidates = new IdColumns();
-    read(
-        (line, row) -> {
-          rows = row;
-          sums.see(line.fields());
-          if (compared.test(row) && !line.fields().isEmpty()) {
-            candidates.see(line);
-            add(line);
-          } else if (size == 0) {
-            lastLoaded = line.fields();
-          }
-        });
+    whole =
+        read(
+            input,
+            (line, row) -> {
+              rows = row;
+              sums.see(line.fields());
+              if (compared.test(row) && !line.fields().isEmpty()) {
+                candidates.see(line);
+                add(line);
+              } else if (size == 0) {
+                lastLoaded = line.fields();
+              }
+            });
     // A file that has grown also covers the time between its old rows and its new ones.
     if (!time.isEmpty() && time.of(lastLoaded).orElse(Long.MAX_VALUE) < time.from()) {
       time.see(lastLoaded);
@@ -112,24 +114,27 @@ final class FileRows extends RowHashes {
 
   /** Gives the compared rows with their numbers. */
   void forEach(ObjLongConsumer<Line> rows) throws IOException {
-    read(
-        (line, row) -> {
-          if (compared.test(row) && !line.fields().isEmpty()) {
-            rows.accept(line, row);
-          }
-        });
+    var _ =
+        read(
+            input,
+            (line, row) -> {
+              if (compared.test(row) && !line.fields().isEmpty()) {
+                rows.accept(line, row);
+              }
+            });
   }
 
-  /** Stops at a fault, which the load itself will report. */
-  private void read(ObjLongConsumer<Line> rows) throws IOException {
+  /** Returns false if it has stopped at a fault, which the load itself will report. */
+  static boolean read(Input input, ObjLongConsumer<Line> rows) throws IOException {
     long row = 0;
     input.rewind(Input.Listener.NONE, false);
     try {
       for (Line line = input.next(); line != null; line = input.next()) {
         rows.accept(line, ++row);
       }
+      return true;
     } catch (LoadException e) {
-      whole = false;
+      return false;
     }
   }
 

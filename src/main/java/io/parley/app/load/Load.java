@@ -65,6 +65,9 @@ final class Load {
    */
   final List<String> unconfirmed = new ArrayList<>();
 
+  /** The {@link TimeCoverage#summary} of its file so far. It tells where an erased row may lie. */
+  JsonObject coverage = JsonValue.EMPTY_JSON_OBJECT;
+
   /** How many of its rows are stored beside an old entry with their id. */
   long reused;
 
@@ -115,7 +118,7 @@ final class Load {
     this.reused = JsonText.number(json, "reused");
     this.finished = json.getBoolean("finished", false);
     this.undone = json.getBoolean("undone", false);
-
+    this.coverage = JsonText.member(json, "coverage");
     this.superseded = json.getBoolean("superseded", false);
     this.removed = JsonText.number(json, "removed");
   }
@@ -160,7 +163,9 @@ final class Load {
             "spared",
             spared.size() == 0 ? null : spared.writeTo(JsonValue.EMPTY_JSON_OBJECT),
             "columns",
-            comparable ? List.of() : null));
+            comparable ? List.of() : null,
+            "coverage",
+            coverage.isEmpty() ? null : coverage));
   }
 
   /** The name by which users refer to it, such as {@code sales:march.csv@2}. */

@@ -123,8 +123,7 @@ final class MissingRows {
     for (Stored file : withIds.size() == 0 ? List.<Stored>of() : bookmarks.all().toList()) {
       History rest = file.history().forgetting(withIds);
       if (!rest.details().equals(file.history().details())) {
-        Stored changed = new Stored(file.source(), file.alias(), file.bookmark(), rest);
-        String lines = bookmarks.save(changed, !file.bookmark().marks().isEmpty());
+        String lines = bookmarks.save(file, file.bookmark(), rest);
         var _ = target.retrying(() -> target.write(lines));
       }
     }

@@ -178,6 +178,7 @@ final class Overlap {
     // The event leaves with the file that this one supersedes. So it is not missing, and the equal
     // row must be stored in its place, and not be skipped for its sake.
     if (!event.fields().isEmpty() && !predecessors.isEmpty() && isLeaving(event)) {
+      file.time.of(row).ifPresent(storedTime);
       lackedColumns.addAll(file.lackedColumns(row));
       sharesRows |= take(inherited, file.hash(row));
     } else if (file.isRelated(event, row)) {

@@ -267,18 +267,12 @@ final class Plan {
       row.stored = partner.fields();
       row.hasOtherTime = !file.time.of(row.stored).equals(file.time.of(row.line.fields()));
     }
-    // The node compares bytes. The exporter has changed nothing if the row has the values that were
-    // loaded, so a person's correction stays. Only --replace adds a key, or drops a column.
     boolean sameValues = overlap.partners.hasSameValues(row.line);
-    if (row.correctedByHand && sameValues) {
-      row.standing = Standing.CORRECTED;
-      row.unchangedSinceLoad = true;
-    } else if (!row.correctedByHand
-        && (overlap.partners.hasSameCells(row.line)
-            || (sameValues && !options.replaces() && !options.has(Option.KEY)))) {
-      row.standing = Standing.KNOWN;
-      row.differsFromOriginal = false;
-    }
+    // Only --replace adds a key, or drops a column.
+    row.compareCells(
+        sameValues,
+        overlap.partners.hasSameCells(row.line)
+            || (sameValues && !options.replaces() && !options.has(Option.KEY)));
   }
 
   /** Adds a row to the totals, once the node has told what becomes of it. */

@@ -274,11 +274,12 @@ final class Resumption {
 
   /**
    * Returns the lines of a batch that record {@code rows} and move the bookmark to {@code end};
-   * empty if nothing is kept. It changes nothing here, because the batch may be rejected. Only the
+   * empty if nothing is kept. It notes no row here, because the batch may be rejected. Only the
    * response tells where rows with ids are stored, so the load lists their ids as {@link
    * Load#unconfirmed}. An undo finds them by those if the run dies before its next write.
    */
   String save(Bookmark end, List<Row> rows, boolean last) {
+    load.coverage = coverage.summary();
     Load next = new Load(load.json());
     next.skipped.add(currentBatch);
     if (input.options().hasIds()) {

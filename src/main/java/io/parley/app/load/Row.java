@@ -46,9 +46,6 @@ final class Row {
 
   boolean hasOtherTime;
 
-  /** Whether its entry was loaded with its values, although the bytes may differ. */
-  boolean hasSameValues;
-
   /** Whether a {@link Plan} has seen its entry. */
   boolean matched;
 
@@ -86,6 +83,22 @@ final class Row {
     standing = found;
     providers = sources;
     event = "";
+  }
+
+  /**
+   * Overrules the node, which compares bytes. The exporter has changed nothing if the row has the
+   * values that were loaded, so a person's correction stays.
+   *
+   * @param needsNoChange whether an entry that nobody has corrected may stay as it is
+   */
+  void compareCells(boolean sameValues, boolean needsNoChange) {
+    if (correctedByHand && sameValues) {
+      standing = Standing.CORRECTED;
+      unchangedSinceLoad = true;
+    } else if (!correctedByHand && needsNoChange) {
+      standing = Standing.KNOWN;
+      differsFromOriginal = false;
+    }
   }
 
   /** A row that is never stored, and only asks the node about the line's id and content. */

@@ -7,10 +7,13 @@ import io.parley.app.load.option.Option;
 import io.parley.app.load.option.Problem;
 import io.parley.app.load.read.HashTable;
 import io.parley.app.load.read.Input;
+import jakarta.json.JsonValue;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -75,25 +78,18 @@ final class StreamedRows {
       return;
     }
     readStreamFor(rows);
-    List<Row> found = new ArrayList<>();
+    Map<Row, Boolean> sameValues = new LinkedHashMap<>();
     for (Row row : rows) {
       Partner partner = partnerOf(row);
       if (partner != null) {
         row.event = partner.event;
         row.standing = Standing.CHANGED;
-        row.hasSameValues = partner.hash == hashes.hash(row.line.fields());
-        found.add(row);
+        sameValues.put(row, partner.hash == hashes.hash(row.line.fields()));
       }
     }
-    corrections.lookUp(found);
-    for (Row row : found) {
-      if (row.hasSameValues && row.correctedByHand) {
-        row.standing = Standing.CORRECTED;
-        row.unchangedSinceLoad = true;
-      } else if (row.hasSameValues && row.standing == Standing.CHANGED) {
-        row.standing = Standing.KNOWN;
-      }
-    }
+    corrections.lookUp(List.copyOf(sameValues.keySet()));
+    sameValues.forEach(
+        (row, same) -> row.compareCells(same, same && row.standing == Standing.CHANGED));
   }
 
   /** Reads on until the time of the rows, unless they look like live events. */
@@ -106,7 +102,14 @@ final class StreamedRows {
       return;
     }
     hashes.findIdColumns(rows.getFirst().line.fields());
-    boolean mayBeInFile = recent().mayHaveRowsOf(time, run, options);
+    if (recent == null) {
+      // A pipe needs no right to registers.
+      recent =
+          new RecentFiles(
+              Target.Failure.ignoring(Set.of(403), bookmarks::recent)
+                  .orElse(JsonValue.EMPTY_JSON_OBJECT));
+    }
+    boolean mayBeInFile = recent.mayHaveRowsOf(time, run, options);
     // A single line of JSON is mostly a live event, which must not wait for a read of the stream.
     boolean isExport = isPlainPipe && (rows.size() > 1 || hashes.input.format().isTable());
     if (!mayBeInFile && !isExport && rows.stream().noneMatch(this::hasPlaceholder)) {
@@ -125,13 +128,6 @@ final class StreamedRows {
       throw question(
           "not-compared", rows.getFirst(), "it cannot be compared with all rows of earlier files");
     }
-  }
-
-  private RecentFiles recent() {
-    if (recent == null) {
-      recent = new RecentFiles(bookmarks.recentIfReadable());
-    }
-    return recent;
   }
 
   private boolean hasPlaceholder(Row row) {

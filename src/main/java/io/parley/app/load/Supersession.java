@@ -287,9 +287,7 @@ final class Supersession {
       old.latest().ifPresent(load -> load.spared.addAll(spared));
       EntrySet rows = next == null ? old.rows().without(notInNewFile) : old.rows();
       History now = new History(old.ids(), old.path(), old.loads(), rows, List.of(), next);
-      Stored updated = new Stored(file.source(), file.alias(), file.bookmark(), now);
-      // A file that is recognised by its content has Bookmark.marks, and must stay recognisable.
-      lines.append(bookmarks.save(updated, !file.bookmark().marks().isEmpty()));
+      lines.append(bookmarks.save(file, file.bookmark(), now));
     }
     var _ = target.retrying(() -> target.write(lines.toString()));
     target.requireReplicated();

@@ -1,12 +1,8 @@
 package io.parley.app.load;
 
 import io.parley.app.load.option.JsonText;
-import io.parley.app.load.option.LoadException;
-import io.parley.app.load.read.Input;
-import io.parley.app.load.read.Line;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
-import java.io.IOException;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,20 +59,6 @@ final class TimeCoverage {
   }
 
   private final List<Column> columns = new ArrayList<>();
-
-  /** Reads a file up to its first fault, which the load itself will report. */
-  static TimeCoverage read(Input input) throws IOException {
-    TimeCoverage time = new TimeCoverage();
-    input.rewind(Input.Listener.NONE, false);
-    try {
-      for (Line line = input.next(); line != null; line = input.next()) {
-        time.see(line.fields());
-      }
-      return time;
-    } catch (LoadException e) {
-      return time;
-    }
-  }
 
   static boolean isTime(Object value) {
     return value instanceof String text && TIME.matcher(text).matches();

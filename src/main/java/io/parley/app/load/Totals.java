@@ -16,10 +16,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The exact sums of some columns, which a load reports for the stream before and after it. The
- * {@link Finder} guesses which columns add up. Amounts in several currencies are not reported. It
- * is immutable.
+ * {@link Finder} guesses which columns add up. Amounts in several currencies are not reported.
  */
-final class Totals {
+record Totals(
+    List<Totals.Column> columns,
+    List<BigDecimal> sums,
+    Set<String> currencyColumns,
+    Totals.Currencies currencies) {
   private static final Pattern NUMBER =
       Pattern.compile("[-+]?(0|[1-9]\\d{0,17})(\\.\\d{1,30})?([eE][-+]?\\d{1,2})?");
   private static final Pattern DURATION = Pattern.compile("-?\\d{1,9}:[0-5]\\d(:[0-5]\\d)?");
@@ -39,7 +42,7 @@ final class Totals {
       Pattern.compile("currenc|w[aä]hrung|devise|moneda|moeda|valuta|валют|币种|通貨");
 
   /** The first code in each column that names a currency, and whether any row has another. */
-  private record Currencies(Map<String, String> first, boolean mixed) {
+  record Currencies(Map<String, String> first, boolean mixed) {
     static final Currencies NONE = new Currencies(Map.of(), false);
 
     Currencies with(String column, String code) {
@@ -62,7 +65,7 @@ final class Totals {
     }
   }
 
-  private record Column(String name, boolean duration) {
+  record Column(String name, boolean duration) {
     /** Null unless the row has such a value. */
     @Nullable BigDecimal in(Map<?, ?> row) {
       String text = String.valueOf(row.get(name));
@@ -163,22 +166,6 @@ final class Totals {
     private static boolean isMoney(Column column) {
       return MONEY.matcher(IdColumns.words(column.name)).find();
     }
-  }
-
-  private final List<Column> columns;
-  private final List<BigDecimal> sums;
-  private final Set<String> currencyColumns;
-  private final Currencies currencies;
-
-  private Totals(
-      List<Column> columns,
-      List<BigDecimal> sums,
-      Set<String> currencyColumns,
-      Currencies currencies) {
-    this.currencyColumns = currencyColumns;
-    this.currencies = currencies;
-    this.columns = columns;
-    this.sums = sums;
   }
 
   /** Only its name tells a column of durations from one of times of day. */

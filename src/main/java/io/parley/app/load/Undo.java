@@ -145,10 +145,7 @@ final class Undo {
     // because the ids tell which rows are still stored.
     Bookmark now = stored.bookmark();
     Bookmark rewound = isNumbered() ? now.rewoundTo(load.start) : Bookmark.START;
-    History history = stored.history().without(met);
-    String line =
-        bookmarks.save(
-            new Stored(stored.source(), stored.alias(), rewound, history), !now.marks().isEmpty());
+    String line = bookmarks.save(stored, rewound, stored.history().without(met));
     var _ = target.retrying(() -> target.batch(line));
     target.requireReplicated();
   }

@@ -523,6 +523,18 @@ class LoadCasesTest {
     assertTotal("111.00");
   }
 
+  @Test
+  void aSupersessionBringsNoErasedRowBack() throws IOException {
+    load("a.csv", HEADER + A1 + A2 + A3, NO_IDS);
+    node.erase(new Sale("A3", "2026-03-03", "tea", 10_000));
+    LoadOptions options = NO_IDS.with(Option.SUPERSEDE, "a.csv");
+    String text = HEADER + A3 + A2 + A1;
+    assertSays("skip-all", load("b.csv", text, options.with(Option.REMOVED_ROWS, "skip")));
+    load("b.csv", text, options.with(Option.REMOVED_ROWS, "skip-all"));
+    assertTotal("11.00");
+    assertSays("may be one of them", load("c.csv", MOVED + "A3,tea,2026-03-03,100.00\n", NO_IDS));
+  }
+
   private void assertReliesOn(Attempt relying, Attempt provider) {
     String message =
         String.valueOf(assertThrows(LoadException.class, () -> undo(provider)).getMessage());

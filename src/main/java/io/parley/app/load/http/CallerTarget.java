@@ -61,45 +61,27 @@ import org.jspecify.annotations.Nullable;
 /**
  * Lets the loader run inside the node for an uploaded file. It calls the services behind each route
  * directly, with the checks that the caller's own requests would have to pass.
+ *
+ * @param afterBatch runs whenever some rows have been stored or compared
  */
-final class CallerTarget implements Target {
+record CallerTarget(
+    DataServices data,
+    CorrectionService corrections,
+    NodeStatus node,
+    NamedCellReader names,
+    LogReader log,
+    BatchBudget budget,
+    RequestContext call,
+    Caller caller,
+    String stream,
+    Runnable afterBatch)
+    implements Target {
   private static final int PAGE_SIZE = 1000;
   private static final String EVENTS = "application/cloudevents-batch+json";
 
-  private final DataServices data;
-  private final CorrectionService corrections;
-  private final NodeStatus node;
-  private final NamedCellReader names;
-  private final LogReader log;
-  private final BatchBudget budget;
-  private final RequestContext call;
-  private final Caller caller;
-  private final String stream;
-  private Runnable afterBatch = () -> {};
-
-  CallerTarget(
-      DataServices data,
-      CorrectionService corrections,
-      NodeStatus node,
-      NamedCellReader names,
-      LogReader log,
-      BatchBudget budget,
-      RequestContext call,
-      String stream) {
-    this.data = data;
-    this.corrections = corrections;
-    this.node = node;
-    this.names = names;
-    this.log = log;
-    this.budget = budget;
-    this.call = call;
-    this.caller = call.caller();
-    this.stream = stream;
-  }
-
-  /** Sets what runs whenever some rows have been stored or compared. */
-  void afterBatch(Runnable task) {
-    afterBatch = task;
+  CallerTarget reporting(Runnable progress) {
+    return new CallerTarget(
+        data, corrections, node, names, log, budget, call, caller, stream, progress);
   }
 
   @Override

@@ -154,10 +154,10 @@ public class LoadResource {
         (request, response) -> {
           LoadResponse out = new LoadResponse(request, response, call.path(), progress);
           Report report = new Report(Report.Listener.NONE);
-          target.afterBatch(() -> out.progress(report.json()));
+          Target reporting = target.reporting(() -> out.progress(report.json()));
           JsonObject result;
           try {
-            Loader loader = new Loader(target, stream);
+            Loader loader = new Loader(reporting, stream);
             LoadOptions completed = loader.columns().complete(options);
             if (dryRun) {
               result = file.dryRun(loader, completed, report);
@@ -236,7 +236,9 @@ public class LoadResource {
         log.get(),
         budget,
         call,
-        StreamPattern.requireName(stream));
+        call.caller(),
+        StreamPattern.requireName(stream),
+        () -> {});
   }
 
   private static void requireCorrector(Caller caller, String what) {

@@ -27,8 +27,12 @@ final class FormatDetector {
   private final @Nullable Path file;
   private final String name;
   private final LoadOptions options;
-  private @Nullable Workbook workbook;
-  private @Nullable Problem warning;
+
+  /** The workbook that {@link #detect} has opened, which the caller must close; or null. */
+  @Nullable Workbook workbook;
+
+  /** What the user should know about the detected format; or null. */
+  @Nullable Problem warning;
 
   FormatDetector(InputContent content, @Nullable Path file, String name, LoadOptions options) {
     this.content = content;
@@ -56,16 +60,6 @@ final class FormatDetector {
               .settledBy(Option.LINES));
     }
     return format;
-  }
-
-  /** The workbook that {@link #detect} has opened, which the caller must close; or null. */
-  @Nullable Workbook workbook() {
-    return workbook;
-  }
-
-  /** What the user should know about the detected format; or null. */
-  @Nullable Problem warning() {
-    return warning;
   }
 
   private boolean isJson() throws IOException {

@@ -103,8 +103,8 @@ public final class Input implements Closeable {
             () -> listener.idle());
     FormatDetector detector = new FormatDetector(content, file, name, options);
     this.format = detector.detect(limits);
-    this.workbook = detector.workbook();
-    this.formatWarning = detector.warning();
+    this.workbook = detector.workbook;
+    this.formatWarning = detector.warning;
   }
 
   /** Opens a file that is complete. */
@@ -231,8 +231,9 @@ public final class Input implements Closeable {
     if (fault == GzipInput.Fault.DAMAGED) {
       throw new IOException(fault.reason + ". Nothing was appended");
     }
+    // A superseding file gets a whole dry run instead.
     if (limited
-        || !options.has(Option.GROWING)
+        || !(options.has(Option.GROWING) || options.supersedes())
         || options.has(Option.LEAVE_OUT, Option.LINES)
         || (fault == null && (format.isTable() || options.namesValues()))) {
       rewind();
