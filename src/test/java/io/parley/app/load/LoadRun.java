@@ -44,6 +44,9 @@ final class LoadRun {
   private LoadOptions lastOptions = LoadOptions.NONE;
   private int files;
 
+  /** The time of the latest row that was ever loaded. */
+  private String loadedUntil = "";
+
   /** {@code events} is told what has happened, so that a test can see what its seeds reach. */
   LoadRun(long seed, Path folder, Consumer<String> events) {
     // Neighbouring seeds would give a Random the same first draws.
@@ -227,6 +230,7 @@ final class LoadRun {
     expected.files.add(
         new Books.File(files, export, own ? name : null, source, ids(options), onlyAdded));
     books = expected;
+    loadedUntil = Collections.max(List.of(loadedUntil, export.to()));
     steps.add("The total is %s.".formatted(Sale.total(counted)));
   }
 
@@ -292,7 +296,11 @@ final class LoadRun {
         books.entries.stream().allMatch(one -> one.exported().time().compareTo(export.from()) < 0)
             && books.where(one -> export.rows().containsKey(one.sale())).isEmpty();
     if (later || books.files.isEmpty()) {
-      return later;
+      // An erased entry does not tell its file, so it may be of one that no longer counts.
+      return later
+          && (erased.isEmpty()
+              || options.has(Option.ID_FIELD)
+              || loadedUntil.compareTo(export.from()) < 0);
     }
     Export last = lastFile().export();
     boolean grown = export.name().equals(last.name()) && export.text().startsWith(last.text());
