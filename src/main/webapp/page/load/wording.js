@@ -81,8 +81,8 @@ export function wording(stream, loads) {
   function of({message, text = message, choices = []}) {
     /** @type {string[]} */
     const quotes = [];
-    // The plan lists the missing rows itself, and a question comes before anything is stored.
-    const chosen = choices.length > 0 ? text.replace(/, such as .*(?=\. The missing rows)/s, '').replace(/(?<=[.?]) Nothing was appended(\.|$)/, '') : message;
+    // A question comes before anything is stored.
+    const chosen = choices.length > 0 ? text.replace(/(?<=[.?]) Nothing was appended(\.|$)/, '') : message;
     const masked = withFileNames(chosen).replace(QUOTED, quote => `\uE000${quotes.push(quote) - 1}\uE001`);
     const plain = withoutFlags(masked.replace(/got (.+), want its format/, '$1 needs a format'), choices.length > 0);
     // A file's name keeps its spelling.

@@ -16,8 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param resumption null if the input has no source, and so no bookmark
  * @param events whether the rows are CloudEvents
  */
-record BatchAppender(
-    Target target, @Nullable Resumption resumption, Report report, boolean events) {
+record BatchAppender(Target target, @Nullable Resumption resumption, boolean events) {
   /**
    * Appends the rows, moves the bookmark to {@code end}, and sets the standing of each row that the
    * node reports as erased or as a duplicate.

@@ -93,7 +93,7 @@ final class BatchSender {
     this.report = report;
     this.plan = plan;
     this.events = options.has(Option.CLOUDEVENTS);
-    this.appender = new BatchAppender(target, resumption, report, events);
+    this.appender = new BatchAppender(target, resumption, events);
     this.maxLines = options.number(Option.BATCH, DEFAULT_LINES);
     this.appendPrefix = "{\"op\":\"append\",\"stream\":" + JsonText.quote(stream) + ",";
     String run = resumption == null ? UUID.randomUUID().toString() : resumption.source();

@@ -111,16 +111,16 @@ public final class Loader {
     Recognition.Result rehearsed = other.rehearse(input, change, trial);
     if (trial.hasProblems()) {
       // A question about the rows would hide that the user has named the wrong load.
-      change.requireCurrent(rehearsed.resumption());
+      change.predecessors.requireCurrent(rehearsed.resumption());
     }
     report.requireNoProblemsWith(trial);
-    boolean supersedes = !change.sources().isEmpty();
+    boolean supersedes = !change.predecessors.sources().isEmpty();
     other.planVoids(input, change, rehearsed.resumption(), report);
     // planVoids has put the final totals into the report. The run below resets them, so they are
     // kept.
     List<JsonObject> totals = report.totals;
     Recognition.Result found = Objects.requireNonNull(identify(input, report, supersedes));
-    found.resumption().superseding = change.sources();
+    found.resumption().superseding = change.predecessors.sources();
     run(input, found, report, false);
     report.totals = totals;
     report.requireNoProblemsWith(report);
@@ -140,7 +140,7 @@ public final class Loader {
     // --reload needs no such check: the file has all the rows that it had, so no other file loses
     // one.
     if (input.options().has(Option.SUPERSEDE)) {
-      new CurrentFiles(bookmarks).requireNoneReliesOn(change.sources());
+      new CurrentFiles(bookmarks).requireNoneReliesOn(change.predecessors.sources());
     }
     if (plan != null) {
       plan.reportTotalsWithout(event -> change.voids(event.current()), report);
@@ -150,8 +150,9 @@ public final class Loader {
   /** Makes the dry run of a superseding file. */
   private Recognition.Result rehearse(Input input, Supersession change, Report report)
       throws IOException {
-    var found = Objects.requireNonNull(identify(input, report, !change.sources().isEmpty()));
-    found.resumption().superseding = change.sources();
+    var found =
+        Objects.requireNonNull(identify(input, report, !change.predecessors.sources().isEmpty()));
+    found.resumption().superseding = change.predecessors.sources();
     run(input, found, report, true);
     if (!report.hasProblems() && (report.isEmpty() || input.incomplete() != null)) {
       throw Supersession.refusal(
@@ -188,7 +189,7 @@ public final class Loader {
         Supersession change = new Supersession(target, bookmarks, input);
         Resumption rehearsed = rehearse(input, change, report).resumption();
         if (report.hasProblems()) {
-          change.requireCurrent(rehearsed);
+          change.predecessors.requireCurrent(rehearsed);
         } else {
           planVoids(input, change, rehearsed, report);
         }

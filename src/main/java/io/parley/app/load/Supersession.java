@@ -44,7 +44,7 @@ final class Supersession {
   private final Bookmarks bookmarks;
   private final Input input;
   private final String reason;
-  private final Predecessors predecessors;
+  final Predecessors predecessors;
 
   /**
    * The entries to void, such as order 2. Each is the one that counts for its event, which may be a
@@ -76,20 +76,10 @@ final class Supersession {
     this.predecessors = new Predecessors(target, bookmarks, input);
   }
 
-  /** The names of the predecessors' sources. */
-  List<String> sources() {
-    return predecessors.sources();
-  }
-
-  /** Refuses if a third file has superseded a predecessor. */
-  void requireCurrent(Resumption rehearsed) {
-    predecessors.requireCurrent(rehearsed);
-  }
-
   /** Finds the entries to void, after a dry run of the file that has met no problem. */
   void plan(Resumption rehearsed, Report report) throws IOException {
     boolean namesOwnSource = predecessors.contains(rehearsed.source());
-    requireCurrent(rehearsed);
+    predecessors.requireCurrent(rehearsed);
     // requireCurrent has just added the new file's own source, which normally must go again: its
     // rows are those of the new file. The exception is "--source till --supersede till" with ids.
     // The file then replaces the earlier loads of that source, and ids tell which entries stay.
@@ -99,7 +89,7 @@ final class Supersession {
     // A source with a successor was dealt with when it was superseded, so a repeated run skips it.
     predecessors.all().removeIf(file -> file.history().successor() != null);
     RecentFiles recent = new RecentFiles(bookmarks.recent());
-    Set<String> withdrawn = new HashSet<>(sources());
+    Set<String> withdrawn = new HashSet<>(predecessors.sources());
     withdrawn.add(rehearsed.source());
     OtherFiles others = new OtherFiles(target, bookmarks, withdrawn);
     for (Stored file : predecessors.all()) {

@@ -535,6 +535,16 @@ class LoadCasesTest {
     assertSays("may be one of them", load("c.csv", MOVED + "A3,tea,2026-03-03,100.00\n", NO_IDS));
   }
 
+  @Test
+  void aGrownFileMissesARowInTheTimeOfItsOldRows() throws IOException {
+    load("a.csv", HEADER + A1 + A3, NO_IDS);
+    load("b.csv", HEADER + A2, NO_IDS);
+    String grown = HEADER + A1 + A3 + "A4,2026-03-04,tea,1000.00\n";
+    assertSays("lacks 1 row", load("a.csv", grown, NO_IDS));
+    load("a.csv", grown, NO_IDS.with(Option.MISSING, "void"));
+    assertTotal("1101.00");
+  }
+
   private void assertReliesOn(Attempt relying, Attempt provider) {
     String message =
         String.valueOf(assertThrows(LoadException.class, () -> undo(provider)).getMessage());

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 
 /** The options of a stream's latest upload, which are proposed for its next one. */
-final class Choices {
+record Choices(Target target, String stream) {
   /** These answer a question about one file, or the stream remembers them with its columns. */
   private static final List<Option> NOT_KEPT =
       List.of(
@@ -34,16 +34,12 @@ final class Choices {
           Option.SOURCE,
           Option.UNCHECKED);
 
-  private final Target target;
-  private final String register;
-
-  Choices(Target target, String stream) {
-    this.target = target;
-    this.register = "append/" + stream + "/options";
+  private String register() {
+    return "append/" + stream + "/options";
   }
 
   JsonObject read() {
-    return target.register(register).orElse(JsonValue.EMPTY_JSON_OBJECT);
+    return target.register(register()).orElse(JsonValue.EMPTY_JSON_OBJECT);
   }
 
   /** Adds the columns that the stream remembers. */
@@ -62,6 +58,6 @@ final class Choices {
     // An unchecked load needs no right to registers, and a full node has still stored the load.
     var _ =
         Target.Failure.ignoring(
-            Set.of(403, 507), () -> json.equals(read()) ? json : target.put(register, json));
+            Set.of(403, 507), () -> json.equals(read()) ? json : target.put(register(), json));
   }
 }

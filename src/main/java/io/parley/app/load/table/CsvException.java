@@ -6,15 +6,11 @@ import java.util.List;
 
 /** A row cannot be read, or could be read in several ways. */
 public final class CsvException extends BadLineException {
-  /** Where the row begins. */
-  public final long line;
-
   /** Whether the text ends within the row, so that more of it may mend the fault. */
   public final boolean unterminated;
 
   CsvException(long line, boolean unterminated, String reason) {
     super("line " + line, reason);
-    this.line = line;
     this.unterminated = unterminated;
   }
 
@@ -28,7 +24,6 @@ public final class CsvException extends BadLineException {
 
   CsvException(Row row, List<Problem> problems) {
     super(problems);
-    this.line = row.line();
     this.unterminated = row.unterminated();
   }
 }
