@@ -47,7 +47,7 @@ record Clerks(Company company, Model model, Tills tills, Consumer<String> trace)
     Outcome outcome;
     try {
       outcome =
-          voids || model.isReadable(sale) || !company.hasView(node)
+          voids || model.isReadable(sale) || node.views.all().isEmpty()
               ? correcting.get()
               : storeUnreadable(node, named, correcting);
     } catch (PartRefusedException e) {

@@ -347,6 +347,8 @@ final class Comparison {
     List<String> ids = statements.stream().map(one -> one.getString("id")).toList();
     unless(ids.containsAll(finals.keySet()), "a final statement stays", finals.keySet(), ids);
     billed = new ArrayList<>();
+    // Without a loss, a statement has read each expired entry, so an unknown count hides nothing.
+    int unknown = model.copies.stream().anyMatch(one -> losses.causeOf(one).isPresent()) ? 1 : 0;
     for (JsonObject statement : statements) {
       List<Item> items = Answers.items(statement);
       unless(
@@ -364,7 +366,7 @@ final class Comparison {
           statement.getString("by", "").equals(Company.ACCEPTING)
               || (!statement.getBoolean("partial")
                   && Stream.of("rejected", "conflicts", "lost")
-                      .allMatch(count -> account.getInt(count, 1) <= 0)),
+                      .allMatch(count -> account.getInt(count, unknown) <= 0)),
           "a statement leaves out only what was accepted",
           statement);
       billed.addAll(items);

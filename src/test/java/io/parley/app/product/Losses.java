@@ -29,7 +29,7 @@ final class Losses {
 
   private boolean wasEverDeleted;
 
-  /** When the zone's rules last changed. */
+  /** Since when all nodes have agreed on the periods' bounds, after the zone's rules changed. */
   private long zoneChanged;
 
   // These tell what has happened since the last comparison.
@@ -89,6 +89,9 @@ final class Losses {
 
   /** Call it at rest. An entry that was gone at the previous rest gets no new excuse. */
   void update(Set<Copy> present) {
+    zoneChanged =
+        Math.min(
+            zoneChanged, model.copies.stream().mapToLong(one -> one.appended + 1).max().orElse(0));
     for (Copy copy : model.copies) {
       if (present.contains(copy) && copy.stored < 2) {
         gone.remove(copy);

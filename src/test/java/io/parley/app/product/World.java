@@ -505,7 +505,8 @@ final class World implements AutoCloseable {
   private void changeZone(int offset, boolean isStandard) {
     ChangingZone.set(offset, isStandard);
     comparison.zoneHasChanged = true;
-    comparison.losses.zoneChanged(company.clock.now());
+    // Until the next rest, one side of a split may not know the bounds that a statement has fixed.
+    comparison.losses.zoneChanged(hq.isSplit() ? Long.MAX_VALUE : company.clock.now());
     hq.nodes().forEach(hq::restart);
   }
 
