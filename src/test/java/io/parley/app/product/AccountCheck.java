@@ -73,7 +73,8 @@ record AccountCheck(
             - period.getInt("credits", 0);
     List<Copy> unreadable = select(copies, one -> !model.isReadable(one.sale));
     List<Copy> inLog = select(copies, present::contains);
-    List<Copy> gone = select(copies, one -> !present.contains(one));
+    // Of a sale that is stored twice, one entry may be gone.
+    List<Copy> gone = select(copies, one -> !present.contains(one) || one.stored > 1);
     List<Copy> live = select(copies, one -> one.state == State.LIVE);
     long voids = atMost(corrections.doubtfulVoids());
     // An entry that has never left its site may be counted too.

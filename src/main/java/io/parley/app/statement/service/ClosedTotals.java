@@ -15,7 +15,6 @@ import io.parley.app.view.Period;
 import io.parley.app.view.Reading;
 import io.parley.app.view.Window;
 import io.parley.app.view.index.Cell;
-import io.parley.app.view.index.Counts;
 import io.parley.app.view.index.PeriodRows;
 import io.parley.app.view.index.RemovalSet;
 import io.parley.app.view.index.Sums;
@@ -31,10 +30,11 @@ import io.parley.app.view.service.BilledPeriods;
 import io.parley.app.view.service.Overruns;
 import io.parley.app.view.service.SiteReports;
 import io.parley.app.view.service.View;
+import io.parley.app.view.trace.Trace;
+import io.parley.app.view.trace.Traces;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
@@ -248,10 +248,12 @@ public final class ClosedTotals implements BilledPeriods.Totals {
       return false;
     }
     Period period = status.period();
-    Counts shown =
-        rows.omitted(
-            new Selection(_ -> true, period.start(), period.end(), null, Map.of(), Set.of()));
-    return accounted > shown.rejected() + shown.conflicts();
+    // Totals would also count the undated rows of other periods, which hide those that are gone.
+    long[] shown = {0};
+    rows.forEachListed(Selection.ALL, row -> shown[0] += period.has(row.reading().time()) ? 1 : 0);
+    Traces traces = new PeriodRows(rows).traces();
+    return accounted - shown[0]
+        > traces.matching(Trace.Kind.CREDIT, its -> its.period().equals(period.name())).count();
   }
 
   /**
