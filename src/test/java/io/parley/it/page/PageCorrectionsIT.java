@@ -152,7 +152,7 @@ class PageCorrectionsIT extends ApiTest {
     page.press("dialog", "Save");
     page.see("body", "Saved.");
     page.press("Propose a view");
-    page.find("label" + keyed("Customer") + " [name=customer]:checked");
+    page.find("label[data-key='Customer'] [name=customer]:checked");
   }
 
   @Test
