@@ -46,9 +46,10 @@ export function proposedColumns({columns, proposedIds}, options, remembered) {
   };
 }
 
-/** @type {(stream: string, options: Options, remembered: Options) => Promise<unknown>} A load makes the stream remember its columns, but not that it has none. */
-export async function rememberNone(stream, options, remembered) {
-  const none = unanswered(options).filter(name => !(name in remembered));
+/** @type {(stream: string, options: Options, remembered: Options, report: Report) => Promise<unknown>} A load makes the stream remember its columns, but not that it has none. */
+export async function rememberNone(stream, options, remembered, {proposedIds}) {
+  // Without a proposal to decline, an empty field is no answer, and the node must still ask if a code recurs.
+  const none = unanswered(options).filter(name => !(name in remembered) && (name !== 'idField' || proposedIds));
   return none.length > 0 && setColumns(stream, Object.fromEntries(none.map(name => [name, ''])));
 }
 

@@ -163,7 +163,7 @@ export function loadScreen(view, stream) {
       try {
         // The node finishes a load even if this screen is left, so the request is not aborted.
         const report = await sendFile(stream, file, {options, dryRun: false, onProgress});
-        await rememberNone(stream, options, remembered);
+        await rememberNone(stream, options, remembered, report);
         const {items} = await get('views', {signal}).catch(() => ({items: []}));
         const reading = items.filter((/** @type {{definition: {streams?: string[]}}} */ one) => one.definition.streams?.some(pattern => matches(pattern, stream)));
         loaded = {report, views: reading.map((/** @type {{name: string}} */ one) => one.name)};

@@ -3,6 +3,7 @@
 import {el} from '../dom.js';
 import {integer, quotient, rounded} from '../formula/exact.js';
 import {asDecimal, plain} from '../statement/decimal.js';
+import {count} from '../text.js';
 import {rounded as grouped} from '../views/views/figures.js';
 
 /** @import {Total} from './upload.js' */
@@ -23,13 +24,16 @@ function figuresOf({before, after, unit}) {
   return {before: figure(before), after: figure(after), unit: isDuration ? ' hours' : ''};
 }
 
+/** @param {Total} total */
+const unreadIn = ({unread}) => (unread ? `, without ${count(unread, 'unreadable cell')}` : '');
+
 /**
  * Such as "Duration: 8.25 hours afterwards".
  * @param {Total} total
  */
 export function totalAfter(total) {
   const {after, unit} = figuresOf(total);
-  return `${total.column}: ${after}${unit} afterwards`;
+  return `${total.column}: ${after}${unit} afterwards${unreadIn(total)}`;
 }
 
 /** @type {(totals?: Total[], isDecided?: boolean) => HTMLElement | false} While a question is open, only the present totals are certain. */
@@ -37,7 +41,7 @@ export function totalsOf(totals = [], isDecided = true) {
   /** @param {Total} total */
   function item(total) {
     const {before, after, unit} = figuresOf(total);
-    const figures = isDecided ? [`${before} before → `, el('strong', {}, after + unit), ' after'] : [el('strong', {}, before + unit), ' now'];
+    const figures = isDecided ? [`${before} before → `, el('strong', {}, after + unit), ` after${unreadIn(total)}`] : [el('strong', {}, before + unit), ' now'];
     return el('div', {}, el('dt', {}, `${total.column}, in the whole stream`), el('dd', {}, figures));
   }
   return totals.length > 0 && el('dl', {class: 'load-totals'}, totals.slice(0, MAX_SHOWN).map(item));

@@ -4,7 +4,7 @@ import {Refusal, Silence, call, path} from '../client.js';
 import {size} from '../text.js';
 
 /** @typedef {Record<string, string | number | boolean | string[]>} Options the flags of `parley append`, in camel case */
-/** @typedef {{column: string, before: string, after: string, unit?: string}} Total a column's sum in the whole stream */
+/** @typedef {{column: string, before: string, after: string, unit?: string, unread?: number}} Total a column's sum in the whole stream */
 /** @typedef {{label: string, options: Options, totals?: Total[]}} Choice */
 /** @typedef {{line?: number, stored?: Record<string, unknown>, file?: Record<string, unknown>}} Rivals a row of a question, as the stream and the file have it */
 /** @typedef {{message: string, code?: string, text?: string, count: number, column?: string, option?: string, choices: Choice[], rows?: Rivals[]}} Problem `text` is the message without flags */

@@ -53,6 +53,22 @@ class AppendPipeTest extends ExportsFixture {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anErasedRowDoesNotComeBack(boolean pipe) throws IOException {
+    String rows = "Date,Who,Amount\n2020-10-01,Lu,1\n2020-10-02,Lu,2\n2020-10-05,Eli,4\n";
+    String command = "append s --csv --key-field Who";
+    (pipe ? piped(rows, command) : parley(command, write("a.csv", rows))).expect(0);
+    parley("erase --yes --key Eli --reason asked").expect(0);
+    String again = "Date,Who,Amount\n2020-10-05,Eli,4\n";
+    piped(again, command).expect(6, "may be one of them");
+    parley(command, write("b.csv", again)).expect(6, "may be one of them");
+    assertEquals("2 for 3", totals());
+    piped(again.replace("2020", "2090"), command).expect(0);
+    piped(again, command + " --removed-rows restore").expect(0);
+    assertEquals("4 for 11", totals());
+  }
+
   @Test
   void rowIdsFindRowsWithoutIds() throws IOException {
     loadWithoutIds(false);

@@ -68,6 +68,9 @@ final class BatchSender {
 
   private int chars;
 
+  /** Null once it has checked the first batch with new lines. */
+  private @Nullable RenamedColumns renamed;
+
   /**
    * Whether known rows were skipped since the last write. Only a write can wait until other nodes
    * have their entries, so the end of the input then needs one.
@@ -101,6 +104,7 @@ final class BatchSender {
         resumption == null
             ? "\"id\":\"" + run + "#"
             : "\"source\":" + JsonText.quote(run) + ",\"sourceSequence\":";
+    this.renamed = new RenamedColumns(target, bookmarks, input);
     this.streamed = new StreamedRows(target, bookmarks, input, run, plan != null);
     if (plan != null) {
       plan.begin();
@@ -167,6 +171,10 @@ final class BatchSender {
     List<Row> batch = List.copyOf(pending);
     pending.clear();
     chars = 0;
+    if (renamed != null && !batch.stream().allMatch(Row::wasAppended)) {
+      renamed.requireNone(batch);
+      renamed = null;
+    }
     if (!options.has(Option.UNCHECKED) || idsOfDryRun != null) {
       corrections.lookUp(
           batch.stream()

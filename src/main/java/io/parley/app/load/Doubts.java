@@ -65,7 +65,7 @@ record Doubts(FileRows file, Overlap overlap, LoadOptions options, @Nullable Str
   /** The most urgent question about rows that may count twice, or be outdated; or null. */
   @Nullable Problem ofRows(boolean lacksRows) {
     boolean answered = options.has(Option.OVERLAP, Option.MISSING);
-    IdColumns.Proposal ids = file.proposal;
+    IdColumns.Proposal ids = overlap.changedBy;
     if (gap != null && !answered) {
       return Problem.question(
               "not-compared",
@@ -76,8 +76,8 @@ record Doubts(FileRows file, Overlap overlap, LoadOptions options, @Nullable Str
           .or("All its rows are new", Option.OVERLAP, "separate")
           .or("Skip the rows that are found, and store the others", Option.OVERLAP, "same");
     }
-    if (ids != null && !overlap.changed.isEmpty()) {
-      return changed(ids);
+    if (ids != null) {
+      return changed(ids, overlap.changed, NOTHING);
     }
     if (lacksRows && !options.has(Option.MISSING)) {
       return missing(!answered && !overlap.equal.isEmpty());
@@ -137,19 +137,19 @@ record Doubts(FileRows file, Overlap overlap, LoadOptions options, @Nullable Str
         : null;
   }
 
-  private Problem changed(IdColumns.Proposal ids) {
+  static Problem changed(IdColumns.Proposal ids, RowSet rows, String outcome) {
     String columns = String.join(",", ids.columns());
     return Problem.question(
             "rows-changed",
-            overlap.changed.first,
+            rows.first,
             "the stream has a row with the same %s and other values, and the file has %s of that kind. Does it correct them?%s"
-                .formatted(JsonText.shown(columns), Plural.rows(overlap.changed.size()), NOTHING),
+                .formatted(JsonText.shown(columns), Plural.rows(rows.size()), outcome),
             "If it does, add --id-field %s%s --replace. If that does not identify a row, add --id-field ''"
                 .formatted(JsonText.quote(columns), ids.numbered() ? " --row-ids" : ""))
         .settledBy(Option.REPLACE)
         .or("It corrects them: %s identifies a row".formatted(columns), ids.options())
         .or("%s does not identify a row".formatted(columns), Option.ID_FIELD, "")
-        .showing(overlap.changed.shown);
+        .showing(rows.shown);
   }
 
   private Problem missing(boolean withEqual) {

@@ -28,6 +28,8 @@ final class ErasedRows {
   /** Whether an erased entry is in no file's record. */
   private boolean hasUnlisted;
 
+  private long pipedUntil = Long.MIN_VALUE;
+
   /** {@code source} is the file's own, if earlier runs have dealt with its beginning. */
   ErasedRows(LoadOptions options, CurrentFiles files, RecentFiles recent, String source) {
     this.options = options;
@@ -38,6 +40,10 @@ final class ErasedRows {
 
   void see(Event event) {
     Stored holder = files.of(event).orElse(null);
+    if (files.all().isEmpty() && !options.has(Option.ID_FIELD)) {
+      // A pipe leaves no record of its time, but its rows are older than their entries.
+      pipedUntil = Math.max(pipedUntil, event.written());
+    }
     if (holder != null && !holder.source().equals(source) && !hasItsId(event, holder.history())) {
       add(holder);
     } else if (holder == null && !hasUnlisted) {
@@ -83,11 +89,13 @@ final class ErasedRows {
    * @param amongStored whether it lies in the time of the stored rows
    */
   boolean mayBeAt(long time, boolean amongStored) {
-    return times.stream()
-        .anyMatch(
-            one ->
-                (one.containsKey("from") && time != Long.MIN_VALUE)
-                    ? (time >= JsonText.number(one, "from") && time <= JsonText.number(one, "to"))
-                    : (amongStored || recent.covers(time, time, source)));
+    return time < pipedUntil
+        || times.stream()
+            .anyMatch(
+                one ->
+                    (one.containsKey("from") && time != Long.MIN_VALUE)
+                        ? (time >= JsonText.number(one, "from")
+                            && time <= JsonText.number(one, "to"))
+                        : (amongStored || recent.covers(time, time, source)));
   }
 }

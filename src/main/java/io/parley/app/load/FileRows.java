@@ -24,6 +24,9 @@ final class FileRows extends RowHashes {
   /** The ids that the rows seem to have, if nobody has said whether they have any; or null. */
   final IdColumns.@Nullable Proposal proposal;
 
+  /** The columns that may still be ids, if there is no proposal. */
+  final PossibleIds possibleIds;
+
   /** Whether the rows that earlier runs have stored are compared too. */
   final boolean comparesAll;
 
@@ -81,8 +84,14 @@ final class FileRows extends RowHashes {
       time.see(lastLoaded);
     }
     zero = sums.zero(maxTotals);
-    boolean said = options.has(Option.ID_FIELD) || options.inherits(Option.ID_FIELD);
-    proposal = said ? null : candidates.propose(options.text(Option.KEY_FIELD));
+    String keyField = options.text(Option.KEY_FIELD);
+    proposal = areIdsSettled() ? null : candidates.propose(keyField);
+    possibleIds =
+        new PossibleIds(
+            areIdsSettled() || proposal != null ? List.of() : candidates.codes(keyField));
+    if (!possibleIds.isEmpty()) {
+      forEach((line, _) -> possibleIds.see(line.fields()));
+    }
     if (proposal != null) {
       idColumns = proposal.columns();
       forEach(

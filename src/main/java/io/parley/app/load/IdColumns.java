@@ -164,6 +164,25 @@ final class IdColumns {
     return new Proposal(chosen, distinct(chosen) < rows);
   }
 
+  /**
+   * The columns that may number the rows, whatever their names: each value is a code. Digits alone
+   * may be an amount, so they count only in the first column, or under a name such as "No".
+   */
+  List<Proposal> codes(@Nullable String keyField) {
+    Object leftmost =
+        sample.stream().flatMap(row -> row.keySet().stream()).findFirst().orElse(null);
+    return filled.stream()
+        .filter(name -> !name.equalsIgnoreCase(keyField) && !name.contains(",") && !isCounter(name))
+        .filter(
+            name -> !hasTimes(name) && values(name).allMatch(OwnNumbers.CODE.asMatchPredicate()))
+        .filter(
+            name ->
+                mayIdentify(name) || (name.equals(leftmost) && isStable(name) && filled.size() > 1))
+        .limit(MAX_COLUMNS)
+        .map(name -> new Proposal(List.of(name), false))
+        .toList();
+  }
+
   /** The first column that has the exporter's own number, whatever its name. */
   private Optional<String> ownNumber(@Nullable String keyField, @Nullable String time) {
     List<String> times = time == null ? List.of() : values(time).toList();

@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -381,6 +382,8 @@ public final class Loader {
         // A growing file stores the lines before it, and reports it.
         trial.notCompared();
       }
+      // Only the look-ups have shown which rows have the ids of erased entries.
+      Optional.ofNullable(plan.question()).ifPresent(report::problem);
     }
     report.requireNoProblemsWith(trial);
     if (plan.voidsRows()) {

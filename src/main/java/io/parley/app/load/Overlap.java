@@ -44,6 +44,9 @@ final class Overlap {
   /** The rows that differ from a stored row with the same values in the proposed id columns. */
   final RowSet changed = new RowSet();
 
+  /** The columns by which the first of those has found its stored row. */
+  IdColumns.@Nullable Proposal changedBy;
+
   /** The other rows that equal none, in the time of the stored rows. */
   final RowSet inserted = new RowSet();
 
@@ -183,6 +186,7 @@ final class Overlap {
       sharesRows |= take(inherited, file.hash(row));
     } else if (file.isRelated(event, row)) {
       file.time.of(row).ifPresent(storedTime);
+      file.possibleIds.seeStored(event);
       if (deferred.size() < MAX_DEFERRED && file.count(file.hash(row)) > 0) {
         deferred.add(event);
       } else {
@@ -220,6 +224,7 @@ final class Overlap {
     earliest = Math.min(earliest, file.time.of(line.fields()).orElse(earliest));
     if (!partners.matchById(event) && file.isRelated(event, line.fields())) {
       file.time.of(line.fields()).ifPresent(storedTime);
+      file.possibleIds.seeStored(event);
       match(event, owner);
     }
   }
@@ -296,6 +301,7 @@ final class Overlap {
         removed == 0
             && partners.isEmpty()
             && sameNumber.isEmpty()
+            && file.possibleIds.isEmpty()
             && !hasWithdrawn
             && !file.time.isEmpty()
             && (storedTime.getMax() < file.time.from() || storedTime.getMin() > file.time.to());
@@ -328,12 +334,18 @@ final class Overlap {
     boolean inTime =
         time == Long.MIN_VALUE || (time >= storedTime.getMin() && time <= storedTime.getMax());
     boolean returns = nth == 1 && withdrawn.get(hash) == 2 && !options.supersedes();
-    Event old = sameNumber.get(file.number(cells));
+    Event old =
+        file.proposal == null
+            ? file.possibleIds.eventLike(cells)
+            : sameNumber.get(file.number(cells));
     if (taken && nth <= counting.get(hash)) {
       equal.add(row, line, cells);
     } else if (taken || returns) {
       voided.set(Math.toIntExact(row));
     } else if (old != null && !isVoidedAsMissing(old)) {
+      if (changed.isEmpty()) {
+        changedBy = file.proposal == null ? file.possibleIds.sharedBy(cells) : file.proposal;
+      }
       changed.add(row, line, old.asLoaded());
     } else if (withdrawn.get(hash) == 0
         && (voidedPlaces.get(file.isIdentified() ? file.number(cells) : time) != 0

@@ -33,8 +33,7 @@ final class OwnNumbers {
           "(customer|client|user|member|account|buyer|payer|donor|employee|patient|subscri|contract|device|meter|reading|balance|product|produ[ikt]|item|arti[ck]|sku|ean|isbn|iban|card|phone|tele[fp]|mobile|zip|post|tax|vat|cpf|cnpj|nif|dni|kund|klant|klient|asiak|zakazn|ugyfel|musteri|pelanggan|usuari|utilisat|utente|benutzer|mitglied|socio|comprador|cuenta|conta|compte|konto|saldo|клиент|клієнт|покупател|пользовател|абонент|телефон|товар|артикул|инн|πελατ)\\w*|row|line|zeile|п/п",
           "顧客|会員|商品|電話|客户|客戶|用户|会员|电话|고객|회원|상품|전화|عميل|هاتف|مشتری|לקוח|ग्राहक|ลูกค้า");
 
-  private static final Pattern CODE =
-      Pattern.compile("(?=.*\\p{Nd})#?[\\p{L}\\p{Nd}][-_/\\p{L}\\p{Nd}]*");
+  static final Pattern CODE = Pattern.compile("(?=.*\\p{Nd})#?[\\p{L}\\p{Nd}][-_/\\p{L}\\p{Nd}]*");
 
   /** A date, or a time as seconds or milliseconds since 1970. */
   private static final Pattern TIME =

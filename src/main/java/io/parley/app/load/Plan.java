@@ -253,6 +253,7 @@ final class Plan {
 
   /** Adds to the node's answer about a row what only the stream's entries tell. */
   void review(Row row) {
+    overlap.sharesRows |= row.standing == Standing.ERASED && !row.wasAppended();
     // Suppose that a.csv was undone, and a second load brought order 7 back but died before it
     // saved its record. This run finds order 7 known, and an undo leaves alone what a load has only
     // found. It does void a found entry that is listed as spared, so the entry is listed there.

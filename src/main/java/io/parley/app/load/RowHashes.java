@@ -50,6 +50,11 @@ class RowHashes {
     idColumns = idField == null ? List.of() : ColumnNames.split(idField, names);
   }
 
+  /** Whether somebody has named the id's columns, or has said that there are none. */
+  boolean areIdsSettled() {
+    return options.has(Option.ID_FIELD) || options.inherits(Option.ID_FIELD);
+  }
+
   /** Whether some columns identify its rows, or seem to. */
   boolean isIdentified() {
     return !idColumns.isEmpty();

@@ -57,6 +57,11 @@ final class StoredRows {
     boolean isErased() {
       return entry.containsKey("erased") && fields.isEmpty();
     }
+
+    /** When it was appended, in seconds since 1970. */
+    long written() {
+      return Instant.parse(entry.getString("timestamp")).getEpochSecond();
+    }
   }
 
   /** A correction of an event. Its text is empty if it voids the event. */
@@ -144,7 +149,7 @@ final class StoredRows {
    * entry shows that any old one may be among its rows, so ask for each event.
    */
   boolean hasPassed(Event event, TimeCoverage time) {
-    long latest = Instant.parse(event.entry.getString("timestamp")).getEpochSecond() + MAX_LEAD;
+    long latest = event.written() + MAX_LEAD;
     datedAhead |= time.of(event.fields).orElse(Long.MIN_VALUE) > latest;
     return !time.isEmpty() && !datedAhead && latest < time.from();
   }

@@ -53,7 +53,11 @@ final class StreamedRows {
   /** How many entries have each hash, apart from those that a row of this input finds by its id. */
   private final HashTable counts = new HashTable();
 
+  /** Is chosen by the first batch. */
+  private @Nullable PossibleIds possibleIds;
+
   private @Nullable RecentFiles recent;
+  private @Nullable ErasedRows erased;
   private @Nullable StoredRows stored;
 
   /** {@code run} is the source, or else what the ids of this run's own entries begin with. */
@@ -77,7 +81,10 @@ final class StreamedRows {
         || "separate".equals(options.text(Option.OVERLAP))) {
       return;
     }
-    readStreamFor(rows);
+    PossibleIds unnamed = possibleIds == null ? possibleIdsOf(rows) : possibleIds;
+    possibleIds = unnamed;
+    rows.forEach(row -> unnamed.see(row.line.fields()));
+    boolean mayRepeat = readStreamFor(rows, unnamed);
     Map<Row, Boolean> sameValues = new LinkedHashMap<>();
     for (Row row : rows) {
       Partner partner = partnerOf(row);
@@ -87,19 +94,57 @@ final class StreamedRows {
         sameValues.put(row, partner.hash == hashes.hash(row.line.fields()));
       }
     }
+    List<Row> fresh = rows.stream().filter(Row::needsAppending).toList();
+    requireNoneChanged(fresh, unnamed);
+    if (mayRepeat && !options.restores()) {
+      requireNoneErased(fresh);
+    }
     corrections.lookUp(List.copyOf(sameValues.keySet()));
     sameValues.forEach(
         (row, same) -> row.compareCells(same, same && row.standing == Standing.CHANGED));
   }
 
-  /** Reads on until the time of the rows, unless they look like live events. */
-  private void readStreamFor(List<Row> rows) {
+  /** In lines of JSON, a code such as a host's name recurs with each run of a live producer. */
+  private PossibleIds possibleIdsOf(List<Row> rows) {
+    if (hashes.areIdsSettled()) {
+      return new PossibleIds(List.of());
+    }
+    IdColumns columns = new IdColumns();
+    rows.forEach(row -> columns.see(row.line));
+    String keyField = options.text(Option.KEY_FIELD);
+    IdColumns.Proposal proposal = columns.propose(keyField);
+    List<IdColumns.Proposal> codes =
+        hashes.input.format().isTable() ? columns.codes(keyField) : List.of();
+    return new PossibleIds(proposal == null ? codes : List.of(proposal));
+  }
+
+  private void requireNoneChanged(List<Row> rows, PossibleIds unnamed) {
+    RowSet changed = new RowSet();
+    IdColumns.Proposal ids = null;
+    for (Row row : rows) {
+      IdColumns.Proposal shared = unnamed.sharedBy(row.line.fields());
+      if (shared != null && counts.get(hashes.hash(row.line.fields())) == 0) {
+        Event old = unnamed.eventLike(row.line.fields());
+        changed.add(changed.size(), row.line, old == null ? Map.of() : old.asLoaded());
+        ids = ids == null ? shared : ids;
+      }
+    }
+    if (ids != null) {
+      throw LoadException.refusal(Doubts.changed(ids, changed, " Those rows were not appended"));
+    }
+  }
+
+  /**
+   * Reads on until the time of the rows, unless they look like live events. Returns whether they
+   * may repeat an export whose erased rows the node does not know by these ids.
+   */
+  private boolean readStreamFor(List<Row> rows, PossibleIds unnamed) {
     TimeCoverage time = new TimeCoverage();
     rows.forEach(row -> time.see(row.line.fields()));
     // Equal lines of JSON without a time are common, and are different events.
     boolean isRecord = hashes.input.format().isTable() || !time.isEmpty();
     if (!isRecord && !options.hasIds()) {
-      return;
+      return false;
     }
     hashes.findIdColumns(rows.getFirst().line.fields());
     if (recent == null) {
@@ -113,14 +158,20 @@ final class StreamedRows {
     // A single line of JSON is mostly a live event, which must not wait for a read of the stream.
     boolean isExport = isPlainPipe && (rows.size() > 1 || hashes.input.format().isTable());
     if (!mayBeInFile && !isExport && rows.stream().noneMatch(this::hasPlaceholder)) {
-      return;
+      return false;
     }
     StoredRows events = stored == null ? new StoredRows(target) : stored;
     stored = events;
+    ErasedRows gone =
+        erased == null ? new ErasedRows(options, new CurrentFiles(bookmarks), recent, "") : erased;
+    erased = gone;
     boolean passed = false;
     for (Event event;
         !passed && events.count() <= Plan.MAX_READ && (event = events.next()) != null; ) {
-      add(event);
+      add(event, unnamed);
+      if (event.isErased() && isPlainPipe && !event.entry().containsKey("from")) {
+        see(gone, event);
+      }
       passed = events.hasPassed(event, time);
     }
     boolean hasGap = !passed && (events.gap() != null || events.count() > Plan.MAX_READ);
@@ -128,13 +179,44 @@ final class StreamedRows {
       throw question(
           "not-compared", rows.getFirst(), "it cannot be compared with all rows of earlier files");
     }
+    return isRecord
+        && (mayBeInFile || (hashes.input.format().isTable() && !options.has(Option.ID_FIELD)));
+  }
+
+  /** A user who may not read the records of files cannot be told of their erased rows. */
+  private static void see(ErasedRows gone, Event event) {
+    var _ =
+        Target.Failure.ignoring(
+            Set.of(403),
+            () -> {
+              gone.see(event);
+              return gone;
+            });
+  }
+
+  /** Only a file can leave out the rows that may be erased ones, so a pipe stops. */
+  private void requireNoneErased(List<Row> rows) {
+    TimeCoverage time = new TimeCoverage();
+    rows.forEach(row -> time.see(row.line.fields()));
+    for (Row row : rows) {
+      long at = time.of(row.line.fields()).orElse(Long.MIN_VALUE);
+      if (erased != null && erased.mayBeAt(at, at == Long.MIN_VALUE)) {
+        throw LoadException.refusal(
+            Problem.question(
+                    "rows-erased",
+                    row.line.place(),
+                    "it lies in a time of which rows were erased, and may be one of them",
+                    "To leave such rows out, save the input as a file, and load that. To store them, add --removed-rows restore")
+                .or("Store them", Option.REMOVED_ROWS, "restore"));
+      }
+    }
   }
 
   private boolean hasPlaceholder(Row row) {
     return hashes.isIdentified() && hashes.number(row.line.fields()) == 0;
   }
 
-  private void add(Event event) {
+  private void add(Event event, PossibleIds unnamed) {
     Map<?, ?> row = event.asLoaded();
     String id = event.id();
     if (row.isEmpty()
@@ -143,6 +225,7 @@ final class StreamedRows {
         || (id != null && id.startsWith(run + "#"))) {
       return;
     }
+    unnamed.seeStored(event);
     long hash = hashes.hash(row);
     long number = hashes.number(row);
     if (number != 0 && sharesIds() && id != null && !PIPED_ID.matcher(id).matches()) {

@@ -1,6 +1,7 @@
 package io.parley.app.load;
 
 import io.parley.app.load.option.JsonText;
+import io.parley.app.load.table.Placeholders;
 import jakarta.json.JsonObject;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 record Totals(
     List<Totals.Column> columns,
-    List<BigDecimal> sums,
+    List<Totals.Sum> sums,
     Set<String> currencyColumns,
     Totals.Currencies currencies) {
   private static final Pattern NUMBER =
@@ -81,6 +82,15 @@ record Totals(
           (Long.parseLong(parts[0]) * 60 + Long.parseLong(parts[1])) * 60
               + Long.parseLong(parts[2]);
       return BigDecimal.valueOf(text.startsWith("-") ? -seconds : seconds);
+    }
+  }
+
+  /** {@code unread} counts the cells that it leaves out, because they have some other text. */
+  record Sum(BigDecimal value, long unread) {
+    static final Sum ZERO = new Sum(BigDecimal.ZERO, 0);
+
+    Sum plus(Sum other) {
+      return new Sum(value.add(other.value), unread + other.unread);
     }
   }
 
@@ -158,7 +168,7 @@ record Totals(
               .toList();
       return new Totals(
           best,
-          best.stream().map(column -> BigDecimal.ZERO).toList(),
+          best.stream().map(column -> Sum.ZERO).toList(),
           Set.copyOf(currencyColumns),
           Currencies.NONE);
     }
@@ -174,10 +184,16 @@ record Totals(
   }
 
   Totals plus(Map<?, ?> row) {
-    List<BigDecimal> next = new ArrayList<>(sums);
+    List<Sum> next = new ArrayList<>(sums);
     for (int i = 0; i < next.size(); i++) {
       BigDecimal value = columns.get(i).in(row);
-      next.set(i, value == null ? next.get(i) : next.get(i).add(value));
+      if (value != null) {
+        next.set(i, next.get(i).plus(new Sum(value, 0)));
+      } else if (row.get(columns.get(i).name) instanceof String text
+          && !text.isBlank()
+          && !Placeholders.is(text)) {
+        next.set(i, next.get(i).plus(new Sum(BigDecimal.ZERO, 1)));
+      }
     }
     Currencies seen = currencies;
     for (String name : currencyColumns) {
@@ -191,15 +207,16 @@ record Totals(
   }
 
   Totals plus(Totals other) {
-    List<BigDecimal> next = new ArrayList<>();
+    List<Sum> next = new ArrayList<>();
     for (int i = 0; i < sums.size(); i++) {
-      next.add(sums.get(i).add(other.sums.get(i)));
+      next.add(sums.get(i).plus(other.sums.get(i)));
     }
     return new Totals(columns, next, currencyColumns, currencies.with(other.currencies));
   }
 
   Totals minus(Totals other) {
-    List<BigDecimal> negated = other.sums.stream().map(BigDecimal::negate).toList();
+    List<Sum> negated =
+        other.sums.stream().map(sum -> new Sum(sum.value.negate(), -sum.unread)).toList();
     return plus(new Totals(columns, negated, currencyColumns, other.currencies));
   }
 
@@ -214,17 +231,19 @@ record Totals(
       if (!columns.get(i).duration && currencies.with(after.currencies).mixed) {
         continue;
       }
-      int scale = Math.max(sums.get(i).scale(), after.sums.get(i).scale());
+      int scale = Math.max(sums.get(i).value.scale(), after.sums.get(i).value.scale());
       all.add(
           JsonText.object(
               "column",
               columns.get(i).name,
               "before",
-              sums.get(i).setScale(scale).toPlainString(),
+              sums.get(i).value.setScale(scale).toPlainString(),
               "after",
-              after.sums.get(i).setScale(scale).toPlainString(),
+              after.sums.get(i).value.setScale(scale).toPlainString(),
               "unit",
-              columns.get(i).duration ? "seconds" : null));
+              columns.get(i).duration ? "seconds" : null,
+              "unread",
+              after.sums.get(i).unread == 0 ? null : after.sums.get(i).unread));
     }
     return all;
   }

@@ -120,7 +120,8 @@ final class LoadText {
 
   private static String total(Fields total) {
     return "Total of %s: %s before, %s after"
-        .formatted(total.text("column"), amount(total, "before"), amount(total, "after"));
+            .formatted(total.text("column"), amount(total, "before"), amount(total, "after"))
+        + part(total, "unread", "; unreadable cells left out: %s");
   }
 
   private static String amount(Fields total, String member) {

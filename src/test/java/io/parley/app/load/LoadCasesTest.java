@@ -545,6 +545,16 @@ class LoadCasesTest {
     assertTotal("1101.00");
   }
 
+  @Test
+  void aFileThatSharesOnlyAnErasedRowMissesTheOthersOfItsDay() throws IOException {
+    load("a.csv", HEADER + A1 + A2 + A2.replace("A2", "A4"), IDS);
+    node.erase(new Sale("A2", "2026-03-02", "tea", 1000));
+    LoadOptions skip = IDS.with(Option.REMOVED_ROWS, "skip");
+    assertSays("lacks 1 row", load("b.csv", HEADER + A2, skip));
+    load("b.csv", HEADER + A2, skip.with(Option.MISSING, "void"));
+    assertTotal("1.00");
+  }
+
   private void assertReliesOn(Attempt relying, Attempt provider) {
     String message =
         String.valueOf(assertThrows(LoadException.class, () -> undo(provider)).getMessage());

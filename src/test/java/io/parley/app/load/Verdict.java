@@ -45,6 +45,10 @@ record Verdict(
         || (!entry.files().isEmpty() && superseded.containsAll(entry.files()))) {
       return true;
     }
+    if ("separate".equals(options.text(Option.OVERLAP)) || options.has(Option.NEW_FILE)) {
+      // The user has said that the file has other sales, so it tells nothing of the stored ones.
+      return false;
+    }
     if (!export.covers(entry.exported())) {
       events.accept("a changed sale that the file neither has nor covers");
       return false;

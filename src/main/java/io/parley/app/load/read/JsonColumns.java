@@ -37,7 +37,7 @@ final class JsonColumns {
   private final Set<String> leftOut = new HashSet<>();
 
   /** The paths that were met. Members may be optional, so only the end shows a misspelt name. */
-  private final Set<String> seen = new LinkedHashSet<>();
+  final Set<String> seen = new LinkedHashSet<>();
 
   JsonColumns(LoadOptions options) {
     this.options = options;

@@ -17,6 +17,7 @@ import io.parley.replica.EntryAttributes;
 import io.parley.text.TextFile;
 import jakarta.json.JsonValue;
 import java.math.BigDecimal;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +66,11 @@ public final class LineFormat {
 
   public boolean isTable() {
     return table != null;
+  }
+
+  /** The columns or paths that the input has had so far, also those that are left out. */
+  public Collection<String> names() {
+    return table == null ? members.seen : table.header();
   }
 
   @Nullable TableOptions table() {
