@@ -9588,6 +9588,7 @@ components:
           before: {type: string, description: An exact decimal}
           after: {type: string, description: An exact decimal}
           unit: {type: string, enum: [seconds], description: Present for a duration}
+          unread: {type: integer, description: How many cells with another text the sum after the load leaves out. Absent if there are none}
     LoadProblem:
       type: object
       required: [message, choices]
