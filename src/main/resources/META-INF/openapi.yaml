@@ -9651,6 +9651,8 @@ components:
           description: The path of the request
         omission: {type: string, description: 'With `incomplete`: what the result would leave out, in sentences for people'}
         loss: {type: string, description: 'With `confirmation-required`: what would be lost, in sentences for people'}
+        warnings: {type: array, items: {type: string}, description: 'With `confirmation-required` for an erasure: each loss'}
+        warningCodes: {type: array, items: {type: string}, description: 'The stable code of each warning, in the same order'}
         searching: {type: boolean, description: 'With `behind`: the node continues its search for an erased key when the request is repeated'}
         entries: {type: integer, format: int64, description: 'With `confirmation-required`: the entries that would be dropped'}
         bytes: {type: integer, format: int64, description: 'With `confirmation-required`: the size of their payloads'}
