@@ -112,6 +112,10 @@ record History(
     return loads.stream().filter(load -> !load.undone && !load.superseded);
   }
 
+  Stream<Load> undone() {
+    return loads.stream().filter(load -> load.undone);
+  }
+
   Optional<Load> latest() {
     return loads.stream().reduce((earlier, later) -> later);
   }

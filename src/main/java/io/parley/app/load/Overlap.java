@@ -88,6 +88,7 @@ final class Overlap {
   private final List<String> predecessors;
   private final String source;
   private final long loaded;
+  private final List<Load> undone;
   private final LongSummaryStatistics storedTime = new LongSummaryStatistics();
 
   /** This table and the next four count, for each hash, the rows that events have claimed. */
@@ -124,11 +125,13 @@ final class Overlap {
     this.files = files;
     this.source = from.source();
     this.loaded = loaded;
+    this.undone = from.history().undone().toList();
     this.predecessors = options.supersedes() ? from.superseding : List.of();
     this.before = file.zero;
     this.partners = new Partners(file, options);
     this.matching = new RowMatching(file, options, partners);
-    this.erased = new ErasedRows(options, files, recent, loaded > 0 ? source : "");
+    this.erased =
+        new ErasedRows(options, files, recent, loaded > 0 && undone.isEmpty() ? source : "");
     this.missing = new MissingRows(file, file.rows() <= loaded ? from.history() : History.NONE);
   }
 
@@ -156,7 +159,7 @@ final class Overlap {
           withdrawn.put(hash, Math.max(withdrawn.get(hash), staysOut ? 2 : 1));
         }
       }
-    } else if (loaded > 0 && source.equals(event.entry().getString("source", ""))) {
+    } else if (isOfLoadedRow(event)) {
       if (file.comparesAll) {
         var _ = take(own, file.hash(row));
       }
@@ -167,6 +170,14 @@ final class Overlap {
         matchByContent(event);
       }
     }
+  }
+
+  /** The rows of an undone load come again, so its entries are like those of another file. */
+  private boolean isOfLoadedRow(Event event) {
+    long number = JsonText.number(event.entry(), "sourceSequence");
+    return loaded > 0
+        && source.equals(event.entry().getString("source", ""))
+        && undone.stream().noneMatch(load -> load.first <= number && number <= load.last);
   }
 
   /** A reload is to give rows their ids, so it stores them anew unless a file with ids has them. */

@@ -76,6 +76,7 @@ final class Planner {
     if (options.supersedes()
         || options.replaces()
         || options.matchesByContent()
+        || resumption.history().undone().findAny().isPresent()
         || (loaded == 0 && options.hasIds())) {
       return true;
     }

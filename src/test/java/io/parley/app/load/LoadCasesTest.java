@@ -555,6 +555,25 @@ class LoadCasesTest {
     assertTotal("1.00");
   }
 
+  @Test
+  void aRemovedRowOfTheUndonePartOfAGrownFileStaysOut() throws IOException {
+    for (boolean erases : List.of(false, true)) {
+      int backup = node.backup();
+      load("a.csv", HEADER + A1, NO_IDS);
+      Attempt grown = load("a.csv", HEADER + A1 + A2 + A3, NO_IDS);
+      Sale row = new Sale("A3", "2026-03-03", "tea", 10_000);
+      if (erases) {
+        node.erase(row);
+      } else {
+        node.correct(row, null);
+      }
+      undo(grown);
+      load("a.csv", HEADER + A1 + A2 + A3, NO_IDS.with(Option.REMOVED_ROWS, "skip-all"));
+      assertTotal("11.00");
+      node.restore(backup);
+    }
+  }
+
   private void assertReliesOn(Attempt relying, Attempt provider) {
     String message =
         String.valueOf(assertThrows(LoadException.class, () -> undo(provider)).getMessage());
