@@ -34,23 +34,7 @@ final class Appending {
     this.report = report;
     this.dryRun = dryRun;
     input.rewind(
-        new Input.Listener() {
-          @Override
-          public void bytesRead(long count) {
-            report.listener.bytesRead(count);
-          }
-
-          @Override
-          public void idle() {
-            sender.flush();
-          }
-
-          @Override
-          public void warning(Problem warning) {
-            report.warning(warning);
-          }
-        },
-        !dryRun);
+        new Input.Listener(report.listener.bytesRead(), sender::flush, report::warning), !dryRun);
   }
 
   /**
@@ -58,6 +42,10 @@ final class Appending {
    * skipped lines still count.
    */
   void run(@Nullable Resumption resumption, boolean review) throws IOException {
+    if (resumption != null && resumption.copied > 0) {
+      runCopy(resumption, review);
+      return;
+    }
     try {
       Line completed = resumption == null ? null : skip(resumption, review);
       // The loop stops before an unfinished last line of a growing file, and leaves it to a later
@@ -78,13 +66,10 @@ final class Appending {
     sender.flush(true);
   }
 
-  /**
-   * Passes over a file that is a copy of the beginning of its source, and so has nothing new. The
-   * file has {@code lines} lines, and {@code review} is as for {@link #run}.
-   */
-  void runCopy(Resumption resumption, long lines, boolean review) throws IOException {
+  /** Passes over a file that is a copy of the beginning of its source, and so has nothing new. */
+  private void runCopy(Resumption resumption, boolean review) throws IOException {
     Line line;
-    for (long row = 1; row <= lines && (line = next()) != null; row++) {
+    for (long row = 1; row <= resumption.copied && (line = next()) != null; row++) {
       pass(line, row, resumption, review);
     }
     sender.flush();

@@ -9,7 +9,6 @@ import io.parley.app.load.read.Line;
 import io.parley.app.load.read.LineFormat;
 import io.parley.merkle.Hash;
 import jakarta.json.JsonObject;
-import jakarta.json.JsonObjectBuilder;
 import java.io.IOException;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
@@ -99,22 +98,22 @@ record Bookmark(
    * The value of the source's register. Only a {@code recognisable} source gets what is needed to
    * find it by a file's content.
    */
-  JsonObjectBuilder json(String source, boolean recognisable) {
-    JsonObjectBuilder value =
-        JsonText.builder()
-            .add("source", source)
-            .add("entries", entries())
-            .add("hash", hash)
-            .add("fragments", fragments)
-            .add("open", open);
-    if (recognisable) {
-      value
-          .add("marks", marks)
-          .add("ends", ends)
-          .add("text", Long.toString(text))
-          .add("last", last);
-    }
-    return value;
+  JsonObject json(String source, boolean recognisable) {
+    JsonObject end =
+        JsonText.object(
+            "source",
+            source,
+            "entries",
+            entries(),
+            "hash",
+            hash,
+            "fragments",
+            fragments,
+            "open",
+            open);
+    JsonObject content =
+        JsonText.object("marks", marks, "ends", ends, "text", Long.toString(text), "last", last);
+    return recognisable ? JsonText.merged(end, content) : end;
   }
 
   /** What {@link #rewoundTo} needs to come back here. */

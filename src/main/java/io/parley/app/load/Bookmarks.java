@@ -3,7 +3,6 @@ package io.parley.app.load;
 import io.parley.app.load.Target.Failure;
 import io.parley.app.load.option.JsonText;
 import jakarta.json.JsonObject;
-import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;
 import java.util.HashMap;
 import java.util.Map;
@@ -110,15 +109,14 @@ final class Bookmarks {
    */
   String save(Stored stored, boolean recognisable) {
     cache.values().removeIf(one -> one.isEmpty() || one.get().source.equals(stored.source));
-    JsonObjectBuilder value = stored.bookmark.json(stored.source, recognisable);
     History history = stored.history;
-    if (history.ids() != null) {
-      value.add("ids", history.ids());
-    }
-    value.add("path", history.path()).add("alias", stored.alias);
-    history.details().forEach(value::add);
+    JsonObject value =
+        JsonText.merged(
+            stored.bookmark.json(stored.source, recognisable),
+            JsonText.object("ids", history.ids(), "path", history.path(), "alias", stored.alias),
+            history.details());
     JsonObject link = JsonText.object("source", stored.source, "alias", stored.alias);
-    return line(prefix + id(stored.source), value.build())
+    return line(prefix + id(stored.source), value)
         + (stored.alias.equals(stored.source) ? "" : line(prefix + id(stored.alias), link));
   }
 

@@ -7,7 +7,6 @@ import io.parley.app.load.option.Option;
 import io.parley.app.load.option.Problem;
 import java.util.LinkedHashSet;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -43,11 +42,7 @@ record Doubts(FileRows file, Overlap overlap, LoadOptions options, @Nullable Str
               "columns-lacking",
               "",
               "nothing was changed, because the file lacks the column %s of the rows that it replaces, so totals that read it would lose them. If it has another name now, give it its old name in the file"
-                  .formatted(
-                      lacked.stream()
-                          .limit(10)
-                          .map(JsonText::shown)
-                          .collect(Collectors.joining(", "))),
+                  .formatted(JsonText.listed(lacked.stream().limit(Problem.MAX_ROWS))),
               "To replace them anyway, add --force")
           .or("Replace the rows anyway", Option.FORCE, true);
     }

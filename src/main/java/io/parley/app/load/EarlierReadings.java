@@ -25,7 +25,7 @@ import java.util.Set;
  * are hashes of the rows, so nothing matches. This class therefore also reads the file in the other
  * way, and looks for a source that has it so.
  */
-record EarlierReadings(Target target, Bookmarks bookmarks, Input input) {
+record EarlierReadings(Bookmarks bookmarks, Input input) {
   /**
    * Tries every reading that fits the file. {@code leftOut} has each list of columns that a load of
    * the stream has left out.
@@ -38,21 +38,16 @@ record EarlierReadings(Target target, Bookmarks bookmarks, Input input) {
     List<String> now = input.options().list(Option.LEAVE_OUT);
     for (List<String> then : leftOut.isEmpty() ? Set.of(List.<String>of()) : leftOut) {
       if (!Set.copyOf(then).equals(Set.copyOf(now)) && !input.options().has(Option.ID_FIELD)) {
-        try (Input other = input.reopen(then)) {
-          refuseIfStored(other, "it was loaded with other columns left out");
-        }
+        refuseIfStored(input.reopen(then), "it was loaded with other columns left out");
       }
     }
     for (OtherReading reading : OtherReading.of(input)) {
-      try (Input other = input.reopen(reading.options())) {
-        refuseIfStored(other, reading.cause());
-      }
+      refuseIfStored(input.reopen(reading.options()), reading.cause());
     }
     // Libraries save a formula with 0 or without a result, and a load may have stored that.
     for (String result : input.hasCalculatedFormulas() ? List.of("0", "") : List.<String>of()) {
-      try (Input other = input.reopenUncalculated(result)) {
-        refuseIfStored(other, "it was loaded before its formulas were calculated");
-      }
+      refuseIfStored(
+          input.reopenUncalculated(result), "it was loaded before its formulas were calculated");
     }
   }
 
@@ -129,10 +124,13 @@ record EarlierReadings(Target target, Bookmarks bookmarks, Input input) {
     return input.options().has(Option.ID_FIELD) && input.options().has(Option.REPLACE);
   }
 
-  /** Refuses the file if it begins with a current source in the other reading, but not in this. */
+  /**
+   * Refuses the file if it begins with a current source in the other reading, but not in this. It
+   * closes the other reading.
+   */
   private void refuseIfStored(Input other, String cause) throws IOException {
     Stored stored;
-    try {
+    try (other) {
       String own = Bookmark.fingerprintOf(other);
       List<Stored> similar =
           bookmarks.list().entrySet().stream()

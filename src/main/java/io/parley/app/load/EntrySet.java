@@ -8,8 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.function.Consumer;
-import java.util.function.ObjLongConsumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -59,9 +57,8 @@ final class EntrySet {
       var ends = kept.flatMap(range -> Stream.of(range.getKey(), range.getValue()));
       ranges.add(origin.getKey(), JsonText.array(ends.toList()));
     }
-    JsonObjectBuilder json = JsonText.builder();
-    members.forEach(json::add);
-    return json.add("ranges", ranges).add("overflowed", overflowed).build();
+    return JsonText.merged(
+        members, JsonText.object("ranges", ranges.build(), "overflowed", overflowed));
   }
 
   /** Whether it had more ranges than it could keep. */
@@ -102,12 +99,11 @@ final class EntrySet {
   EntrySet without(EntrySet other) {
     EntrySet rest = new EntrySet();
     rest.lossy = lossy;
-    forEach(
-        (origin, sequence) -> {
-          if (!other.contains(origin, sequence)) {
-            rest.add(origin, sequence, sequence);
-          }
-        });
+    origins.forEach(
+        (origin, ranges) ->
+            sequences(ranges)
+                .filter(sequence -> !other.contains(origin, sequence))
+                .forEach(sequence -> rest.add(origin, sequence, sequence)));
     return rest;
   }
 
@@ -131,9 +127,10 @@ final class EntrySet {
     return ranges.mapToLong(range -> range.getValue() - range.getKey() + 1).sum();
   }
 
-  /** Gives the members that name each entry in a correction. */
-  void forEachEvent(Consumer<String> events) {
-    forEach((origin, sequence) -> events.accept(event(origin, sequence)));
+  /** The members that name each entry in a correction. */
+  Stream<String> events() {
+    return origins.entrySet().stream()
+        .flatMap(one -> sequences(one.getValue()).mapToObj(number -> event(one.getKey(), number)));
   }
 
   static String event(JsonObject place) {
@@ -144,12 +141,8 @@ final class EntrySet {
     return "\"origin\":" + JsonText.quote(origin) + ",\"sequence\":" + sequence;
   }
 
-  private void forEach(ObjLongConsumer<String> entries) {
-    for (var origin : origins.entrySet()) {
-      for (var range : origin.getValue().entrySet()) {
-        LongStream.rangeClosed(range.getKey(), range.getValue())
-            .forEach(sequence -> entries.accept(origin.getKey(), sequence));
-      }
-    }
+  private static LongStream sequences(Map<Long, Long> ranges) {
+    return ranges.entrySet().stream()
+        .flatMapToLong(range -> LongStream.rangeClosed(range.getKey(), range.getValue()));
   }
 }

@@ -169,15 +169,9 @@ final class IdColumns {
    * may be an amount, so they count only in the first column, or under a name such as "No".
    */
   List<Proposal> codes(@Nullable String keyField) {
-    Object leftmost =
-        sample.stream().flatMap(row -> row.keySet().stream()).findFirst().orElse(null);
-    return filled.stream()
-        .filter(name -> !name.equalsIgnoreCase(keyField) && !name.contains(",") && !isCounter(name))
-        .filter(
-            name -> !hasTimes(name) && values(name).allMatch(OwnNumbers.CODE.asMatchPredicate()))
-        .filter(
-            name ->
-                mayIdentify(name) || (name.equals(leftmost) && isStable(name) && filled.size() > 1))
+    return mayNumber(keyField)
+        .filter(name -> values(name).allMatch(OwnNumbers.CODE.asMatchPredicate()))
+        .filter(name -> mayIdentify(name) || (isLeftmost(name) && filled.size() > 1))
         .limit(MAX_COLUMNS)
         .map(name -> new Proposal(List.of(name), false))
         .toList();
@@ -186,15 +180,22 @@ final class IdColumns {
   /** The first column that has the exporter's own number, whatever its name. */
   private Optional<String> ownNumber(@Nullable String keyField, @Nullable String time) {
     List<String> times = time == null ? List.of() : values(time).toList();
-    Object leftmost =
-        sample.stream().flatMap(row -> row.keySet().stream()).findFirst().orElse(null);
-    return filled.stream()
-        .filter(name -> !name.equalsIgnoreCase(keyField) && !hasTimes(name))
-        .filter(name -> isStable(name) && !name.contains(",") && !isCounter(name))
-        .filter(
-            name ->
-                OwnNumbers.identifies(name, name.equals(leftmost), values(name).toList(), times))
+    return mayNumber(keyField)
+        .filter(name -> OwnNumbers.identifies(name, isLeftmost(name), values(name).toList(), times))
         .findFirst();
+  }
+
+  private Stream<String> mayNumber(@Nullable String keyField) {
+    return filled.stream().filter(name -> !name.equalsIgnoreCase(keyField) && isLasting(name));
+  }
+
+  private boolean isLeftmost(String name) {
+    return sample.stream().flatMap(row -> row.keySet().stream()).limit(1).anyMatch(name::equals);
+  }
+
+  /** Whether an option can name the column, and the next export probably repeats its values. */
+  private boolean isLasting(String name) {
+    return isStable(name) && !name.contains(",") && !isCounter(name) && !hasTimes(name);
   }
 
   /**
@@ -222,10 +223,7 @@ final class IdColumns {
   private boolean mayIdentify(String name) {
     boolean code =
         isTransaction(name) || TimeCoverage.isShop(name) || CODE.matcher(words(name)).matches();
-    return isStable(name)
-        && !name.contains(",")
-        && !isCounter(name)
-        && !hasTimes(name)
+    return isLasting(name)
         && values(name)
             .filter(AMOUNT.asMatchPredicate())
             .allMatch(value -> code && value.matches("\\d+"));

@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -231,22 +231,16 @@ final class Load {
     }
   }
 
-  /** Gives the members that name each of its entries in a correction. */
-  void forEachEvent(String source, Consumer<String> events) {
-    forEachNumber(source, first, last, skipped::contains, events);
-    added.forEachEvent(events);
-    unconfirmed.forEach(events);
+  /** The members that name each of its entries in a correction. */
+  Stream<String> events(String source) {
+    Stream<String> withIds = Stream.concat(added.events(), unconfirmed.stream());
+    return Stream.concat(numbered(source, first, last, skipped::contains), withIds);
   }
 
-  /**
-   * Gives the members that name the source's entries from {@code first} to {@code last}, inclusive.
-   */
-  static void forEachNumber(
-      String source, long first, long last, LongPredicate skipped, Consumer<String> events) {
+  /** The members that name the source's entries from {@code first} to {@code last}, inclusive. */
+  static Stream<String> numbered(String source, long first, long last, LongPredicate skipped) {
     String start =
         BatchSender.OWN + "\"source\":" + JsonText.quote(source) + ",\"sourceSequence\":";
-    LongStream.rangeClosed(first, last)
-        .filter(skipped.negate())
-        .forEach(sequence -> events.accept(start + sequence));
+    return LongStream.rangeClosed(first, last).filter(skipped.negate()).mapToObj(n -> start + n);
   }
 }

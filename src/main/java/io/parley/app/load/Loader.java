@@ -9,12 +9,11 @@ import io.parley.app.load.option.Option;
 import io.parley.app.load.option.Problem;
 import io.parley.app.load.read.HashTable;
 import io.parley.app.load.read.Input;
-import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
-import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -66,7 +65,7 @@ public final class Loader {
     this.stream = stream;
     this.bookmarks = new Bookmarks(target, stream);
     this.columns = new RememberedColumns(target, stream);
-    this.planner = new Planner(target, bookmarks, this::recent);
+    this.planner = new Planner(target, bookmarks, this::recent, new ArrayList<>());
   }
 
   /** What the stream remembers of its columns. */
@@ -97,46 +96,53 @@ public final class Loader {
     if (input.options().supersedes()) {
       supersede(input, report);
     } else {
-      run(input, identify(input, report, false), report, false);
+      run(input, identify(input, report), report, false);
     }
   }
 
   /** Loads a file in place of earlier ones, in the steps that {@link Supersession} lists. */
   private void supersede(Input input, Report report) throws IOException {
     Supersession change = new Supersession(target, bookmarks, input);
-    change.requireCorrector();
+    Supersession.requireCorrector(target);
     Report trial = Report.trial();
     trial.begin(input, true);
     // Another loader keeps the dry run out of this one's memory of recent files.
-    Loader other = new Loader(target, stream);
-    Recognition.Result rehearsed = other.rehearse(input, change, trial);
-    if (trial.hasProblems()) {
-      // A question about the rows would hide that the user has named the wrong load.
-      change.predecessors.requireCurrent(rehearsed.resumption());
-    }
+    new Loader(target, stream).rehearse(input, change, trial, report);
     report.requireNoProblemsWith(trial);
-    boolean supersedes = !change.predecessors.sources().isEmpty();
-    other.planVoids(input, change, rehearsed.resumption(), report);
-    // planVoids has put the final totals into the report. The run below resets them, so they are
-    // kept.
+    // The rehearsal has put the final totals into the report, and the run below resets them.
     List<JsonObject> totals = report.totals;
-    Recognition.Result found = Objects.requireNonNull(identify(input, report, supersedes));
-    found.resumption().superseding = change.predecessors.sources();
-    run(input, found, report, false);
+    Resumption successor = Objects.requireNonNull(identify(input, report));
+    successor.superseding = change.predecessors.sources();
+    run(input, successor, report, false);
     report.totals = totals;
     report.requireNoProblemsWith(report);
-    change.complete(found.resumption().source());
+    change.complete(successor.source());
     if (report.superseded > 0 && input.options().hasIds()) {
       // An archived entry is not found by its id, so its void may have hit a row of this file.
       // Loading the file once more brings such a row back. The user's report does not count this
       // run.
-      run(input, identify(input, trial, true), trial, false);
+      run(input, identify(input, trial), trial, false);
     }
   }
 
-  /** Lists the entries that a supersession will void, and reports the totals without them. */
-  private void planVoids(Input input, Supersession change, Resumption rehearsed, Report report)
+  /**
+   * Makes the dry run of a superseding file for {@code trial}. If that meets no problem, it lists
+   * the entries to void, and tells {@code report} the totals without them.
+   */
+  private void rehearse(Input input, Supersession change, Report trial, Report report)
       throws IOException {
+    Resumption rehearsed = Objects.requireNonNull(identify(input, trial));
+    rehearsed.superseding = change.predecessors.sources();
+    run(input, rehearsed, trial, true);
+    if (trial.hasProblems()) {
+      // A question about the rows would hide that the user has named the wrong load.
+      change.predecessors.requireCurrent(rehearsed);
+      return;
+    }
+    if (trial.isEmpty() || input.incomplete() != null) {
+      throw Supersession.refusal(
+          "the file has no rows, or is still being written. To void all rows of a load, use --undo");
+    }
     change.plan(rehearsed, report);
     // --reload needs no such check: the file has all the rows that it had, so no other file loses
     // one.
@@ -148,23 +154,9 @@ public final class Loader {
     }
   }
 
-  /** Makes the dry run of a superseding file. */
-  private Recognition.Result rehearse(Input input, Supersession change, Report report)
-      throws IOException {
-    var found =
-        Objects.requireNonNull(identify(input, report, !change.predecessors.sources().isEmpty()));
-    found.resumption().superseding = change.predecessors.sources();
-    run(input, found, report, true);
-    if (!report.hasProblems() && (report.isEmpty() || input.incomplete() != null)) {
-      throw Supersession.refusal(
-          "the file has no rows, or is still being written. To void all rows of a load, use --undo");
-    }
-    return found;
-  }
-
   /** Stores nothing. It reports the faults of the file, and does not throw them. */
   public void dryRun(Input input, Report report) throws IOException {
-    boolean alone = !planner.hasRehearsals();
+    boolean alone = planner.rehearsals().isEmpty();
     tryOut(input, report);
     if (alone) {
       new Outcomes(target, stream, input).addTo(report);
@@ -174,10 +166,10 @@ public final class Loader {
   /** A {@link #dryRun} that does not tell the totals of its answers. */
   void tryOut(Input input, Report report) throws IOException {
     report.begin(input, true);
-    Recognition.Result found = null;
+    Resumption found = null;
     try {
       // A superseding file is identified in rehearse.
-      found = input.options().supersedes() ? null : identify(input, report, false);
+      found = input.options().supersedes() ? null : identify(input, report);
     } catch (BadLineException e) {
       // The pass below meets it again.
       report.notCompared();
@@ -187,13 +179,7 @@ public final class Loader {
     }
     try {
       if (input.options().supersedes()) {
-        Supersession change = new Supersession(target, bookmarks, input);
-        Resumption rehearsed = rehearse(input, change, report).resumption();
-        if (report.hasProblems()) {
-          change.predecessors.requireCurrent(rehearsed);
-        } else {
-          planVoids(input, change, rehearsed, report);
-        }
+        rehearse(input, new Supersession(target, bookmarks, input), report, report);
       } else {
         run(input, found, report, true);
       }
@@ -206,39 +192,37 @@ public final class Loader {
    * Finds the input's source. Returns null if it has none: for a pipe without {@code --source}, and
    * for an {@code --unchecked} input whose rows have ids.
    */
-  private Recognition.@Nullable Result identify(Input input, Report report, boolean supersedes)
-      throws IOException {
+  private @Nullable Resumption identify(Input input, Report report) throws IOException {
     LoadOptions options = input.options();
     if (!input.isFile()
         && (options.has(Option.MISSING) || "same".equals(options.text(Option.OVERLAP)))) {
       throw new LoadException("--overlap same and --missing need a file, and cannot read a pipe");
     }
     if (!input.isFile()
-        || supersedes
+        || options.supersedes()
         || options.has(Option.UNCHECKED, Option.NEW_FILE, Option.TEXT, Option.CLOUDEVENTS)) {
-      return findSource(input, report, supersedes);
+      return findSource(input, report);
     }
-    EarlierReadings earlier = new EarlierReadings(target, bookmarks, input);
+    EarlierReadings earlier = new EarlierReadings(bookmarks, input);
     // A plan ignores the columns that the stream has begun to leave out.
     boolean planned =
         !options.has(Option.GROWING, Option.SOURCE, Option.OVERLAP)
             && options.inherits(Option.LEAVE_OUT)
             && options.list(Option.LEAVE_OUT).stream().allMatch(options::mayLack);
     earlier.requireNone(planned ? Set.of(options.list(Option.LEAVE_OUT)) : recent().leftOut);
-    Recognition.Result found = Objects.requireNonNull(findSource(input, report, false));
-    if (found.resumption().start().lines() == 0) {
+    Resumption found = Objects.requireNonNull(findSource(input, report));
+    if (found.start().lines() == 0) {
       earlier.requireNoUncomparableWorkbook(recent());
     }
     return found;
   }
 
-  private Recognition.@Nullable Result findSource(Input input, Report report, boolean supersedes)
-      throws IOException {
+  private @Nullable Resumption findSource(Input input, Report report) throws IOException {
     LoadOptions options = input.options();
     String source = options.text(Option.SOURCE);
     boolean unchecked = options.has(Option.UNCHECKED);
     if (source == null && input.isFile() && !unchecked) {
-      return new Recognition(target, bookmarks, stream, input, supersedes).recognise(report);
+      return new Recognition(target, bookmarks, stream, input).recognise(report);
     }
     if (source == null && input.isFile() && !options.hasIds()) {
       String alias = Recognition.source(stream, input.fileName(), 1);
@@ -259,14 +243,13 @@ public final class Loader {
     if (options.restores() && !options.hasIds()) {
       resumption.requireSameBeforehand();
     }
-    return new Recognition.Result(resumption, 0);
+    return resumption;
   }
 
   /** Without a bookmark, only the node's numbers tell whether a source is new. */
   private void warnIfMayBeUnknown(String source, Report report) {
     String code = "source-may-be-unknown";
-    JsonArray codes = target.source(source).getJsonArray("warningCodes");
-    if (codes != null && codes.getValuesAs(JsonString::getString).contains(code)) {
+    if (JsonText.texts(target.source(source), "warningCodes").contains(code)) {
       String text =
           "the load starts at line 1, but old entries of the stream have expired or are archived, and a node that has joined since may not know their sources yet. If this input was appended before, its rows may count twice. In that case, void the new entries with parley correct, and next time use an older node, or load without --unchecked";
       report.warning(Problem.of(text).coded(code, text));
@@ -276,11 +259,10 @@ public final class Loader {
   /**
    * Plans the load, reads the input and stores its new rows, and then updates the records.
    *
-   * @param found the input's source; null if it has none, in which case no bookmark is kept
+   * @param resumption the input's source; null if it has none, in which case no bookmark is kept
    */
-  private void run(Input input, Recognition.@Nullable Result found, Report report, boolean dryRun)
+  private void run(Input input, @Nullable Resumption resumption, Report report, boolean dryRun)
       throws IOException {
-    Resumption resumption = found == null ? null : found.resumption();
     String successor = resumption == null ? null : resumption.history().successor();
     boolean keepsRecord = resumption != null && !input.options().has(Option.UNCHECKED, Option.TEXT);
     RecentFiles files = keepsRecord ? recent() : new RecentFiles(JsonValue.EMPTY_JSON_OBJECT);
@@ -293,7 +275,8 @@ public final class Loader {
     }
     input.spellColumnsAs(files.columns());
     RecentFiles.Scan scan = files.new Scan(input, resumption == null ? "" : resumption.source());
-    Plan plan = found == null ? null : planner.plan(input, found, report.maxTotals, dryRun);
+    Plan plan =
+        resumption == null ? null : planner.plan(input, resumption, report.maxTotals, dryRun);
     this.plan = plan;
     // A script may load march.csv again with --replace after march-v2.csv has superseded it. That
     // is harmless only if the stream still has each of its rows unchanged.
@@ -309,14 +292,15 @@ public final class Loader {
     if (resumption != null) {
       resumption.coverage = scan.coverage;
     }
-    if (plan != null && found != null && !dryRun) {
-      requireNoDoubt(input, found, plan, report);
+    if (plan != null && resumption != null && !dryRun) {
+      requireNoDoubt(input, resumption, plan, report);
     }
     BatchSender sender =
         new BatchSender(target, stream, input, resumption, dryRun ? pretended : null, plan, report);
     try {
-      read(input, found, new Appending(input, sender, scan, report, dryRun));
-      if (found == null || found.copied() == 0) {
+      new Appending(input, sender, scan, report, dryRun)
+          .run(resumption, reviewsSkippedLines(input.options(), resumption));
+      if (resumption == null || resumption.copied == 0) {
         scan.finish(report, ids -> dryRun && !report.isTrial && ids.fits(new StoredRows(target)));
       }
       Problem question = plan != null && dryRun ? plan.question() : null;
@@ -335,7 +319,7 @@ public final class Loader {
         plan.finish(bookmarks, report, dryRun);
       }
       if (plan != null && resumption != null && dryRun && !report.hasProblems()) {
-        planner.addRehearsal(new Plan.Rehearsal(input, resumption.rehearsed(), sender.added));
+        planner.rehearsals().add(new Plan.Rehearsal(input, resumption.rehearsed(), sender.added));
       }
     } catch (LoadException e) {
       if (resumption != null && !dryRun) {
@@ -352,19 +336,8 @@ public final class Loader {
     }
   }
 
-  private void read(Input input, Recognition.@Nullable Result found, Appending pass)
-      throws IOException {
-    Resumption resumption = found == null ? null : found.resumption();
-    boolean review = resumption != null && reviewsSkippedLines(input.options(), resumption.start());
-    if (found != null && found.copied() > 0) {
-      pass.runCopy(found.resumption(), found.copied(), review);
-    } else {
-      pass.run(resumption, review);
-    }
-  }
-
   /** Refuses the load before its first write if the plan or any row raises a question. */
-  private void requireNoDoubt(Input input, Recognition.Result found, Plan plan, Report report)
+  private void requireNoDoubt(Input input, Resumption resumption, Plan plan, Report report)
       throws IOException {
     Problem question = plan.question();
     if (question != null) {
@@ -374,10 +347,11 @@ public final class Loader {
     trial.begin(input, false);
     if (question == null && plan.needsTrial() && !input.options().supersedes()) {
       BatchSender sender =
-          new BatchSender(target, stream, input, found.resumption(), new HashTable(), plan, trial);
+          new BatchSender(target, stream, input, resumption, new HashTable(), plan, trial);
       RecentFiles.Scan unused = new RecentFiles(JsonValue.EMPTY_JSON_OBJECT).new Scan(input, "");
       try {
-        read(input, found, new Appending(input, sender, unused, trial, false));
+        new Appending(input, sender, unused, trial, false)
+            .run(resumption, reviewsSkippedLines(input.options(), resumption));
       } catch (BadLineException e) {
         // A growing file stores the lines before it, and reports it.
         trial.notCompared();
@@ -387,7 +361,7 @@ public final class Loader {
     }
     report.requireNoProblemsWith(trial);
     if (plan.voidsRows()) {
-      new Supersession(target, bookmarks, input).requireCorrector();
+      Supersession.requireCorrector(target);
       plan.recordVoids();
     }
   }
@@ -396,13 +370,14 @@ public final class Loader {
    * Whether to ask the node if the entries of the lines that earlier runs have appended still
    * count. A growing log without ids is spared that, because it would take longer with each run.
    */
-  private boolean reviewsSkippedLines(LoadOptions options, Bookmark start) {
+  private boolean reviewsSkippedLines(LoadOptions options, @Nullable Resumption resumption) {
     if (options.replaces() || options.supersedes() || options.restores()) {
       return true;
     }
-    return !options.has(Option.UNCHECKED)
+    return resumption != null
+        && !options.has(Option.UNCHECKED)
         && (options.hasIds() || !options.has(Option.GROWING))
-        && (start.lines() <= FEW_ROWS || !target.isUntouched());
+        && (resumption.start().lines() <= FEW_ROWS || !target.isUntouched());
   }
 
   private RecentFiles recent() {

@@ -117,9 +117,7 @@ final class MissingRows {
    * would spare it for that file's sake.
    */
   void voidAll(Target target, Bookmarks bookmarks, String reason) {
-    Voids voids = new Voids(target, reason, false, answer -> {});
-    current.forEachEvent(voids::add);
-    voids.flush();
+    RowCorrections.voidAll(target, current.events(), reason, false, _ -> {});
     for (Stored file : withIds.size() == 0 ? List.<Stored>of() : bookmarks.all().toList()) {
       History rest = file.history().forgetting(withIds);
       if (!rest.details().equals(file.history().details())) {

@@ -3,11 +3,9 @@ package io.parley.app.load;
 import io.parley.app.load.Bookmarks.Stored;
 import io.parley.app.load.option.JsonText;
 import jakarta.json.JsonObject;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -20,8 +18,12 @@ import java.util.Set;
  */
 final class OtherFiles {
   private final Map<String, EntrySet> byPath = new LinkedHashMap<>();
-  private final Set<String> keeping = new LinkedHashSet<>();
-  private final List<String> uncertain = new ArrayList<>();
+
+  /** The paths of the files for which {@link #keep} has kept an entry. */
+  final Set<String> keeping = new LinkedHashSet<>();
+
+  /** The paths of the files that may have more entries than their records show. */
+  final Set<String> uncertain = new LinkedHashSet<>();
 
   /** The entries that an undo or a supersession has left to other files. */
   final EntrySet spared = new EntrySet();
@@ -52,18 +54,14 @@ final class OtherFiles {
     String path = history.path().isEmpty() ? file.alias() : history.path();
     EntrySet entries = byPath.computeIfAbsent(path, none -> new EntrySet());
     entries.addAll(history.rows());
+    history.live().forEach(load -> entries.addAll(load.added));
     // An interrupted load has only the ids of its last entries. A dry run finds their places.
-    Voids lookUp =
-        new Voids(
-            target,
-            RowCorrections.reason("A dry run", null),
-            true,
-            answer -> entries.add(JsonText.member(answer, "corrects")));
-    for (Load load : history.live().toList()) {
-      entries.addAll(load.added);
-      load.unconfirmed.forEach(lookUp::add);
-    }
-    lookUp.flush();
+    RowCorrections.voidAll(
+        target,
+        history.live().flatMap(load -> load.unconfirmed.stream()),
+        RowCorrections.reason("A dry run", null),
+        true,
+        answer -> entries.add(JsonText.member(answer, "corrects")));
     if (entries.isLossy() || history.lacksSkippedRows(file.bookmark())) {
       uncertain.add(path);
     }
@@ -79,15 +77,5 @@ final class OtherFiles {
       }
     }
     return kept;
-  }
-
-  /** The paths of the files for which {@link #keep} has kept an entry. */
-  List<String> keeping() {
-    return List.copyOf(keeping);
-  }
-
-  /** The paths of the files that may have more entries than their records show. */
-  List<String> uncertain() {
-    return uncertain.stream().distinct().toList();
   }
 }

@@ -113,15 +113,9 @@ final class Overlap {
 
   private boolean hasWithdrawn;
 
-  Overlap(
-      FileRows file,
-      LoadOptions options,
-      CurrentFiles files,
-      RecentFiles recent,
-      Resumption from,
-      long loaded) {
+  Overlap(FileRows file, CurrentFiles files, RecentFiles recent, Resumption from, long loaded) {
     this.file = file;
-    this.options = options;
+    this.options = file.options;
     this.files = files;
     this.source = from.source();
     this.loaded = loaded;

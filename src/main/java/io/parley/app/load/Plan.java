@@ -88,7 +88,7 @@ final class Plan {
             row -> row > loaded || from.history().hasSkipped(from.sequenceOf(row)),
             recent.sharesTime(from.source()),
             maxTotals);
-    this.overlap = new Overlap(file, options, files, recent, from, loaded);
+    this.overlap = new Overlap(file, files, recent, from, loaded);
     this.after = file.zero;
     // The lines of a log, and of inputs that the user has named, are often equal by chance.
     boolean log =

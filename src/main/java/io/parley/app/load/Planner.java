@@ -4,7 +4,6 @@ import io.parley.app.load.option.LoadOptions;
 import io.parley.app.load.option.Option;
 import io.parley.app.load.read.Input;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -12,28 +11,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Makes the {@link Plan} for each input of a {@link Loader}. A plan reads much of the stream, so
  * the planner leaves it out where the input cannot share rows with another file.
+ *
+ * @param rehearsals the earlier files of the same dry run, which the next file is compared with too
  */
-final class Planner {
-  private final Target target;
-  private final Bookmarks bookmarks;
-  private final Supplier<RecentFiles> recent;
-
-  /** The earlier files of the same dry run, which the next file is compared with too. */
-  private final List<Plan.Rehearsal> rehearsals = new ArrayList<>();
-
-  Planner(Target target, Bookmarks bookmarks, Supplier<RecentFiles> recent) {
-    this.target = target;
-    this.bookmarks = bookmarks;
-    this.recent = recent;
-  }
-
-  void addRehearsal(Plan.Rehearsal rehearsal) {
-    rehearsals.add(rehearsal);
-  }
-
-  boolean hasRehearsals() {
-    return !rehearsals.isEmpty();
-  }
+record Planner(
+    Target target,
+    Bookmarks bookmarks,
+    Supplier<RecentFiles> recent,
+    List<Plan.Rehearsal> rehearsals) {
 
   /**
    * Whether a plan can compare the input: it must be a file that can be read again, with columns.
@@ -44,20 +29,19 @@ final class Planner {
   }
 
   /** Returns the plan; null if the input needs no comparison with the stream. */
-  @Nullable Plan plan(Input input, Recognition.Result found, int maxTotals, boolean dryRun)
+  @Nullable Plan plan(Input input, Resumption resumption, int maxTotals, boolean dryRun)
       throws IOException {
     LoadOptions options = input.options();
-    Resumption resumption = found.resumption();
     // A dry run and --missing always get one, for the totals and the missing rows.
     if (!canCompare(input)
-        || !(dryRun || options.has(Option.MISSING) || mayOverlap(input, found))) {
+        || !(dryRun || options.has(Option.MISSING) || mayOverlap(input, resumption))) {
       return null;
     }
     StoredRows stored = new StoredRows(target);
     if (stored.isEmpty() && !dryRun && !recent.get().hasOtherThan(resumption.source())) {
       return null;
     }
-    long loaded = found.copied() > 0 ? found.copied() : resumption.start().lines();
+    long loaded = resumption.copied > 0 ? resumption.copied : resumption.start().lines();
     CurrentFiles files = new CurrentFiles(bookmarks, resumption.superseding, options.hasIds());
     Plan plan = new Plan(target, input, resumption, loaded, files, recent.get(), maxTotals);
     plan.compare(stored, rehearsals, dryRun);
@@ -69,8 +53,7 @@ final class Planner {
   }
 
   /** Whether the file may share rows with other files, or its rows need more than a look-up. */
-  private boolean mayOverlap(Input input, Recognition.Result found) throws IOException {
-    Resumption resumption = found.resumption();
+  private boolean mayOverlap(Input input, Resumption resumption) throws IOException {
     long loaded = resumption.start().lines();
     LoadOptions options = input.options();
     if (options.supersedes()
@@ -90,7 +73,7 @@ final class Planner {
     if (loaded == 0 || (options.hasIds() && !target.isUntouched())) {
       return true;
     }
-    return found.copied() == 0
+    return resumption.copied == 0
         && (options.hasIds() || bookmarks.hasOtherThan(resumption.source()))
         && Bookmark.readWhile(input, read -> read.lines() <= loaded).lines() > loaded;
   }

@@ -25,7 +25,6 @@ import java.util.function.Predicate;
  * others when its load was interrupted, those are included too, because their rows may still count.
  */
 final class Predecessors {
-  private final Target target;
   private final Bookmarks bookmarks;
   private final Input input;
   private final Map<String, Stored> bySource = new LinkedHashMap<>();
@@ -33,8 +32,7 @@ final class Predecessors {
   /** The sources that {@code --reload} has found to be this very file. */
   private final Set<String> reloaded = new HashSet<>();
 
-  Predecessors(Target target, Bookmarks bookmarks, Input input) throws IOException {
-    this.target = target;
+  Predecessors(Bookmarks bookmarks, Input input) throws IOException {
     this.bookmarks = bookmarks;
     this.input = input;
     String given = input.options().text(Option.SUPERSEDE);
@@ -80,7 +78,7 @@ final class Predecessors {
 
   /** Includes the earlier loads of this very file, for {@code --reload}. */
   private void includeReloaded() throws IOException {
-    reloaded.addAll(new EarlierReadings(target, bookmarks, input).sourcesWithSameRows());
+    reloaded.addAll(new EarlierReadings(bookmarks, input).sourcesWithSameRows());
     nearest(one -> reloaded.contains(one.source())).forEach(this::include);
     Optional<Stored> named =
         Optional.ofNullable(input.options().text(Option.SOURCE)).flatMap(this::read);

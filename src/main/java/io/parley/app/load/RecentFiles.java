@@ -8,11 +8,12 @@ import io.parley.app.load.read.Input;
 import io.parley.app.load.read.Line;
 import io.parley.app.load.table.ColumnNames;
 import jakarta.json.JsonObject;
-import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -26,23 +27,10 @@ final class RecentFiles {
   private static final int MAX_FILES = 20;
   private static final int MAX_COLUMNS = 500;
 
-  /** The record of one recent file. A member that it lacks reads as empty or 0. */
-  private record File(JsonObject json) {
-    String source() {
-      return json.getString("source", "");
-    }
-
-    String ids() {
-      return json.getString("ids", "");
-    }
-
-    JsonObject coverage() {
-      return JsonText.member(json, "coverage");
-    }
-  }
-
   private final Set<String> columns = new LinkedHashSet<>();
-  private final List<File> files = new ArrayList<>();
+
+  /** The record of each recent file by its source, oldest first. */
+  private final SequencedMap<String, JsonObject> files = new LinkedHashMap<>();
 
   /** Each list of columns that a load left out. A load that left out nothing adds an empty list. */
   final Set<List<String>> leftOut = new LinkedHashSet<>();
@@ -54,7 +42,7 @@ final class RecentFiles {
       leftOut.add(List.of());
     }
     columns.addAll(JsonText.texts(value, "columns"));
-    JsonText.objects(value, "files").forEach(file -> files.add(new File(file)));
+    JsonText.objects(value, "files").forEach(file -> files.put(file.getString("source", ""), file));
   }
 
   JsonObject json() {
@@ -64,7 +52,7 @@ final class RecentFiles {
         "columns",
         columns,
         "files",
-        files.stream().map(File::json).toList());
+        files.values());
   }
 
   Set<String> columns() {
@@ -73,18 +61,14 @@ final class RecentFiles {
 
   /** The {@link TimeCoverage#summary} of a source; empty unless it is a recent one. */
   JsonObject coverageOf(String source) {
-    return files.stream()
-        .filter(file -> file.source().equals(source))
-        .map(File::coverage)
-        .findFirst()
-        .orElse(JsonValue.EMPTY_JSON_OBJECT);
+    return JsonText.member(files.getOrDefault(source, JsonValue.EMPTY_JSON_OBJECT), "coverage");
   }
 
   /** Whether another file has a row in this time, as far as their ranges tell. */
   boolean covers(long from, long to, String source) {
     return from <= to
         && others(source)
-            .map(File::coverage)
+            .map(file -> JsonText.member(file, "coverage"))
             .anyMatch(
                 other ->
                     other.containsKey("from")
@@ -102,8 +86,9 @@ final class RecentFiles {
   /** Whether another file may have rows of a file with this time, which no id would tell. */
   boolean mayHaveRowsOf(TimeCoverage time, String source, LoadOptions options) {
     return others(source)
-        .filter(file -> !options.hasIds() || !file.ids().equals(History.idRule(options)))
-        .map(File::coverage)
+        .filter(
+            file -> !options.hasIds() || !file.getString("ids", "").equals(History.idRule(options)))
+        .map(file -> JsonText.member(file, "coverage"))
         .anyMatch(
             other ->
                 time.isEmpty()
@@ -111,8 +96,8 @@ final class RecentFiles {
                     || JsonText.number(other, "to") >= time.from());
   }
 
-  private Stream<File> others(String source) {
-    return files.stream().filter(file -> !file.source().equals(source));
+  private Stream<JsonObject> others(String source) {
+    return files.values().stream().filter(file -> !file.getString("source", "").equals(source));
   }
 
   boolean hasOtherThan(String source) {
@@ -121,7 +106,7 @@ final class RecentFiles {
 
   /** Returns whether it knew the source. */
   boolean forget(String source) {
-    return files.removeIf(file -> file.source().equals(source));
+    return files.remove(source) != null;
   }
 
   /** Notes one input's columns and time. */
@@ -168,11 +153,14 @@ final class RecentFiles {
           header.stream().filter(name -> ColumnNames.find(name, columns) == null).toList();
       added.stream().limit(Math.max(0, MAX_COLUMNS - columns.size())).forEach(columns::add);
       if (hasRows) {
-        forget(source);
-        JsonObjectBuilder file = JsonText.builder().add("source", source).add("path", input.path());
-        file.add("ids", History.idRule(input.options())).add("coverage", coverage.summary());
-        files.add(new File(file.build()));
-        files.subList(0, Math.max(0, files.size() - MAX_FILES)).clear();
+        String ids = History.idRule(input.options());
+        JsonObject time = coverage.summary();
+        files.putLast(
+            source,
+            JsonText.object("source", source, "path", input.path(), "ids", ids, "coverage", time));
+        while (files.size() > MAX_FILES) {
+          files.pollFirstEntry();
+        }
       }
     }
   }

@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -39,12 +40,6 @@ import java.util.function.Predicate;
  * becomes generation 2. {@link SimilarFiles} words the refusal.
  */
 final class Recognition {
-  /**
-   * The file's source.
-   *
-   * @param copied the number of its lines if it is only a prefix of its source; else 0
-   */
-  record Result(Resumption resumption, long copied) {}
 
   /** So many first lines of two files may be equal by chance. */
   private static final int FEW_LINES = 3;
@@ -58,7 +53,6 @@ final class Recognition {
   private final String stream;
   private final String name;
   private final boolean newFile;
-  private final boolean supersedes;
 
   /** The id of each source of the stream, with its {@link Bookmark#fingerprint} if it has one. */
   private final Map<String, Optional<String>> fingerprints;
@@ -67,7 +61,7 @@ final class Recognition {
    * With {@code --new-file}, or if it supersedes another, a file is new unless it continues an
    * appended one.
    */
-  Recognition(Target target, Bookmarks bookmarks, String stream, Input input, boolean supersedes) {
+  Recognition(Target target, Bookmarks bookmarks, String stream, Input input) {
     this.target = target;
     this.bookmarks = bookmarks;
     this.names = new SourceNames(target, bookmarks, stream, input);
@@ -75,8 +69,7 @@ final class Recognition {
     this.input = input;
     this.options = input.options();
     this.name = input.fileName();
-    this.supersedes = supersedes;
-    this.newFile = supersedes || options.has(Option.NEW_FILE);
+    this.newFile = options.supersedes() || options.has(Option.NEW_FILE);
     this.similar = new SimilarFiles(target, input, options, newFile);
     this.fingerprints = bookmarks.list();
   }
@@ -88,7 +81,7 @@ final class Recognition {
   /**
    * Returns the source of the file, or refuses the file, by the four cases in the class comment.
    */
-  Result recognise(Report report) throws IOException {
+  Resumption recognise(Report report) throws IOException {
     int generation = freeGeneration();
     Set<Stored> candidates = new LinkedHashSet<>();
     Optional<Stored> namesake = Optional.empty();
@@ -117,8 +110,9 @@ final class Recognition {
     // Case 1. If the file also equals a whole candidate, it is that one, and case 2 applies.
     if (including.isPresent() && !comparison.isUnchanged()) {
       similar.notePrefix(including.get(), comparison.lines(), report);
-      return new Result(
-          resumption(including.get().source(), including.get().alias()), comparison.lines());
+      Resumption prefix = resumption(including.get().source(), including.get().alias());
+      prefix.copied = comparison.lines();
+      return prefix;
     }
     // A few equal lines may be chance. Unless HEAD lines show which source the file continues, it
     // must not be a prefix of a longer one that could not be confirmed. That happens if a bad line
@@ -131,7 +125,7 @@ final class Recognition {
           .ifPresent(stored -> similar.refuseChanged(stored, "it is shorter"));
     }
     if (continued.isPresent()) {
-      return continueSource(continued.get(), comparison.isUnchanged(), report);
+      return continueSource(continued.get(), comparison.isUnchanged(), report.listener.notes());
     }
     // The file may be that of an undone load, whose erased or voided rows must stay out.
     for (Stored undone : candidates) {
@@ -139,10 +133,10 @@ final class Recognition {
         requireNoneComesBack(undone.history(), input);
       }
     }
-    return beginSource(generation, namesake, comparison, report);
+    return beginSource(generation, namesake, comparison, report.listener.notes());
   }
 
-  private Result continueSource(Stored continued, boolean unchanged, Report report) {
+  private Resumption continueSource(Stored continued, boolean unchanged, Consumer<String> notes) {
     String alias = continued.alias();
     String answer = options.text(Option.OVERLAP);
     boolean answered = "same".equals(answer) || options.has(Option.MISSING, Option.SUPERSEDE);
@@ -159,11 +153,10 @@ final class Recognition {
               .or("They are other events, and count too", Option.NEW_FILE, true));
     }
     if (!alias.replaceFirst("#[0-9]+$", "").equals(source(stream, name, 1))) {
-      report.listener.note(
-          "begins with the lines of source \"%s\", and continues it".formatted(alias));
+      notes.accept("begins with the lines of source \"%s\", and continues it".formatted(alias));
     }
     requireNoneComesBack(continued.history(), input);
-    return new Result(resumption(continued.source(), alias), 0);
+    return resumption(continued.source(), alias);
   }
 
   /**
@@ -180,8 +173,8 @@ final class Recognition {
   }
 
   /** Gives a new file its source, unless it looks like its namesake after an edit. */
-  private Result beginSource(
-      int generation, Optional<Stored> namesake, Comparison comparison, Report report)
+  private Resumption beginSource(
+      int generation, Optional<Stored> namesake, Comparison comparison, Consumer<String> notes)
       throws IOException {
     String alias = source(stream, name, generation);
     if (namesake.isPresent() && comparison.lines() > 0) {
@@ -189,9 +182,9 @@ final class Recognition {
       comparison
           .changeOf(earlier.bookmark())
           .ifPresent(change -> similar.refuseChanged(earlier, change));
-      if (!similar.sharesIds(earlier) && !supersedes) {
+      if (!similar.sharesIds(earlier) && !options.supersedes()) {
         // This is no warning, because the plan reports the rows that the two files share.
-        report.listener.note(
+        notes.accept(
             "differs from the earlier file with this name, so it is loaded as source \"%s\""
                 .formatted(alias));
       }
@@ -213,7 +206,7 @@ final class Recognition {
                   "If it has its old name, or is new, add --force")
               .or("It has its old name, or is new", Option.FORCE, true));
     }
-    return new Result(resumption(source, alias), 0);
+    return resumption(source, alias);
   }
 
   /**

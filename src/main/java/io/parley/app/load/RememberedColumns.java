@@ -24,19 +24,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Reads and writes a stream's {@link StreamColumns}, and adds them to the options of a load. */
-public final class RememberedColumns {
+public record RememberedColumns(Target target, String stream) {
   /** The options of a group are given, remembered and replaced together. */
   private static final List<Option> ID = List.of(ID_FIELD, ROW_IDS);
 
   private static final List<Option> CUSTOMER = List.of(KEY_FIELD, MISSING_KEY, PLAIN_KEYS);
-
-  private final Target target;
-  private final String stream;
-
-  RememberedColumns(Target target, String stream) {
-    this.target = target;
-    this.stream = stream;
-  }
 
   /** A stream without the register still knows which columns its recent files have left out. */
   public JsonObject read() {
@@ -68,12 +60,9 @@ public final class RememberedColumns {
   /** A misspelt name would go unnoticed, and let an erasure or a load miss its column. */
   private void requireStored(List<String> names) {
     Set<String> known = new LinkedHashSet<>();
-    StoredRows stored = new StoredRows(target);
-    for (var event = stored.next();
-        event != null && stored.count() < 10_000;
-        event = stored.next()) {
-      event.fields().keySet().forEach(name -> known.add(name.toString()));
-    }
+    new StoredRows(target)
+        .forNewest(
+            10_000, event -> event.fields().keySet().forEach(name -> known.add(name.toString())));
     for (String given : known.isEmpty() ? List.<String>of() : names) {
       for (String name : ColumnNames.split(given, known)) {
         if (ColumnNames.alike(name, known).isEmpty()

@@ -7,11 +7,11 @@ import io.parley.app.load.option.Option;
 import io.parley.app.load.option.Problem;
 import io.parley.app.load.read.Input;
 import io.parley.app.load.table.ColumnNames;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Keeps a column that the stream leaves out from being stored under another name. That may happen
@@ -46,7 +46,7 @@ record RenamedColumns(Target target, Bookmarks bookmarks, Input input) {
               "columns-changed",
               "",
               "the file lacks the column %s, which the stream leaves out, and has the new column %s. Is that the same data? Nothing was appended"
-                  .formatted(listed(gone), listed(List.copyOf(added))),
+                  .formatted(listed(gone), listed(added)),
               "If it is, name it with --leave-out. To store it, add --force");
       for (String name : added.stream().limit(Problem.MAX_ROWS).toList()) {
         question = question.or("Leave out " + name, Option.LEAVE_OUT, List.of(name));
@@ -59,12 +59,7 @@ record RenamedColumns(Target target, Bookmarks bookmarks, Input input) {
     Set<String> names = new LinkedHashSet<>();
     Target.Failure.ignoring(Set.of(403), bookmarks::recent)
         .ifPresent(recent -> names.addAll(new RecentFiles(recent).columns()));
-    StoredRows stored = new StoredRows(target);
-    for (var event = stored.next();
-        event != null && stored.count() < SAMPLED;
-        event = stored.next()) {
-      addPaths(event.asLoaded(), "", 0, names);
-    }
+    new StoredRows(target).forNewest(SAMPLED, event -> addPaths(event.asLoaded(), "", 0, names));
     return names;
   }
 
@@ -79,10 +74,7 @@ record RenamedColumns(Target target, Bookmarks bookmarks, Input input) {
     }
   }
 
-  private static String listed(List<String> names) {
-    return names.stream()
-        .limit(Problem.MAX_ROWS)
-        .map(JsonText::shown)
-        .collect(Collectors.joining(", "));
+  private static String listed(Collection<String> names) {
+    return JsonText.listed(names.stream().limit(Problem.MAX_ROWS));
   }
 }

@@ -9,13 +9,14 @@ import io.parley.app.load.option.Questions;
 import io.parley.app.load.read.Input;
 import io.parley.app.load.read.Line;
 import jakarta.json.JsonObject;
-import jakarta.json.JsonObjectBuilder;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -30,18 +31,16 @@ public final class Report {
   /** So many kinds of problems are kept, and as many of warnings. Further kinds are dropped. */
   private static final int MAX_KINDS = 100;
 
-  /** Is told how a load goes. */
-  public interface Listener {
-    Listener NONE = new Listener() {};
-
-    /** The count is of the file's own bytes, before decompression. */
-    default void bytesRead(long count) {}
-
-    /** A warning that is like an earlier one is not passed on. */
-    default void warning(Problem warning) {}
-
-    /** How the file relates to earlier ones. The text lacks its subject, which is the file. */
-    default void note(String text) {}
+  /**
+   * Is told how a load goes.
+   *
+   * @param bytesRead gets the count of the file's own bytes, before decompression
+   * @param warnings gets each warning that is unlike the earlier ones
+   * @param notes gets how the file relates to earlier ones, in texts whose subject is left out
+   */
+  public record Listener(
+      LongConsumer bytesRead, Consumer<Problem> warnings, Consumer<String> notes) {
+    public static final Listener NONE = new Listener(_ -> {}, _ -> {}, _ -> {});
   }
 
   /** Problems that differ only in their line and value. */
@@ -54,9 +53,7 @@ public final class Report {
     }
 
     JsonObject json(Problem shown) {
-      JsonObjectBuilder json = JsonText.builder();
-      shown.json().forEach(json::add);
-      return json.add("count", count).build();
+      return JsonText.merged(shown.json(), JsonText.object("count", count));
     }
   }
 
@@ -200,7 +197,7 @@ public final class Report {
 
   void warning(Problem warning) {
     if (add(warnings, warning)) {
-      listener.warning(warning);
+      listener.warnings.accept(warning);
     }
   }
 
@@ -211,7 +208,7 @@ public final class Report {
   /** {@code choices} adds the answers to the note's warning. */
   void note(String text, UnaryOperator<Problem> choices) {
     if (add(warnings, choices.apply(Problem.of("the file " + text)))) {
-      listener.note(text);
+      listener.notes.accept(text);
     }
   }
 

@@ -70,6 +70,9 @@ final class Resumption {
   /** The times of the rows that this run has read. */
   TimeCoverage coverage = new TimeCoverage();
 
+  /** The number of the file's lines if it is only a prefix of its source; else 0. */
+  long copied;
+
   private Kind kind;
   private Load load;
 

@@ -11,6 +11,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -73,6 +75,23 @@ final class RowCorrections {
   static boolean isByALoad(JsonObject answer) {
     return Stream.of(LOADED, UNDID, SUPERSEDED)
         .anyMatch(answer.getString("reason", "")::startsWith);
+  }
+
+  /**
+   * Voids events in batches, and passes on the node's answer to each. An event is given as the JSON
+   * members that name it.
+   */
+  static void voidAll(
+      Target target,
+      Stream<String> events,
+      String reason,
+      boolean dryRun,
+      Consumer<JsonObject> answers) {
+    events
+        .map(event -> "{\"op\":\"void\"," + event + "," + reason + "}\n")
+        .gather(Gatherers.windowFixed(MAX_LINES))
+        .map(lines -> target.retrying(() -> target.corrections(String.join("", lines), dryRun)))
+        .forEach(reply -> JsonText.objects(reply, "items").forEach(answers));
   }
 
   boolean isAvailable() {

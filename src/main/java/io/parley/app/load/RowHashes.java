@@ -32,15 +32,12 @@ class RowHashes {
   List<String> idColumns = List.of();
 
   private final Map<String, String> folded = new HashMap<>();
-  private final Set<String> leftOut = new HashSet<>();
+  private final Set<String> leftOut;
 
   RowHashes(Input input) {
     this.input = input;
     this.options = input.options();
-    for (String names : options.list(Option.LEAVE_OUT)) {
-      leftOut.add(fold(names));
-      leftOut.addAll(ColumnNames.split(fold(names), List.of()));
-    }
+    this.leftOut = ColumnNames.foldedNames(options.list(Option.LEAVE_OUT));
   }
 
   /** Takes the input's first row, whose names tell where {@code --id-field} is split. */

@@ -6,10 +6,13 @@ import io.parley.app.load.read.JsonValues;
 import jakarta.json.JsonObject;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,10 +93,11 @@ final class StoredRows {
   /** A hash of the identity and content of each event so far, to recognise duplicates. */
   private final HashTable identities = new HashTable();
 
-  private List<JsonObject> page = List.of();
-  private int position;
+  private Iterator<JsonObject> page = Collections.emptyIterator();
+
+  /** Where the next page begins; null after the last one. */
   private @Nullable String after;
-  private boolean ended;
+
   private long count;
   private @Nullable String gap;
   private boolean exact = true;
@@ -105,42 +109,46 @@ final class StoredRows {
   }
 
   private void fetch() {
-    position = 0;
     try {
       JsonObject reply = target.retrying(() -> target.entries(after));
-      page = JsonText.objects(reply, "items");
+      page = JsonText.objects(reply, "items").iterator();
       after = reply.getString("next", null);
       gap = reply.getBoolean("archived", false) ? "some of its entries are archived" : gap;
     } catch (Target.Failure e) {
       if (e.status != 403) {
         throw e;
       }
-      page = List.of();
       after = null;
       gap = "you may not read it";
     }
-    ended = after == null;
   }
 
   /** Whether the stream is known to have no entry. Ask before {@link #next}. */
   boolean isEmpty() {
-    return page.isEmpty() && ended && gap == null;
+    return !page.hasNext() && after == null && gap == null;
   }
 
   /** Null at the end. */
   @Nullable Event next() {
-    while (position < page.size() || !ended) {
-      if (position == page.size()) {
+    while (page.hasNext() || after != null) {
+      if (!page.hasNext()) {
         fetch();
         continue;
       }
       count++;
-      Event event = read(page.get(position++));
+      Event event = read(page.next());
       if (event != null) {
         return event;
       }
     }
     return null;
+  }
+
+  /** Gives the events among about so many of the newest entries. */
+  void forNewest(int entries, Consumer<Event> events) {
+    for (Event event = next(); event != null && count < entries; event = next()) {
+      events.accept(event);
+    }
   }
 
   /**

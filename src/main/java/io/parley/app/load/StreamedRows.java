@@ -59,6 +59,7 @@ final class StreamedRows {
   private @Nullable RecentFiles recent;
   private @Nullable ErasedRows erased;
   private @Nullable StoredRows stored;
+  private long seen;
 
   /** {@code run} is the source, or else what the ids of this run's own entries begin with. */
   StreamedRows(Target target, Bookmarks bookmarks, Input input, String run, boolean planned) {
@@ -83,7 +84,11 @@ final class StreamedRows {
     }
     PossibleIds unnamed = possibleIds == null ? possibleIdsOf(rows) : possibleIds;
     possibleIds = unnamed;
-    rows.forEach(row -> unnamed.see(row.line.fields()));
+    // The values of a pipe that never ends would fill their table.
+    seen += rows.size();
+    if (seen <= Plan.MAX_READ) {
+      rows.forEach(row -> unnamed.see(row.line.fields()));
+    }
     boolean mayRepeat = readStreamFor(rows, unnamed);
     Map<Row, Boolean> sameValues = new LinkedHashMap<>();
     for (Row row : rows) {

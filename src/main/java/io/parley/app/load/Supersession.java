@@ -11,6 +11,8 @@ import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Replaces earlier files with a new one, for {@code --supersede} and {@code --reload}.
@@ -73,7 +75,7 @@ final class Supersession {
     if (!input.isFile()) {
       throw new LoadException("--supersede and --reload need a file, and cannot read a pipe");
     }
-    this.predecessors = new Predecessors(target, bookmarks, input);
+    this.predecessors = new Predecessors(bookmarks, input);
   }
 
   /** Finds the entries to void, after a dry run of the file that has met no problem. */
@@ -128,15 +130,15 @@ final class Supersession {
     if (spared.size() > 0 && !input.options().has(Option.RELOAD)) {
       report.note(
           "lacks %s that will still count, because of %s. A row is voided once all files that have it are superseded or undone"
-              .formatted(Plural.rows(spared.size()), String.join(" and ", others.keeping())));
+              .formatted(Plural.rows(spared.size()), String.join(" and ", others.keeping)));
     }
     boolean anyHasIds =
         predecessors.all().stream().anyMatch(one -> !"".equals(one.history().ids()));
-    if (toVoid.size() > 0 && anyHasIds && !others.uncertain().isEmpty()) {
+    if (toVoid.size() > 0 && anyHasIds && !others.uncertain.isEmpty()) {
       requireForce(
           "rows-shared",
           "it may void rows that %s has too, since the record of that file's rows is incomplete. Load that file again first"
-              .formatted(String.join(" or ", others.uncertain())));
+              .formatted(String.join(" or ", others.uncertain)));
     }
   }
 
@@ -146,26 +148,23 @@ final class Supersession {
    */
   private void classifyEntries(Stored file, EntrySet inNewFile, OtherFiles others, Report report) {
     History history = file.history();
-    Voids voids =
-        new Voids(target, reason, true, answer -> classify(answer, history, inNewFile, others));
     EntrySet entries = new EntrySet();
     entries.addAll(history.rows());
-    // Rows without ids are found by their numbers in the source, and others by their places.
-    if ("".equals(history.ids())) {
-      Load.forEachNumber(
-          file.source(), 1, file.bookmark().entries(), history::hasSkipped, voids::add);
-    }
-    for (Load load : history.loads()) {
-      entries.addAll(load.added);
-      load.unconfirmed.forEach(voids::add);
-    }
+    history.loads().forEach(load -> entries.addAll(load.added));
     if (history.lacksSkippedRows(file.bookmark())) {
       report.note(
           "cannot void the rows of %s that were skipped as known, because its record does not list them. If it lacks any of those, void them with parley correct"
               .formatted(history.path()));
     }
-    entries.forEachEvent(voids::add);
-    voids.flush();
+    // Rows without ids are found by their numbers in the source, and others by their places.
+    long numbers = "".equals(history.ids()) ? file.bookmark().entries() : 0;
+    Stream<String> unplaced =
+        Stream.concat(
+            Load.numbered(file.source(), 1, numbers, history::hasSkipped),
+            history.loads().stream().flatMap(load -> load.unconfirmed.stream()));
+    Consumer<JsonObject> answers = answer -> classify(answer, history, inNewFile, others);
+    RowCorrections.voidAll(
+        target, Stream.concat(unplaced, entries.events()), reason, true, answers);
     if (entries.isLossy() || inNewFile.isLossy() || toVoid.isLossy()) {
       throw refusal(
           "the load of %s is too fragmented to supersede. Void its rows with parley correct"
@@ -240,7 +239,7 @@ final class Supersession {
    * Fails early if the user may not void entries. A dry run needs no role, so this sends an invalid
    * correction: the node checks the role first, and then answers 400.
    */
-  void requireCorrector() {
+  static void requireCorrector(Target target) {
     try {
       var _ = target.retrying(() -> target.corrections("{}\n", false));
     } catch (Target.Failure e) {
@@ -255,9 +254,7 @@ final class Supersession {
    * must be stored by now.
    */
   void complete(String successor) {
-    Voids voids = new Voids(target, reason, false, answer -> {});
-    toVoid.forEachEvent(voids::add);
-    voids.flush();
+    RowCorrections.voidAll(target, toVoid.events(), reason, false, _ -> {});
     boolean replacesOwnLoads = predecessors.contains(successor);
     // The new file's own record is rewritten too, to clear its list of pending predecessors.
     predecessors.refresh(successor);

@@ -6,10 +6,10 @@ import jakarta.json.JsonObject;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -23,7 +23,7 @@ record Totals(
     List<Totals.Column> columns,
     List<Totals.Sum> sums,
     Set<String> currencyColumns,
-    Totals.Currencies currencies) {
+    Set<Totals.Currency> currencies) {
   private static final Pattern NUMBER =
       Pattern.compile("[-+]?(0|[1-9]\\d{0,17})(\\.\\d{1,30})?([eE][-+]?\\d{1,2})?");
   private static final Pattern DURATION = Pattern.compile("-?\\d{1,9}:[0-5]\\d(:[0-5]\\d)?");
@@ -42,29 +42,8 @@ record Totals(
   private static final Pattern CURRENCY =
       Pattern.compile("currenc|w[aä]hrung|devise|moneda|moeda|valuta|валют|币种|通貨");
 
-  /** The first code in each column that names a currency, and whether any row has another. */
-  record Currencies(Map<String, String> first, boolean mixed) {
-    static final Currencies NONE = new Currencies(Map.of(), false);
-
-    Currencies with(String column, String code) {
-      if (first.containsKey(column)) {
-        return mixed || code.equalsIgnoreCase(first.get(column))
-            ? this
-            : new Currencies(first, true);
-      }
-      Map<String, String> more = new HashMap<>(first);
-      more.put(column, code);
-      return new Currencies(more, mixed);
-    }
-
-    Currencies with(Currencies other) {
-      Currencies all = new Currencies(first, mixed || other.mixed);
-      for (var one : other.first.entrySet()) {
-        all = all.with(one.getKey(), one.getValue());
-      }
-      return all;
-    }
-  }
+  /** A code in a column that names a currency. */
+  record Currency(String column, String code) {}
 
   record Column(String name, boolean duration) {
     /** Null unless the row has such a value. */
@@ -170,7 +149,7 @@ record Totals(
           best,
           best.stream().map(column -> Sum.ZERO).toList(),
           Set.copyOf(currencyColumns),
-          Currencies.NONE);
+          Set.of());
     }
 
     private static boolean isMoney(Column column) {
@@ -195,12 +174,13 @@ record Totals(
         next.set(i, next.get(i).plus(new Sum(BigDecimal.ZERO, 1)));
       }
     }
-    Currencies seen = currencies;
+    Set<Currency> seen = new HashSet<>(currencies);
     for (String name : currencyColumns) {
       if (row.get(name) instanceof String code
           && !code.isBlank()
-          && !NUMBER.matcher(code).matches()) {
-        seen = seen.with(name, code);
+          && !NUMBER.matcher(code).matches()
+          && !isMixed(seen)) {
+        seen.add(new Currency(name, code.toUpperCase(Locale.ROOT)));
       }
     }
     return new Totals(columns, next, currencyColumns, seen);
@@ -211,7 +191,13 @@ record Totals(
     for (int i = 0; i < sums.size(); i++) {
       next.add(sums.get(i).plus(other.sums.get(i)));
     }
-    return new Totals(columns, next, currencyColumns, currencies.with(other.currencies));
+    Set<Currency> seen = new HashSet<>(currencies);
+    seen.addAll(other.currencies);
+    return new Totals(columns, next, currencyColumns, seen);
+  }
+
+  private static boolean isMixed(Set<Currency> seen) {
+    return seen.stream().map(Currency::column).distinct().count() < seen.size();
   }
 
   Totals minus(Totals other) {
@@ -228,7 +214,7 @@ record Totals(
   List<JsonObject> json(Totals after) {
     List<JsonObject> all = new ArrayList<>();
     for (int i = 0; i < sums.size(); i++) {
-      if (!columns.get(i).duration && currencies.with(after.currencies).mixed) {
+      if (!columns.get(i).duration && isMixed(plus(after).currencies)) {
         continue;
       }
       int scale = Math.max(sums.get(i).value.scale(), after.sums.get(i).value.scale());

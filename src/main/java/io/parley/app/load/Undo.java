@@ -9,7 +9,6 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -92,7 +91,7 @@ final class Undo {
       requirePossible();
       inherited.addAll(rows.within(others.spared));
       // Asking first keeps a load from being undone by half.
-      voidAll(true, answer -> classify(answer, others));
+      RowCorrections.voidAll(target, events(), reason, true, answer -> classify(answer, others));
       if (refused > 0) {
         throw refusal(
             "%s of it cannot be voided, so nothing was: %s"
@@ -102,7 +101,9 @@ final class Undo {
     if (!repeated && !dryRun) {
       // A user who may not mark the load as undone must fail before anything is voided.
       bookmarks.requireWritable();
-      voidAll(false, answer -> {});
+      position = 0;
+      Stream<String> due = events().filter(_ -> !skipped.get(position++));
+      RowCorrections.voidAll(target, due, reason, false, _ -> {});
       recordUndone(bookmarks, rows);
     }
     return JsonText.object(
@@ -117,11 +118,11 @@ final class Undo {
         "replaced",
         load.replaced,
         "overlapping",
-        voided == 0 || isNumbered() ? List.of() : others.uncertain(),
+        voided == 0 || isNumbered() ? List.of() : others.uncertain,
         "kept",
         kept.size(),
         "keptBy",
-        others.keeping(),
+        others.keeping,
         "reused",
         voided == 0 ? 0 : load.reused,
         "superseded",
@@ -198,22 +199,8 @@ final class Undo {
     return LoadException.refusal(Problem.of("cannot undo the load %s: %s".formatted(name, why)));
   }
 
-  /**
-   * Sends a void for each event. The dry run sends all, and the real run leaves out the skipped
-   * ones.
-   */
-  private void voidAll(boolean dryRun, Consumer<JsonObject> answers) {
-    position = 0;
-    Voids voids = new Voids(target, reason, dryRun, answers);
-    Consumer<String> add =
-        event -> {
-          if (dryRun || !skipped.get(position++)) {
-            voids.add(event);
-          }
-        };
-    load.forEachEvent(stored.source(), add);
-    inherited.forEachEvent(add);
-    voids.flush();
+  private Stream<String> events() {
+    return Stream.concat(load.events(stored.source()), inherited.events());
   }
 
   /**

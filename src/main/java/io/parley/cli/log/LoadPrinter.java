@@ -3,7 +3,6 @@ package io.parley.cli.log;
 import io.parley.app.load.Report;
 import io.parley.app.load.option.BadLineException;
 import io.parley.app.load.option.Option;
-import io.parley.app.load.option.Problem;
 import io.parley.app.load.read.Input;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.support.ProgressBar;
@@ -24,26 +23,10 @@ import java.util.stream.Stream;
 record LoadPrinter(Terminal terminal, String stream, Path path, boolean oneOfMany, boolean dryRun) {
   /** Returns a listener that moves the bar, and prints warnings and notes while the load runs. */
   Report.Listener listener(ProgressBar bar) {
-    return new Report.Listener() {
-      @Override
-      public void bytesRead(long count) {
-        bar.showBytes(count);
-      }
-
-      @Override
-      public void warning(Problem warning) {
-        if (!dryRun) {
-          warn(warning.message());
-        }
-      }
-
-      @Override
-      public void note(String text) {
-        if (!dryRun) {
-          terminal.error(path + " " + text);
-        }
-      }
-    };
+    return dryRun
+        ? new Report.Listener(bar::showBytes, _ -> {}, _ -> {})
+        : new Report.Listener(
+            bar::showBytes, one -> warn(one.message()), note -> terminal.error(path + " " + note));
   }
 
   /** Says how far a failed load came, and how to continue it. The caller reports the failure. */

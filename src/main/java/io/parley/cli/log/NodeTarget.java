@@ -1,6 +1,7 @@
 package io.parley.cli.log;
 
 import io.parley.app.load.Target;
+import io.parley.app.load.option.JsonText;
 import io.parley.app.site.proto.Failure;
 import io.parley.cli.remote.Api;
 import io.parley.cli.remote.ApiException;
@@ -8,10 +9,7 @@ import io.parley.cli.remote.Fields;
 import io.parley.cli.site.LinkCommand;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
-import io.parley.json.JsonLibrary;
 import jakarta.json.JsonObject;
-import jakarta.json.JsonReader;
-import java.io.StringReader;
 import java.net.http.HttpRequest;
 import java.util.List;
 import java.util.Optional;
@@ -40,10 +38,7 @@ final class NodeTarget implements Target {
   }
 
   private static JsonObject json(Fields fields) {
-    try (JsonReader reader =
-        JsonLibrary.PROVIDER.createReader(new StringReader(fields.toString()))) {
-      return reader.readObject();
-    }
+    return JsonText.parse(fields.toString());
   }
 
   private static <T> T call(Supplier<T> request) {

@@ -8,6 +8,8 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.Optional;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /** Finds who has a file open, as {@code lsof} does. It sees only what Linux shows to this user. */
 final class OpenFiles {
@@ -20,30 +22,18 @@ final class OpenFiles {
    * @param mode {@code OWNER_READ} or {@code OWNER_WRITE}
    */
   static Optional<Path> find(Path target, PosixFilePermission mode) {
-    try (DirectoryStream<Path> processes = Files.newDirectoryStream(Path.of("/proc"), "[0-9]*")) {
-      for (Path process : processes) {
-        Optional<Path> found = findIn(process.resolve("fd"), target, mode);
-        if (found.isPresent()) {
-          return found;
-        }
-      }
-      return Optional.empty();
-    } catch (IOException | DirectoryIteratorException e) {
-      return Optional.empty();
-    }
+    return list(Path.of("/proc"), "[0-9]*")
+        .flatMap(process -> list(process.resolve("fd"), "*"))
+        .filter(descriptor -> holds(descriptor, target, mode))
+        .findFirst();
   }
 
-  private static Optional<Path> findIn(Path folder, Path target, PosixFilePermission mode) {
-    try (DirectoryStream<Path> descriptors = Files.newDirectoryStream(folder)) {
-      for (Path descriptor : descriptors) {
-        if (holds(descriptor, target, mode)) {
-          return Optional.of(descriptor);
-        }
-      }
-      return Optional.empty();
+  private static Stream<Path> list(Path folder, String glob) {
+    try (DirectoryStream<Path> paths = Files.newDirectoryStream(folder, glob)) {
+      return StreamSupport.stream(paths.spliterator(), false).toList().stream();
     } catch (IOException | DirectoryIteratorException e) {
       // The process has ended, or is another user's.
-      return Optional.empty();
+      return Stream.empty();
     }
   }
 

@@ -276,8 +276,7 @@ public final class TailCommand extends NodeCommand {
   private String printLast(
       int wanted, Selection selection, @Nullable Instant end, EntryPrinter printer) {
     Latest latest = latest(wanted, query(selection) + before(end));
-    List<Fields> shown = new ArrayList<>(latest.entries());
-    Collections.reverse(shown);
+    List<Fields> shown = latest.entries().reversed();
     printer.print(shown);
     save(latest.cursor(), selection, shown);
     return latest.cursor();

@@ -39,14 +39,7 @@ abstract class InputFixture {
   String read(Path file, LoadOptions options) throws IOException {
     try (Input input = Input.open(file, file.toString(), options, limits)) {
       input.verify();
-      input.rewind(
-          new Input.Listener() {
-            @Override
-            public void warning(Problem warning) {
-              warnings.add(warning);
-            }
-          },
-          true);
+      input.rewind(new Input.Listener(_ -> {}, () -> {}, warnings::add), true);
       StringJoiner payloads = new StringJoiner(" ");
       for (Line line = input.next(); line != null; line = input.next()) {
         payloads.add(line.payload().replace("\"json\":", "").replace('"', '\''));

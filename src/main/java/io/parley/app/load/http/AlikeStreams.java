@@ -1,6 +1,5 @@
 package io.parley.app.load.http;
 
-import io.parley.api.text.Json;
 import io.parley.app.load.Loader;
 import io.parley.app.load.Target;
 import io.parley.app.load.option.JsonText;
@@ -8,7 +7,6 @@ import io.parley.app.load.option.LoadOptions;
 import io.parley.app.load.option.Option;
 import io.parley.app.load.table.ColumnNames;
 import jakarta.json.JsonObject;
-import jakarta.json.JsonObjectBuilder;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -56,13 +54,13 @@ final class AlikeStreams {
 
   private double share(String stream, Target target) {
     Loader loader = new Loader(target, stream);
-    JsonObjectBuilder options;
+    JsonObject options;
     List<String> leftOut;
     try {
       if (loader.loads().stream().allMatch(load -> load.getString("state").equals("undone"))) {
         return 0;
       }
-      options = Json.PROVIDER.createObjectBuilder(new Choices(target, stream).read());
+      options = new Choices(target, stream).read();
       leftOut = loader.columns().complete(LoadOptions.NONE).list(Option.LEAVE_OUT);
     } catch (Target.Failure e) {
       // The caller may not see this stream's loads, or their records are damaged.
@@ -71,8 +69,7 @@ final class AlikeStreams {
       }
       throw e;
     }
-    given.json().forEach(options::add);
-    LoadOptions reading = LoadOptions.NONE.with(options.build());
+    LoadOptions reading = LoadOptions.NONE.with(JsonText.merged(options, given.json()));
     Set<String> own =
         kept(
             readings.computeIfAbsent(reading, how -> file.columns(how, SAMPLED)).stream(), leftOut);

@@ -26,6 +26,7 @@ import io.parley.api.text.Json;
 import io.parley.app.correction.http.CorrectionWrites;
 import io.parley.app.correction.service.CorrectionService;
 import io.parley.app.load.Target;
+import io.parley.app.load.option.JsonText;
 import io.parley.node.DataServices;
 import io.parley.node.NodeStatus;
 import io.parley.node.config.LimitSettings;
@@ -42,8 +43,6 @@ import io.parley.replica.RegisterCell;
 import jakarta.json.JsonException;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
-import jakarta.json.JsonReader;
-import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -114,9 +113,8 @@ record CallerTarget(
   }
 
   private static JsonObject parse(String name, byte[] value) {
-    try (JsonReader reader =
-        Json.PROVIDER.createReader(new StringReader(new String(value, UTF_8)))) {
-      return reader.readObject();
+    try {
+      return JsonText.parse(new String(value, UTF_8));
     } catch (JsonException e) {
       throw new RequestException(
           ProblemKind.MERGE_CONFLICT,

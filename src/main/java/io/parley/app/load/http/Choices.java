@@ -1,38 +1,35 @@
 package io.parley.app.load.http;
 
-import io.parley.api.text.Json;
 import io.parley.app.load.Target;
 import io.parley.app.load.option.LoadOptions;
 import io.parley.app.load.option.Option;
 import jakarta.json.JsonObject;
-import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;
-import java.util.List;
 import java.util.Set;
 
 /** The options of a stream's latest upload, which are proposed for its next one. */
 record Choices(Target target, String stream) {
   /** These answer a question about one file, or the stream remembers them with its columns. */
-  private static final List<Option> NOT_KEPT =
-      List.of(
-          Option.ID_FIELD,
-          Option.ROW_IDS,
-          Option.KEY_FIELD,
-          Option.MISSING_KEY,
-          Option.PLAIN_KEYS,
-          Option.LEAVE_OUT,
-          Option.REPLACE,
-          Option.SUPERSEDE,
-          Option.RELOAD,
-          Option.REASON,
-          Option.REMOVED_ROWS,
-          Option.NEW_FILE,
-          Option.OVERLAP,
-          Option.MISSING,
-          Option.UNMATCHED_ROWS,
-          Option.FORCE,
-          Option.SOURCE,
-          Option.UNCHECKED);
+  private static final Option[] NOT_KEPT = {
+    Option.ID_FIELD,
+    Option.ROW_IDS,
+    Option.KEY_FIELD,
+    Option.MISSING_KEY,
+    Option.PLAIN_KEYS,
+    Option.LEAVE_OUT,
+    Option.REPLACE,
+    Option.SUPERSEDE,
+    Option.RELOAD,
+    Option.REASON,
+    Option.REMOVED_ROWS,
+    Option.NEW_FILE,
+    Option.OVERLAP,
+    Option.MISSING,
+    Option.UNMATCHED_ROWS,
+    Option.FORCE,
+    Option.SOURCE,
+    Option.UNCHECKED
+  };
 
   private String register() {
     return "append/" + stream + "/options";
@@ -42,19 +39,8 @@ record Choices(Target target, String stream) {
     return target.register(register()).orElse(JsonValue.EMPTY_JSON_OBJECT);
   }
 
-  /** Adds the columns that the stream remembers. */
-  JsonObject readWith(JsonObject columns) {
-    JsonObjectBuilder all = Json.PROVIDER.createObjectBuilder(read());
-    columns.forEach(all::add);
-    return all.build();
-  }
-
   void remember(LoadOptions options) {
-    LoadOptions lasting = options;
-    for (Option option : NOT_KEPT) {
-      lasting = lasting.with(option, null);
-    }
-    JsonObject json = lasting.json();
+    JsonObject json = options.without(NOT_KEPT).json();
     // An unchecked load needs no right to registers, and a full node has still stored the load.
     var _ =
         Target.Failure.ignoring(

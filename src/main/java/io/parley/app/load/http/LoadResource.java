@@ -22,6 +22,7 @@ import io.parley.app.correction.service.CorrectionService;
 import io.parley.app.load.Loader;
 import io.parley.app.load.Report;
 import io.parley.app.load.Target;
+import io.parley.app.load.option.JsonText;
 import io.parley.app.load.option.LoadException;
 import io.parley.app.load.option.LoadOptions;
 import io.parley.app.load.option.Option;
@@ -37,7 +38,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonException;
 import jakarta.json.JsonObject;
-import jakarta.json.JsonReader;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.PATCH;
@@ -52,7 +52,6 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.StringReader;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -87,7 +86,7 @@ public class LoadResource {
       return Responses.json(
           Json.object()
               .add("items", Json.PROVIDER.createArrayBuilder(loader.loads()))
-              .add("options", new Choices(target, stream).readWith(columns))
+              .add("options", JsonText.merged(new Choices(target, stream).read(), columns))
               .add("columns", columns));
     } catch (Target.Failure e) {
       return LoadResponse.problemOf(e).response(call.path());
@@ -184,10 +183,7 @@ public class LoadResource {
             .sorted()
             .toList();
     List<String> alike = new AlikeStreams(file, options).among(streams, name -> target(call, name));
-    return Json.PROVIDER
-        .createObjectBuilder(report)
-        .add("alike", Json.PROVIDER.createArrayBuilder(alike))
-        .build();
+    return JsonText.merged(report, JsonText.object("alike", alike));
   }
 
   /** Voids the entries that a load has added. */
@@ -261,8 +257,8 @@ public class LoadResource {
     if (json == null) {
       return LoadOptions.NONE;
     }
-    try (JsonReader reader = Json.PROVIDER.createReader(new StringReader(json))) {
-      return LoadOptions.of(reader.readObject());
+    try {
+      return LoadOptions.of(JsonText.parse(json));
     } catch (JsonException e) {
       throw RequestException.invalid(
           "options: got %s, want a JSON object".formatted(Quoted.of(json)));

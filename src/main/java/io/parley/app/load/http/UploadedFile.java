@@ -1,7 +1,6 @@
 package io.parley.app.load.http;
 
 import io.parley.api.route.RequestContext;
-import io.parley.api.text.Json;
 import io.parley.app.load.Loader;
 import io.parley.app.load.Report;
 import io.parley.app.load.option.JsonText;
@@ -16,6 +15,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 
 /** A request's body in a temporary file, because the reader needs several passes. */
@@ -53,11 +53,9 @@ record UploadedFile(Path file, String name) {
       loader.dryRun(input, report);
       return report.json();
     } catch (LoadException e) {
-      return Json.PROVIDER
-          .createObjectBuilder(report.json())
-          .add("compared", false)
-          .add("problems", JsonText.array(e.problems().stream().map(Problem::json).toList()))
-          .build();
+      List<JsonObject> problems = e.problems().stream().map(Problem::json).toList();
+      return JsonText.merged(
+          report.json(), JsonText.object("compared", false, "problems", problems));
     }
   }
 

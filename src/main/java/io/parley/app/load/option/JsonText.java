@@ -7,12 +7,15 @@ import jakarta.json.JsonBuilderFactory;
 import jakarta.json.JsonNumber;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
+import jakarta.json.JsonReader;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
+import java.io.StringReader;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the JSON of entries and reports, and reads the JSON of responses. */
@@ -57,6 +60,11 @@ public final class JsonText {
     return quote(cut(value));
   }
 
+  /** Several values in a message. */
+  public static String listed(Stream<String> values) {
+    return String.join(", ", values.map(JsonText::shown).toList());
+  }
+
   /** Shortens a text for a message. */
   public static String cut(String text) {
     return text.length() > SHOWN_CHARS ? text.substring(0, SHOWN_CHARS) + "..." : text;
@@ -75,6 +83,19 @@ public final class JsonText {
       }
     }
     return json.build();
+  }
+
+  /** The members of all these objects. Of those with one name, the last counts. */
+  public static JsonObject merged(JsonObject... objects) {
+    JsonObjectBuilder json = builder();
+    Stream.of(objects).forEach(object -> object.forEach(json::add));
+    return json.build();
+  }
+
+  public static JsonObject parse(String object) {
+    try (JsonReader reader = JsonLibrary.PROVIDER.createReader(new StringReader(object))) {
+      return reader.readObject();
+    }
   }
 
   public static JsonArray array(Collection<?> items) {

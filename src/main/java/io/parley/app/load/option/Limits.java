@@ -15,8 +15,13 @@ public record Limits(long bytes, long rows) {
 
   /** The input is beyond a limit. */
   public static final class ExceededException extends LoadException {
-    ExceededException(String message) {
-      super(message);
+    ExceededException(long limit, String what) {
+      super(
+          String.format(
+              Locale.ROOT,
+              "the file has more than %,d %s; split it, or load it with parley append",
+              limit,
+              what));
     }
   }
 
@@ -27,21 +32,13 @@ public record Limits(long bytes, long rows) {
 
   public void requireBytes(long count) {
     if (count > bytes) {
-      throw new ExceededException(
-          String.format(
-              Locale.ROOT,
-              "the file has more than %,d bytes when it is decompressed; split it, or load it with parley append",
-              bytes));
+      throw new ExceededException(bytes, "bytes when it is decompressed");
     }
   }
 
   public void requireRows(long count) {
     if (count > rows) {
-      throw new ExceededException(
-          String.format(
-              Locale.ROOT,
-              "the file has more than %,d rows; split it, or load it with parley append",
-              rows));
+      throw new ExceededException(rows, "rows");
     }
   }
 }

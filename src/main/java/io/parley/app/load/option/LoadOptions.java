@@ -43,21 +43,15 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What the user says about a load. It is immutable, and each member has the right type. */
-public final class LoadOptions {
+/**
+ * What the user says about a load. Begin with {@link #NONE} or {@link #of}, which check the types.
+ *
+ * @param json the options in the order of {@link Option}, without false ones and empty lists
+ * @param inherited the options that the stream has added to the user's
+ */
+public record LoadOptions(JsonObject json, JsonObject inherited) {
   public static final LoadOptions NONE =
-      new LoadOptions(new EnumMap<>(Option.class), JsonValue.EMPTY_JSON_OBJECT);
-
-  /** False and empty lists are left out. */
-  private final Map<Option, JsonValue> values;
-
-  /** The options that the stream has added to the user's. */
-  private final JsonObject inherited;
-
-  private LoadOptions(Map<Option, JsonValue> values, JsonObject inherited) {
-    this.values = values;
-    this.inherited = inherited;
-  }
+      new LoadOptions(JsonValue.EMPTY_JSON_OBJECT, JsonValue.EMPTY_JSON_OBJECT);
 
   /** Reads the JSON form. Throws a {@link LoadException} for options that are wrong or clash. */
   public static LoadOptions of(JsonObject json) {
@@ -75,7 +69,8 @@ public final class LoadOptions {
 
   /** Applies a {@link Problem.Choice}. A list is added to, and null removes an option. */
   public LoadOptions with(JsonObject patch) {
-    Map<Option, JsonValue> changed = new EnumMap<>(values);
+    Map<Option, JsonValue> changed = new EnumMap<>(Option.class);
+    json.forEach((member, value) -> changed.put(named(member), value));
     patch.forEach(
         (member, value) -> {
           Option option = named(member);
@@ -95,15 +90,14 @@ public final class LoadOptions {
             changed.put(option, JsonText.array(all));
           }
         });
-    return new LoadOptions(changed, inherited);
+    JsonObjectBuilder all = JsonText.builder();
+    changed.forEach((option, value) -> all.add(option.member(), value));
+    return new LoadOptions(all.build(), inherited);
   }
 
   /** Adds options that the stream remembers. */
   public LoadOptions inheriting(JsonObject remembered) {
-    JsonObjectBuilder all = JsonText.builder();
-    inherited.forEach(all::add);
-    remembered.forEach(all::add);
-    return new LoadOptions(with(remembered).values, all.build());
+    return new LoadOptions(with(remembered).json, JsonText.merged(inherited, remembered));
   }
 
   /** Whether the stream has added the option, or somebody has said that there is no such column. */
@@ -119,6 +113,12 @@ public final class LoadOptions {
   /** The same for one option. The value is a boolean, a number, a string or a list of strings. */
   public LoadOptions with(Option option, @Nullable Object value) {
     return with(JsonText.builder().add(option.member(), JsonText.value(value)).build());
+  }
+
+  public LoadOptions without(Option... options) {
+    JsonObjectBuilder patch = JsonText.builder();
+    Stream.of(options).forEach(option -> patch.addNull(option.member()));
+    return with(patch.build());
   }
 
   private static Option named(String member) {
@@ -138,17 +138,11 @@ public final class LoadOptions {
     };
   }
 
-  public JsonObject json() {
-    JsonObjectBuilder json = JsonText.builder();
-    values.forEach((option, value) -> json.add(option.member(), value));
-    return json.build();
-  }
-
   /** Whether any of them is given. */
   public boolean has(Option... options) {
     // This runs many times for each row, where a stream is too slow.
     for (Option option : options) {
-      if (values.containsKey(option)) {
+      if (json.containsKey(option.member())) {
         return true;
       }
     }
@@ -156,17 +150,15 @@ public final class LoadOptions {
   }
 
   public @Nullable String text(Option option) {
-    return values.get(option) instanceof JsonString text ? text.getString() : null;
+    return json.get(option.member()) instanceof JsonString text ? text.getString() : null;
   }
 
   public long number(Option option, long otherwise) {
-    return values.get(option) instanceof JsonNumber number ? number.longValue() : otherwise;
+    return has(option) ? JsonText.number(json, option.member()) : otherwise;
   }
 
   public List<String> list(Option option) {
-    return values.get(option) instanceof JsonArray items
-        ? items.getValuesAs(JsonString::getString)
-        : List.of();
+    return JsonText.texts(json, option.member());
   }
 
   /**
@@ -180,8 +172,7 @@ public final class LoadOptions {
 
   /** Whether the user has said how some columns or members are written. */
   public boolean namesValues() {
-    return EnumSet.range(Option.DECIMAL_COMMA, Option.VERBATIM).stream()
-        .anyMatch(values::containsKey);
+    return EnumSet.range(Option.DECIMAL_COMMA, Option.VERBATIM).stream().anyMatch(this::has);
   }
 
   /** Whether the user has named a format that is no table. */
@@ -318,20 +309,5 @@ public final class LoadOptions {
     if (wrong) {
       throw new LoadException(message);
     }
-  }
-
-  @Override
-  public boolean equals(@Nullable Object other) {
-    return other instanceof LoadOptions options && values.equals(options.values);
-  }
-
-  @Override
-  public int hashCode() {
-    return values.hashCode();
-  }
-
-  @Override
-  public String toString() {
-    return json().toString();
   }
 }

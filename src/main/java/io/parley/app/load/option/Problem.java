@@ -1,7 +1,6 @@
 package io.parley.app.load.option;
 
 import jakarta.json.JsonObject;
-import jakarta.json.JsonObjectBuilder;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -33,8 +32,8 @@ public record Problem(
    * a load with it, for each column in which the answers differ, if they are known.
    */
   public record Choice(String label, JsonObject options, @Nullable List<JsonObject> totals) {
-    Choice(String label, JsonObject options) {
-      this(label, options, null);
+    JsonObject json() {
+      return JsonText.object("label", label, "options", options, "totals", totals);
     }
   }
 
@@ -85,7 +84,7 @@ public record Problem(
   /** Adds a choice that may set several options. */
   public Problem or(String label, JsonObject options) {
     return offering(
-        Stream.concat(choices.stream(), Stream.of(new Choice(label, options))).toList());
+        Stream.concat(choices.stream(), Stream.of(new Choice(label, options, null))).toList());
   }
 
   public Problem offering(List<Choice> all) {
@@ -111,28 +110,15 @@ public record Problem(
   }
 
   public JsonObject json() {
-    JsonObjectBuilder json = JsonText.builder();
-    if (line > 0) {
-      json.add("line", line);
-    }
-    if (column != null) {
-      json.add("column", column);
-    }
-    json.add("message", message);
-    JsonText.object("code", code, "text", text, "rows", rows.isEmpty() ? null : rows)
-        .forEach(json::add);
-    if (option != null) {
-      json.add("option", option.member());
-    }
-    return json.add(
-            "choices",
-            JsonText.array(
-                choices.stream()
-                    .map(
-                        one ->
-                            JsonText.object(
-                                "label", one.label, "options", one.options, "totals", one.totals))
-                    .toList()))
-        .build();
+    List<JsonObject> answers = choices.stream().map(Choice::json).toList();
+    return JsonText.object(
+        "line", line > 0 ? line : null,
+        "column", column,
+        "message", message,
+        "code", code,
+        "text", text,
+        "rows", rows.isEmpty() ? null : rows,
+        "option", option == null ? null : option.member(),
+        "choices", answers);
   }
 }

@@ -71,7 +71,7 @@ public final class Questions {
     for (Problem.Choice choice : leader.choices()) {
       Answer answer = Answer.of(leader, choice);
       List<String> values = columns.stream().map(name -> name + answer.suffix).toList();
-      choices.add(new Problem.Choice(choice.label(), JsonText.object(answer.member, values)));
+      choices.add(new Problem.Choice(choice.label(), JsonText.object(answer.member, values), null));
     }
     // Rewrite each flag in the message for all columns, so that --date 'a=PATTERN' becomes --date
     // 'a,b=PATTERN'. In the replacement, $1 is the flag and $2 the suffix. If a name has a comma,
@@ -82,7 +82,7 @@ public final class Questions {
     String message =
         leader.message().replaceAll(flag, "$1 '" + names + "$2'")
             + ". The answer is for the columns "
-            + String.join(", ", columns.stream().map(JsonText::shown).toList());
+            + JsonText.listed(columns.stream());
     return new Problem(
         leader.line(), leader.column(), message, leader.option(), choices, null, null, List.of());
   }

@@ -25,6 +25,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,17 +41,14 @@ import org.jspecify.annotations.Nullable;
  * loader can tell whether the stream has its rows in another form.
  */
 public final class Input implements Closeable {
-  /** Is told how a pass over the input goes. */
-  public interface Listener {
-    Listener NONE = new Listener() {};
-
-    /** The count is of the file's own bytes, before decompression. */
-    default void bytesRead(long count) {}
-
-    /** Runs before the reader waits for input. */
-    default void idle() {}
-
-    default void warning(Problem warning) {}
+  /**
+   * Is told how a pass over the input goes.
+   *
+   * @param bytesRead gets the count of the file's own bytes, before decompression
+   * @param idle runs before the reader waits for input
+   */
+  public record Listener(LongConsumer bytesRead, Runnable idle, Consumer<Problem> warnings) {
+    public static final Listener NONE = new Listener(_ -> {}, () -> {}, _ -> {});
   }
 
   private final InputStream in;
@@ -65,7 +64,7 @@ public final class Input implements Closeable {
 
   // The state of the current pass.
   private @Nullable Splitter splitter;
-  private Listener listener = Listener.NONE;
+  private Consumer<Problem> warnings = Listener.NONE.warnings;
   private SeenIds ids = new SeenIds(false);
   private ShapeHints shapes = ShapeHints.NONE;
   private long rows;
@@ -93,18 +92,11 @@ public final class Input implements Closeable {
     this.options = options.checked();
     this.limits = limits;
     this.mayGrow = mayGrow;
-    this.content =
-        new InputContent(
-            in,
-            file != null,
-            options.encoding(),
-            limits,
-            count -> listener.bytesRead(count),
-            () -> listener.idle());
-    FormatDetector detector = new FormatDetector(content, file, name, options);
-    this.format = detector.detect(limits);
-    this.workbook = detector.workbook;
-    this.formatWarning = detector.warning;
+    this.content = new InputContent(in, file != null, options.encoding(), limits);
+    DetectedFormat detected = DetectedFormat.of(content, file, name, options, limits);
+    this.format = detected.lines();
+    this.workbook = detected.workbook();
+    this.formatWarning = detected.warning();
   }
 
   /** Opens a file that is complete. */
@@ -121,7 +113,7 @@ public final class Input implements Closeable {
 
   /** Opens the file again with other columns left out. */
   public Input reopen(List<String> leftOut) throws IOException {
-    return reopen(options.with(Option.LEAVE_OUT, null).with(Option.LEAVE_OUT, leftOut));
+    return reopen(options.without(Option.LEAVE_OUT).with(Option.LEAVE_OUT, leftOut));
   }
 
   /** Whether it is a workbook in which a formula has a result other than 0. */
@@ -221,7 +213,7 @@ public final class Input implements Closeable {
    */
   public void verify() throws IOException {
     boolean limited = !limits.equals(Limits.NONE);
-    listener = Listener.NONE;
+    content.listener = Listener.NONE;
     InputStream bytes = content.bytes();
     GzipInput gzip = content.gzip();
     if (gzip != null || limited) {
@@ -258,20 +250,24 @@ public final class Input implements Closeable {
    *     is false in a dry run
    */
   public void rewind(Listener listener, boolean cautious) throws IOException {
-    this.listener = listener;
+    content.listener = listener;
+    warnings = listener.warnings;
     ids = new SeenIds(file == null);
     rows = 0;
     incomplete = null;
     if (formatWarning != null) {
-      listener.warning(formatWarning);
+      warnings.accept(formatWarning);
     }
     TableOptions table = format.table();
     if (table != null) {
-      CsvRecords.Pass pass = new CsvRecords.Pass(file == null, cautious, listener::warning);
+      CsvRecords.Pass pass = new CsvRecords.Pass(file == null, cautious, warnings);
       Workbook book = workbook;
       if (book == null) {
-        Lines lines = CsvSplitter.linesOf(content.text());
-        splitter = new CsvSplitter(() -> new CsvRecords(lines, table, pass), lines::hasEnded);
+        TextReader text = content.text();
+        Lines lines = new LineSplitter(text)::nextWithBreak;
+        splitter =
+            new CsvSplitter(
+                () -> new CsvRecords(lines, text::hasEnded, table, pass), text::hasEnded);
       } else {
         splitter = new CsvSplitter(() -> new CsvRecords(book, table, pass), () -> false);
       }
@@ -286,11 +282,10 @@ public final class Input implements Closeable {
                 : !options.has(Option.TEXT) && Sniffer.isIndentedArray(text.peek()));
     Splitter records =
         format.elements
-            ? new ElementSplitter(text, options.text(Option.RECORDS), listener::warning)
+            ? new ElementSplitter(text, options.text(Option.RECORDS), warnings)
             : new LineSplitter(text);
     String lines = options.text(Option.LINES);
-    splitter =
-        lines == null ? records : new OrderSplitter(records, lines, options, listener::warning);
+    splitter = lines == null ? records : new OrderSplitter(records, lines, options, warnings);
   }
 
   /**
@@ -309,7 +304,7 @@ public final class Input implements Closeable {
       limits.requireRows(++rows);
       Line line = format.line(pieces, text, ids::numbered);
       if (rows == 1 && !format.isTable() && !options.has(Option.CLOUDEVENTS)) {
-        format.members.hints(line).forEach(listener::warning);
+        format.members.hints(line).forEach(warnings);
         // A pipe's first record is stored before a later one could show that a name is right.
         if (file == null) {
           format.members.requireNames(warning -> {});
@@ -317,7 +312,7 @@ public final class Input implements Closeable {
       }
       String id = options.has(Option.ID_FIELD) && !options.has(Option.ROW_IDS) ? line.id() : null;
       repeated = id == null ? null : ids.repeated(line, id, isFile() && format.isTable());
-      shapes.see(line, rows == 1 && !pieces.isPart(), listener::warning);
+      shapes.see(line, rows == 1 && !pieces.isPart(), warnings);
       return line;
     } catch (BadLineException e) {
       if (pieces.isUnterminated() && isGrowing()) {
@@ -337,7 +332,7 @@ public final class Input implements Closeable {
   /** Checks at the end of JSON input that the members which options name have occurred. */
   private void requireMembers() {
     if (!format.isTable() && rows > 0) {
-      format.members.requireNames(listener::warning);
+      format.members.requireNames(warnings);
     }
   }
 

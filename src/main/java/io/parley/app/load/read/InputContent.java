@@ -23,33 +23,20 @@ final class InputContent {
   private final boolean isFile;
   private final Charset encoding;
   private final Limits limits;
-  private final LongConsumer bytesRead;
-  private final Runnable idle;
   private @Nullable GzipInput gzip;
+
+  /** The listener of the current pass. A pipe's reader may be older than that. */
+  Input.Listener listener = Input.Listener.NONE;
 
   /** The reader that has buffered the start of a pipe, and must therefore read the rest too. */
   private @Nullable TextReader peeked;
 
-  /**
-   * Reads nothing yet.
-   *
-   * @param encoding the encoding of a text that has no byte order mark
-   * @param bytesRead is told how many bytes have been read, before decompression
-   * @param idle runs before a reader waits for input
-   */
-  InputContent(
-      InputStream in,
-      boolean isFile,
-      Charset encoding,
-      Limits limits,
-      LongConsumer bytesRead,
-      Runnable idle) {
+  /** Reads nothing yet. The encoding is that of a text that has no byte order mark. */
+  InputContent(InputStream in, boolean isFile, Charset encoding, Limits limits) {
     this.in = in;
     this.isFile = isFile;
     this.encoding = encoding;
     this.limits = limits;
-    this.bytesRead = bytesRead;
-    this.idle = idle;
   }
 
   /** Whether a file that has just been opened is a ZIP archive, as every xlsx workbook is. */
@@ -69,14 +56,15 @@ final class InputContent {
       return peeked;
     }
     InputStream bytes = bytes();
-    return new TextReader(bytes, gzip, encoding, idle);
+    return new TextReader(bytes, gzip, encoding, () -> listener.idle().run());
   }
 
   InputStream bytes() throws IOException {
     if (isFile) {
       ((FileInputStream) in).getChannel().position(0);
     }
-    InputStream bytes = new BufferedInputStream(new CountingInput(in, bytesRead));
+    LongConsumer progress = count -> listener.bytesRead().accept(count);
+    InputStream bytes = new BufferedInputStream(new CountingInput(in, progress));
     gzip = GzipInput.of(bytes);
     return limits.applyTo(gzip == null ? bytes : gzip);
   }

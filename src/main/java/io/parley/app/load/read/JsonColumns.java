@@ -11,7 +11,6 @@ import io.parley.app.load.table.LocalValues;
 import io.parley.app.load.table.TableOptions;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -34,7 +33,7 @@ final class JsonColumns {
 
   private final LoadOptions options;
   private final TableOptions formats;
-  private final Set<String> leftOut = new HashSet<>();
+  private final Set<String> leftOut;
 
   /** The paths that were met. Members may be optional, so only the end shows a misspelt name. */
   final Set<String> seen = new LinkedHashSet<>();
@@ -42,10 +41,7 @@ final class JsonColumns {
   JsonColumns(LoadOptions options) {
     this.options = options;
     this.formats = new TableOptions(options);
-    for (String names : options.list(Option.LEAVE_OUT)) {
-      leftOut.add(ColumnNames.folded(names));
-      leftOut.addAll(ColumnNames.split(ColumnNames.folded(names), List.of()));
-    }
+    this.leftOut = ColumnNames.foldedNames(options.list(Option.LEAVE_OUT));
   }
 
   /** Copies the value without what is left out, and with each scalar as the function gives it. */

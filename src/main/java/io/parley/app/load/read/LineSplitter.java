@@ -1,6 +1,7 @@
 package io.parley.app.load.read;
 
 import io.parley.app.load.option.BadLineException;
+import io.parley.app.load.table.Lines;
 import io.parley.text.Utf8;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -27,8 +28,21 @@ final class LineSplitter implements Splitter {
     return null;
   }
 
-  /** The next line, even if it is blank. */
-  String nextOrBlank() throws IOException {
+  /** The next of a table's {@link Lines}. */
+  @Nullable String nextWithBreak() throws IOException {
+    if (text.hasEnded()) {
+      return null;
+    }
+    String line = nextOrBlank();
+    if (!text.hasEnded()) {
+      return line + "\n";
+    }
+    // Programs for DOS end a file with Ctrl+Z.
+    String last = line.endsWith("\u001a") ? line.substring(0, line.length() - 1) : line;
+    return last.isEmpty() ? null : last;
+  }
+
+  private String nextOrBlank() throws IOException {
     number++;
     return text.checked(Utf8.withoutBom(read()), this);
   }

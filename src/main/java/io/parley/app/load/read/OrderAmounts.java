@@ -4,6 +4,7 @@ import io.parley.app.load.option.LoadOptions;
 import io.parley.app.load.option.Option;
 import io.parley.app.load.option.Problem;
 import io.parley.app.load.table.ColumnNames;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,23 +36,19 @@ final class OrderAmounts {
   /**
    * The folded paths that an option names as something other than an amount. Each line gets them.
    */
-  private final Set<String> repeated = new HashSet<>();
+  private final Set<String> repeated;
 
   private final Set<String> warned = new HashSet<>();
   private final Consumer<Problem> warnings;
 
   OrderAmounts(LoadOptions options, Consumer<Problem> warnings) {
     this.warnings = warnings;
-    options.list(Option.FILL_DOWN).forEach(this::repeat);
-    options.list(Option.LEAVE_OUT).forEach(this::repeat);
-    options.list(Option.DATE).forEach(date -> repeat(date.replaceFirst("=[^=]*$", "")));
-    repeat(Objects.requireNonNullElse(options.text(Option.KEY_FIELD), ""));
-    repeat(Objects.requireNonNullElse(options.text(Option.ID_FIELD), ""));
-  }
-
-  private void repeat(String names) {
-    repeated.add(ColumnNames.folded(names));
-    repeated.addAll(ColumnNames.split(ColumnNames.folded(names), List.of()));
+    List<String> named = new ArrayList<>(options.list(Option.FILL_DOWN));
+    named.addAll(options.list(Option.LEAVE_OUT));
+    options.list(Option.DATE).forEach(date -> named.add(date.replaceFirst("=[^=]*$", "")));
+    named.add(Objects.requireNonNullElse(options.text(Option.KEY_FIELD), ""));
+    named.add(Objects.requireNonNullElse(options.text(Option.ID_FIELD), ""));
+    this.repeated = ColumnNames.foldedNames(named);
   }
 
   static boolean isNumber(Object value) {

@@ -36,11 +36,11 @@ public record OtherReading(LoadOptions options, String cause) {
               "the file was loaded %s its hidden rows".formatted(skips ? "with" : "without")));
     }
     if (options.has(Option.LINES)) {
-      LoadOptions whole = without(options, Option.LINES, Option.FILL_DOWN);
+      LoadOptions whole = options.without(Option.LINES, Option.FILL_DOWN);
       // An earlier load without --lines cannot have taken its key or id from a member of the lines.
       // So the reading is also tried without the key's options, and then without the id's too.
-      LoadOptions keyless = without(whole, Option.KEY_FIELD, Option.MISSING_KEY, Option.PLAIN_KEYS);
-      Stream.of(whole, keyless, without(keyless, Option.ID_FIELD, Option.ROW_IDS, Option.REPLACE))
+      LoadOptions keyless = whole.without(Option.KEY_FIELD, Option.MISSING_KEY, Option.PLAIN_KEYS);
+      Stream.of(whole, keyless, keyless.without(Option.ID_FIELD, Option.ROW_IDS, Option.REPLACE))
           .distinct()
           .forEach(one -> all.add(new OtherReading(one, "this record was loaded as one entry")));
     } else if (!input.format().isTable() && !options.has(Option.ID_FIELD)) {
@@ -61,14 +61,6 @@ public record OtherReading(LoadOptions options, String cause) {
       }
     }
     return all;
-  }
-
-  private static LoadOptions without(LoadOptions options, Option... removed) {
-    LoadOptions rest = options;
-    for (Option option : removed) {
-      rest = rest.with(option, null);
-    }
-    return rest;
   }
 
   private static List<String> arraysOfFirstRecord(Input input) throws IOException {

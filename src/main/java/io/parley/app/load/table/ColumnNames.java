@@ -8,9 +8,11 @@ import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +47,16 @@ public final class ColumnNames {
         .toLowerCase(Locale.ROOT);
   }
 
+  /** Folds each item, both as one name and as several with commas between them. */
+  public static Set<String> foldedNames(List<String> items) {
+    Set<String> names = new HashSet<>();
+    for (String item : items) {
+      names.add(folded(item));
+      names.addAll(split(folded(item), List.of()));
+    }
+    return names;
+  }
+
   /**
    * The columns for one name, or for several with commas between them.
    *
@@ -61,7 +73,8 @@ public final class ColumnNames {
         missing.accept(
             Problem.of(
                     "%s: the file has no column %s, so the option does not apply to it. Its columns are %s"
-                        .formatted(option.flag(), JsonText.shown(name), listed(all)))
+                        .formatted(
+                            option.flag(), JsonText.shown(name), JsonText.listed(all.stream())))
                 .in(name));
       } else {
         throw new LoadException(noSuchColumn(option, name, all));
@@ -74,12 +87,8 @@ public final class ColumnNames {
   public static Problem noSuchColumn(Option option, String name, Collection<String> all) {
     return Problem.of(
             "%s: got %s, want one of the columns %s"
-                .formatted(option.flag(), JsonText.shown(name), listed(all)))
+                .formatted(option.flag(), JsonText.shown(name), JsonText.listed(all.stream())))
         .settledBy(option);
-  }
-
-  private static String listed(Collection<String> all) {
-    return String.join(", ", all.stream().map(JsonText::shown).toList());
   }
 
   /** For each name that differs from a known one only in case, that one. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -39,10 +40,12 @@ public final class CsvRecords {
   private final @Nullable Table table;
 
   /** Reads and checks the first lines. */
-  public CsvRecords(Lines lines, TableOptions options, Pass pass) throws IOException {
+  public CsvRecords(Lines lines, BooleanSupplier ended, TableOptions options, Pass pass)
+      throws IOException {
     this(
         new TextSample(
             lines,
+            ended,
             Objects.requireNonNullElse(options.headerLine, 1L),
             // With nothing to guess, a pipe's first record need not wait for a whole sample.
             pass.live() && options.separator() != null && options.locatesHeader()

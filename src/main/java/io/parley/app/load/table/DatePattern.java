@@ -99,14 +99,15 @@ final class DatePattern {
             .formatted(JsonText.shown(pattern)));
   }
 
-  /** Null unless the text has an abbreviation where the pattern has a zone's name. */
-  private @Nullable MatchResult abbreviation(String text) {
+  /** The word that follows the text's start; null unless the formatter can read that start. */
+  private static @Nullable MatchResult after(
+      @Nullable DateTimeFormatter start, Pattern word, String text) {
     ParsePosition end = new ParsePosition(0);
-    if (beforeName == null || beforeName.parseUnresolved(text, end) == null) {
+    if (start == null || start.parseUnresolved(text, end) == null) {
       return null;
     }
-    Matcher name = ABBREVIATION.matcher(text).region(end.getIndex(), text.length());
-    return name.lookingAt() ? name.toMatchResult() : null;
+    Matcher found = word.matcher(text).region(end.getIndex(), text.length());
+    return found.lookingAt() ? found.toMatchResult() : null;
   }
 
   /**
@@ -114,12 +115,11 @@ final class DatePattern {
    * after the name is dropped with it, unless the pattern has that dot.
    */
   private String withEnglishMonth(String text) {
-    ParsePosition end = new ParsePosition(0);
-    if (beforeMonth == null || beforeMonth.parseUnresolved(text, end) == null) {
+    MatchResult word = after(beforeMonth, WORD, text);
+    if (word == null) {
       return text;
     }
-    Matcher word = WORD.matcher(text).region(end.getIndex(), text.length());
-    Set<Month> months = word.lookingAt() ? MonthNames.meanings(word.group()) : Set.of();
+    Set<Month> months = MonthNames.meanings(word.group());
     if (months.size() > 1) {
       throw new IllegalArgumentException(
           "want the month as a number, since languages disagree about " + word.group());
@@ -147,7 +147,7 @@ final class DatePattern {
   String iso(String cell) {
     try {
       String text = withEnglishMonth(cell.replaceAll("\\h", " "));
-      MatchResult name = abbreviation(text);
+      MatchResult name = after(beforeName, ABBREVIATION, text);
       TemporalAccessor parsed =
           name == null
               ? format.parse(text)

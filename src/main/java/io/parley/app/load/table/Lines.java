@@ -7,7 +7,4 @@ import org.jspecify.annotations.Nullable;
 public interface Lines {
   /** The next line, with its LF unless the text ends in it; null at the end. */
   @Nullable String next() throws IOException;
-
-  /** Whether nothing follows the line that was returned or rejected last. */
-  boolean hasEnded();
 }

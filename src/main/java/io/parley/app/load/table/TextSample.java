@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -22,8 +23,12 @@ final class TextSample implements Sample {
   /** A fault in the very last line, which must not hold up the lines before it. */
   private @Nullable BadLineException failure;
 
-  /** Keeps {@code size} lines, from the line {@code from} on. */
-  TextSample(Lines source, long from, int size) throws IOException {
+  /**
+   * Keeps {@code size} lines, from the line {@code from} on.
+   *
+   * @param ended whether nothing follows the line that the source has rejected
+   */
+  TextSample(Lines source, BooleanSupplier ended, long from, int size) throws IOException {
     this.source = source;
     try {
       String line;
@@ -39,7 +44,7 @@ final class TextSample implements Sample {
         }
       }
     } catch (BadLineException e) {
-      if (!source.hasEnded()) {
+      if (!ended.getAsBoolean()) {
         throw e;
       }
       failure = e;
@@ -66,7 +71,8 @@ final class TextSample implements Sample {
   @Override
   public List<Row> rows(char separator) throws IOException {
     List<Row> rows = new ArrayList<>();
-    RowReader reader = new RowReader(new Replay(first, false), first, separator);
+    Iterator<String> kept = lines.iterator();
+    RowReader reader = new RowReader(() -> kept.hasNext() ? kept.next() : null, first, separator);
     try {
       for (Row row = reader.next(); row != null; row = reader.next()) {
         rows.add(row);
@@ -80,34 +86,12 @@ final class TextSample implements Sample {
 
   @Override
   public Rows reader(long line, char separator) throws IOException {
-    return new RowReader(new Replay(line, true), line, separator)::next;
+    Iterator<String> kept = lines.listIterator((int) (line - first));
+    return new RowReader(() -> kept.hasNext() ? kept.next() : nextBeyond(), line, separator)::next;
   }
 
-  /** Gives the sampled lines again and then, if it {@code continues}, the rest of the text. */
-  private final class Replay implements Lines {
-    private final Iterator<String> kept;
-    private final boolean continues;
-
-    Replay(long from, boolean continues) {
-      this.kept = lines.listIterator((int) (from - first));
-      this.continues = continues;
-    }
-
-    @Override
-    public @Nullable String next() throws IOException {
-      if (kept.hasNext()) {
-        return kept.next();
-      }
-      if (!continues) {
-        return null;
-      }
-      requireWhole();
-      return source.next();
-    }
-
-    @Override
-    public boolean hasEnded() {
-      return !kept.hasNext() && (!continues || source.hasEnded());
-    }
+  private @Nullable String nextBeyond() throws IOException {
+    requireWhole();
+    return source.next();
   }
 }

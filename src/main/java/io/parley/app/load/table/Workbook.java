@@ -167,7 +167,7 @@ public final class Workbook implements Closeable {
     if (name == null && filled.size() < 2) {
       return (filled.isEmpty() ? all : filled).get(0);
     }
-    String names = String.join(", ", filled.stream().map(one -> JsonText.shown(one.name)).toList());
+    String names = JsonText.listed(filled.stream().map(Sheet::name));
     if (name == null && tables.size() == 1) {
       warning =
           Problem.of(
