@@ -147,7 +147,7 @@ final class DefinitionOptions {
         .with("format", format)
         .with("batch", batch)
         .with("timeout", timeout)
-        .with("corrections", corrections || skipCorrections ? corrections : null)
+        .with("corrections", (corrections || skipCorrections) ? corrections : null)
         .with("headers", headers.isEmpty() ? null : headerFiles())
         .json();
   }
