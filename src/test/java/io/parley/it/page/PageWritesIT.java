@@ -205,7 +205,8 @@ class PageWritesIT extends ApiTest {
     go("views?show=editor&view=v" + name);
     page.see("Time zone");
     send("PUT", view, definition.formatted(name, "b"));
-    page.fill("main", "Time zone", "Europe/Berlin");
+    // WebDriver clears a field without an input event, so the dry run's redraw would fill it again.
+    page.find("[list=zones]").sendKeys(Keys.chord(Keys.CONTROL, "a"), "Europe/Berlin");
     page.press("Save view");
     eventually("it is saved", () -> api.get(view).text(), json -> json.contains("Europe/Berlin"));
     assertHas(view, "'sum':'/b'");

@@ -42,7 +42,7 @@ class ReleasedBillingApiIT extends ApiTest {
     } finally {
       shapes.call("DELETE", "/sinks/@?confirm=true", null, null);
       shapes.call("DELETE", "/sinks/@.hook", null, null);
-      shapes.call("DELETE", "/views/@", null, null);
+      shapes.call("DELETE", "/views/@?confirm=true", null, null);
     }
     shapes.json("POST", "/streams/@/loads/undo", "{'load':'{load}'}").is(200);
     replacedLoad(shapes);
