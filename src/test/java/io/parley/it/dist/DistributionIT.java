@@ -225,7 +225,7 @@ class DistributionIT {
   void theMeteringTutorialFinishes() throws Exception {
     Path home = folder.resolve("read only");
     Tutorial.followInDistribution(
-        home.resolve("src/docs/tutorials/usage-metering.md"), home, host.environment());
+        home.resolve("src/docs/billing/usage-metering.md"), home, host.environment());
   }
 
   @Test
