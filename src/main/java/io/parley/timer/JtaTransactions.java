@@ -1,4 +1,4 @@
-package io.parley.persistence.transaction;
+package io.parley.timer;
 
 import io.parley.replica.InDoubtException;
 import io.parley.replica.StoreException;

@@ -1,4 +1,4 @@
-package io.parley.node;
+package io.parley.timer;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;

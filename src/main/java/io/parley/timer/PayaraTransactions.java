@@ -1,4 +1,4 @@
-package io.parley.persistence.transaction;
+package io.parley.timer;
 
 import org.hibernate.engine.transaction.jta.platform.internal.SunOneJtaPlatform;
 import org.hibernate.engine.transaction.jta.platform.spi.JtaPlatform;

@@ -1,4 +1,4 @@
-package io.parley.persistence.transaction;
+package io.parley.timer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

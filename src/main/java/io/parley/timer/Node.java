@@ -1,4 +1,4 @@
-package io.parley.node;
+package io.parley.timer;
 
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.parley.gossip.Peer;
