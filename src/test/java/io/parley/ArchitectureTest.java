@@ -36,7 +36,7 @@ import io.parley.app.view.service.Views;
 import io.parley.crdt.OrSet;
 import io.parley.identity.CertificateChain;
 import io.parley.limit.FairShares;
-import io.parley.node.Node;
+import io.parley.node.RunningNode;
 import io.parley.node.backup.NodeFiles;
 import io.parley.node.backup.RestorePlan;
 import io.parley.node.config.RestoreSettings;
@@ -44,6 +44,7 @@ import io.parley.node.config.Setting;
 import io.parley.node.config.Settings;
 import io.parley.persistence.h2.BackupFolder;
 import io.parley.replica.NamedCell;
+import io.parley.timer.Node;
 import io.parley.tlog.SigningKey;
 import java.io.File;
 import java.util.ArrayList;
@@ -193,7 +194,7 @@ class ArchitectureTest {
   /** Hibernate discovers two of these classes and lends its sessions to the third. */
   private static final Set<String> FOR_HIBERNATE =
       Set.of(
-          "io.parley.persistence.transaction.PayaraTransactions",
+          "io.parley.timer.PayaraTransactions",
           "io.parley.timer.ClockCheck",
           "io.parley.persistence.transaction.Statements");
 
@@ -321,7 +322,7 @@ class ArchitectureTest {
           .that()
           .resideInAnyPackage(packageOf("api"), packageOf("app"))
           .should()
-          .dependOnClassesThat(belongToAnyOf(Node.class));
+          .dependOnClassesThat(belongToAnyOf(Node.class, RunningNode.class));
 
   @ArchTest
   static final ArchRule whatReadsTextUsesJavaAlone =

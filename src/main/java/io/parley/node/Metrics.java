@@ -275,7 +275,7 @@ public final class Metrics {
   }
 
   /** The registry of all metrics, with a row for each current peer. */
-  PrometheusMeterRegistry registry() {
+  public PrometheusMeterRegistry registry() {
     offsets.register(
         peers.get().stream()
             .filter(peer -> peer.clock().offset().isPresent())

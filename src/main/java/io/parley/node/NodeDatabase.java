@@ -2,7 +2,6 @@ package io.parley.node;
 
 import io.parley.node.admin.Backups;
 import io.parley.node.admin.H2BackupSource;
-import io.parley.node.config.Settings;
 import io.parley.node.monitor.DiskUsage;
 import io.parley.node.writer.WriteFailure;
 import io.parley.persistence.JpaStore;
@@ -13,7 +12,6 @@ import io.parley.persistence.h2.H2Transactions;
 import io.parley.persistence.head.JpaHeadStore;
 import io.parley.persistence.schema.Migration;
 import io.parley.persistence.transaction.DatabaseHealth;
-import io.parley.persistence.transaction.JtaTransactions;
 import io.parley.persistence.transaction.PostgresDatabase;
 import io.parley.persistence.transaction.PostgresLease;
 import io.parley.persistence.transaction.PostgresRestores;
@@ -21,7 +19,6 @@ import io.parley.persistence.transaction.Transactions;
 import io.parley.persistence.wipe.Wipe;
 import io.parley.replica.StoreException;
 import jakarta.persistence.EntityManagerFactory;
-import jakarta.transaction.UserTransaction;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -50,17 +47,9 @@ record NodeDatabase(
     Optional<PostgresRestores> restores,
     Wipe wipe) {
 
-  /** Opens the database and migrates its schema. */
-  static NodeDatabase open(
-      DataSource dataSource,
-      EntityManagerFactory factory,
-      UserTransaction transaction,
-      Settings settings) {
-    Transactions plain = new JtaTransactions(factory, transaction);
-    return open(dataSource, factory, plain, settings.get(Settings.DB_SYNC));
-  }
-
   /**
+   * Opens the database and migrates its schema.
+   *
    * @param forced whether a write must be synced to disk before it is answered
    */
   static NodeDatabase open(

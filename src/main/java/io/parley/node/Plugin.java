@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 
 /**
  * Adds applications, such as views and sinks, to a server's node, so that the node need not depend
- * on them. CDI supplies the implementation.
+ * on them. In a server, CDI supplies the implementation.
  */
 public interface Plugin extends RestoredApplications {
   /**

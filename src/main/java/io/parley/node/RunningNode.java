@@ -61,7 +61,6 @@ import io.parley.replica.Stamp;
 import io.parley.replica.UserCell;
 import io.parley.text.internal.Warning;
 import jakarta.persistence.EntityManagerFactory;
-import jakarta.transaction.UserTransaction;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -72,70 +71,76 @@ import java.util.function.Function;
 import javax.sql.DataSource;
 
 /**
- * A started node, whose constructor creates and connects all its parts. Thread-safe.
+ * A started node, whose constructor creates and connects all its parts. It is given its settings,
+ * transactions and threads, and so needs no container. Thread-safe.
  *
  * <p>Some parts need others that are created later. They get this object or one of its private
  * methods, and use it only after the start. {@link NodeComponents} lists what the parts do at the
  * start, on each tick and at the stop.
  */
-final class RunningNode implements AutoCloseable {
+public final class RunningNode implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(RunningNode.class.getName());
 
   /** How long each part may take to stop. The writer may have to finish a transaction. */
   private static final Duration STOP_DEADLINE = Transactions.TIMEOUT.plusSeconds(5);
 
-  final Settings settings;
-  final NodeClock clock;
-  final LogReader logReader;
-  final NamedCellReader cellReader;
-  final Metrics metrics;
-  final Optional<SignOn> signOn;
-  final HazelcastTransport transport;
-  final Writer writer;
-  final ReplicationWaits replication;
-  final DataServices data;
-  final Administration administration;
+  public final Settings settings;
+  public final NodeClock clock;
+  public final LogReader logReader;
+  public final NamedCellReader cellReader;
+  public final Metrics metrics;
+  public final Optional<SignOn> signOn;
+  public final HazelcastTransport transport;
+  public final Writer writer;
+  public final ReplicationWaits replication;
+  public final DataServices data;
+  public final Administration administration;
   final NodeDatabase database;
   final JpaStore store;
-  final NodeCheckpoints checkpoints;
-  final CheckpointValues checkpointValues;
-  final PartitionStates partitionStates;
-  final Access access;
-  final TokenTask tokens;
-  final AuditTrail audit;
-  final CellFeed cellFeed;
+  public final NodeCheckpoints checkpoints;
+  public final CheckpointValues checkpointValues;
+  public final PartitionStates partitionStates;
+  public final Access access;
+  public final TokenTask tokens;
+  public final AuditTrail audit;
+  public final CellFeed cellFeed;
   private final CommitObserver commits;
   final Housekeeping housekeeping;
-  final NodeMonitor monitor;
-  final DiskUsage disk;
-  final NodeHeads heads;
-  final ForkService forks;
-  final NodeBackups backups;
-  final CleanerTask cleaner;
+  public final NodeMonitor monitor;
+  public final DiskUsage disk;
+  public final NodeHeads heads;
+  public final ForkService forks;
+  public final NodeBackups backups;
+  public final CleanerTask cleaner;
   final FloorGuard floors;
-  final NodeArchive archive;
-  final NodeErasures erasures;
-  final Verifier verifier;
-  final NodeExports exports;
-  final Platform platform;
+  public final NodeArchive archive;
+  public final NodeErasures erasures;
+  public final Verifier verifier;
+  public final NodeExports exports;
+  public final Platform platform;
   final Components applications;
   final Integrity integrity;
   final Components components;
 
-  static RunningNode start(
+  /**
+   * Migrates the schema, restores a backup if the settings ask for that, and joins the cluster. The
+   * caller shuts the workers down, also if the start fails.
+   */
+  public static RunningNode start(
+      Settings settings,
       DataSource dataSource,
       EntityManagerFactory factory,
-      UserTransaction transaction,
+      Transactions transactions,
       Workers executor,
       Plugin plugin) {
-    Settings settings = Settings.fromConfig();
     NodeClock clock = NodeClock.system();
     NodeClock.fault(clock.time())
         .ifPresent(
             fault -> {
               throw new IllegalStateException(fault);
             });
-    NodeDatabase database = NodeDatabase.open(dataSource, factory, transaction, settings);
+    NodeDatabase database =
+        NodeDatabase.open(dataSource, factory, transactions, settings.get(Settings.DB_SYNC));
     NodeBackups.restore(settings, database, plugin, clock);
     return new RunningNode(settings, clock, database, executor, plugin);
   }
@@ -362,16 +367,16 @@ final class RunningNode implements AutoCloseable {
   }
 
   /** Starts receiving messages from other nodes. */
-  void listen() {
+  public void listen() {
     transport.listen();
   }
 
-  AutoCloseable onCommit(Runnable listener) {
+  public AutoCloseable onCommit(Runnable listener) {
     return commits.onCommit(listener);
   }
 
   /** Ticks all components. Call it once a second, whatever the gossip interval is. */
-  void beat() {
+  public void beat() {
     components.tick();
   }
 
@@ -385,7 +390,7 @@ final class RunningNode implements AutoCloseable {
   }
 
   /** Whether this node's database may still hold bytes of erased entries. */
-  boolean isWipePending() {
+  public boolean isWipePending() {
     return erasures.report().heldBy().contains("views")
         || store.lookupKeeper().holdsErased()
         || WipeMark.pending(store.reads());

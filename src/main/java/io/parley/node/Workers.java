@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
  * The node's thread pool for background work. The node does not use the server's shared executor,
  * because another application could fill it and stall the writer. Thread-safe.
  */
-final class Workers extends ThreadPoolExecutor {
+public final class Workers extends ThreadPoolExecutor {
   /**
    * Two threads per processor, from 4 to 16, because each may hold one of the 20 database
    * connections. One more makes up for the thread that pauses between pushes.
@@ -22,7 +22,7 @@ final class Workers extends ThreadPoolExecutor {
   /**
    * @param factory the server's factory, so that the threads run in the application's context
    */
-  Workers(ThreadFactory factory) {
+  public Workers(ThreadFactory factory) {
     super(
         THREADS,
         THREADS,

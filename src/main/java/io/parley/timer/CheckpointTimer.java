@@ -1,6 +1,5 @@
 package io.parley.timer;
 
-import io.parley.node.Node;
 import jakarta.annotation.Resource;
 import jakarta.ejb.ConcurrencyManagement;
 import jakarta.ejb.ConcurrencyManagementType;

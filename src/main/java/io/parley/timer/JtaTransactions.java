@@ -1,5 +1,6 @@
 package io.parley.timer;
 
+import io.parley.persistence.transaction.Transactions;
 import io.parley.replica.InDoubtException;
 import io.parley.replica.StoreException;
 import jakarta.persistence.EntityManager;

@@ -2,6 +2,16 @@ package io.parley.timer;
 
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.parley.gossip.Peer;
+import io.parley.node.CellFeed;
+import io.parley.node.CommitEvents;
+import io.parley.node.DataServices;
+import io.parley.node.NodeBackups;
+import io.parley.node.NodeStatus;
+import io.parley.node.Plugin;
+import io.parley.node.RunningNode;
+import io.parley.node.Service;
+import io.parley.node.Verifier;
+import io.parley.node.Workers;
 import io.parley.node.admin.Access;
 import io.parley.node.admin.Administration;
 import io.parley.node.admin.AuditTrail;
@@ -44,6 +54,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import javax.sql.DataSource;
+import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.config.ConfigProvider;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -113,7 +125,20 @@ public class Node implements NodeStatus {
    */
   public void start() {
     workers = new Workers(threads);
-    running = RunningNode.start(dataSource, factory, transaction, workers, plugin);
+    running =
+        RunningNode.start(
+            readSettings(),
+            dataSource,
+            factory,
+            new JtaTransactions(factory, transaction),
+            workers,
+            plugin);
+  }
+
+  private static Settings readSettings() {
+    Config config = ConfigProvider.getConfig();
+    return Settings.ofProcess(
+        config.getPropertyNames(), name -> config.getOptionalValue(name, String.class));
   }
 
   /** Starts receiving messages from other nodes. Start the timers after this. */

@@ -1,6 +1,5 @@
 package io.parley.timer;
 
-import io.parley.node.Node;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
 import jakarta.annotation.Resource;

@@ -1,6 +1,5 @@
 package io.parley.timer;
 
-import io.parley.node.Node;
 import io.parley.node.Service;
 import io.parley.node.admin.Administration;
 import jakarta.annotation.Resource;

@@ -1,6 +1,7 @@
 /**
- * The node's start and stop with the application, and the EJB timers that drive gossip rounds and
- * checkpoints.
+ * Runs the node in an application server. It gives the node the server's settings, transactions and
+ * threads, starts and stops it with the application, and offers its services to CDI. Its EJB timers
+ * drive gossip rounds and checkpoints.
  */
 @NullMarked
 package io.parley.timer;

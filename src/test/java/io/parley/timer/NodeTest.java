@@ -3,6 +3,7 @@ package io.parley.timer;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.parley.node.Service;
 import io.parley.node.error.ReplicationException;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -16,8 +16,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.eclipse.microprofile.config.Config;
-import org.eclipse.microprofile.config.ConfigProvider;
 
 /** The values of a node's settings. {@link #ALL} names the classes that define them. Immutable. */
 public final class Settings {
@@ -103,14 +101,19 @@ public final class Settings {
     return settings;
   }
 
-  /** Reads all settings from MicroProfile Config. */
-  public static Settings fromConfig() {
-    Config config = ConfigProvider.getConfig();
-    SettingNames.refuseUnknown(config.getPropertyNames(), System.getenv());
-    return read(name -> config.getOptionalValue(name, String.class), hostName());
+  /**
+   * Reads all settings of a node in this process, and refuses unknown names, also those in the
+   * environment.
+   *
+   * @param names all names that the source has
+   */
+  public static Settings ofProcess(
+      Iterable<String> names, Function<String, Optional<String>> source) {
+    SettingNames.refuseUnknown(names, System.getenv());
+    return read(source, hostName());
   }
 
-  /** Refuses what {@link #fromConfig} would. The launcher calls it without the WAR's libraries. */
+  /** Refuses what {@link #ofProcess} would. The launcher calls it without the WAR's libraries. */
   public static void check(Map<String, String> properties, Map<String, String> variables) {
     SettingNames.refuseUnknown(properties.keySet(), variables);
     for (Setting<?> setting : ALL) {
