@@ -1,4 +1,4 @@
-package io.parley.run;
+package io.parley.run.postgres;
 
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
