@@ -4,6 +4,7 @@ import io.parley.node.backup.ContinuousBackup;
 import io.parley.node.backup.RestoreWarning;
 import io.parley.node.config.Settings;
 import io.parley.run.launch.Launch;
+import io.parley.run.postgres.PostgresBinaries;
 import io.parley.run.shell.Shell;
 import io.parley.run.shop.Api;
 import io.parley.run.shop.Demonstration;

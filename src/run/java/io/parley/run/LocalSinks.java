@@ -1,5 +1,6 @@
 package io.parley.run;
 
+import io.parley.run.postgres.PostgresBinaries;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

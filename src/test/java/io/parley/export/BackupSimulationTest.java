@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.Seeds;
+import io.parley.TestFiles;
 import io.parley.Trials;
 import io.parley.node.admin.Backup;
 import io.parley.persistence.Database;
-import io.parley.run.Directories;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -145,7 +145,7 @@ class BackupSimulationTest {
         }
         case DELETE_INCREMENTS -> {
           for (Path increments : files().stream().filter(Files::isDirectory).toList()) {
-            Directories.delete(increments);
+            TestFiles.delete(increments);
           }
         }
         case FILL -> node.freeBytes = 0;
@@ -317,7 +317,7 @@ class BackupSimulationTest {
     @Override
     public void close() throws IOException {
       node.close();
-      Directories.delete(root);
+      TestFiles.delete(root);
     }
   }
 }

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import io.parley.TestFiles;
 import io.parley.access.Logged;
 import io.parley.app.ServerApplications;
 import io.parley.app.site.proto.SiteAccess;
@@ -25,7 +26,6 @@ import io.parley.replica.ErasureCell;
 import io.parley.replica.Stamp;
 import io.parley.replica.UserCell;
 import io.parley.retention.Erasures;
-import io.parley.run.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -355,7 +355,7 @@ class RestoreTest {
   @Test
   void aDeletedFolderHasNoTimeAndItsLossShowsUntilItIsAccepted() throws IOException {
     node.start().sell("ann");
-    Directories.delete(folder);
+    TestFiles.delete(folder);
     node.pass(5);
     assertEquals(Optional.empty(), node.backup.upTo());
     assertEquals(Optional.empty(), node.start().backup.upTo());
@@ -376,7 +376,7 @@ class RestoreTest {
     Instant sold = node.start().sell("ann");
     node.freeBytes = 0;
     assertEquals(sold, node.sell("bob"));
-    Directories.delete(folder);
+    TestFiles.delete(folder);
     Files.createDirectory(folder);
     node.pass(5);
     assertEquals(Optional.empty(), node.backup.upTo());

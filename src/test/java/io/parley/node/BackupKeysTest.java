@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.TestFiles;
 import io.parley.node.admin.Backups;
-import io.parley.run.Secrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +26,7 @@ class BackupKeysTest {
   private Backups.Listing start(String given) throws IOException {
     Map<String, String> settings = new HashMap<>();
     settings.put("parley.backup.folder", Files.createDirectory(folder.resolve("usb")).toString());
-    String phrase = Secrets.file(folder.resolve("phrase")).toString();
+    String phrase = TestFiles.secret(folder.resolve("phrase")).toString();
     for (String one : given.split(" ", -1)) {
       String[] pair = one.split("=", -1);
       settings.put("parley." + pair[0], pair[1].replace("PHRASE", phrase));

@@ -1,8 +1,7 @@
 package io.parley.node;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.parley.app.Applications;
-import io.parley.app.view.EventTime;
+import io.parley.TestFiles;
 import io.parley.it.server.Ports;
 import io.parley.it.support.Eventually;
 import io.parley.node.config.Settings;
@@ -14,18 +13,19 @@ import io.parley.persistence.Database;
 import io.parley.persistence.LocalTransactions;
 import io.parley.replica.Store;
 import io.parley.replica.WriteBatch;
-import io.parley.run.Secrets;
 import jakarta.persistence.EntityManagerFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
@@ -35,7 +35,7 @@ import java.util.function.LongSupplier;
 final class EmbeddedNode implements AutoCloseable, Plugin {
 
   final RunningNode node;
-  Applications apps;
+  private final Function<Platform, Components> applications;
   private final AtomicLong skipped = new AtomicLong();
   private final Workers workers = new Workers(Thread::new);
   private final HikariDataSource pool;
@@ -51,19 +51,35 @@ final class EmbeddedNode implements AutoCloseable, Plugin {
 
   /** Starts with its clock ahead of that of the other constructors. */
   EmbeddedNode(Path folder, Map<String, String> settings, Duration ahead) throws IOException {
+    this(folder, settings, ahead, _ -> new Components());
+  }
+
+  /** Starts with applications. The other constructors install none. */
+  EmbeddedNode(Path folder, Function<Platform, Components> applications) throws IOException {
+    this(folder, Map.of(), Duration.ZERO, applications);
+  }
+
+  private EmbeddedNode(
+      Path folder,
+      Map<String, String> settings,
+      Duration ahead,
+      Function<Platform, Components> applications)
+      throws IOException {
+    this.applications = applications;
     Map<String, String> given =
         Map.of(
             "parley.hazelcast.bind", "127.0.0.1",
             "parley.hazelcast.port", Integer.toString(Ports.reserved()),
             "parley.hazelcast.members", "",
-            "parley.admin-password-file", Secrets.file(folder.resolve("password")).toString(),
+            "parley.admin-password-file", TestFiles.secret(folder.resolve("password")).toString(),
             "parley.tlog.key-file", folder.resolve("key").toString(),
             "parley.archive.url", Files.createDirectories(folder.resolve("archive")).toString());
     pool = Database.pool(Address.h2(folder));
     factory = LocalTransactions.open(pool);
     long began = System.nanoTime();
     LongSupplier elapsed = () -> (System.nanoTime() - began) / 1000 + skipped.get();
-    long start = EventTime.micros(Instant.parse("2027-01-01T06:00:00Z").plus(ahead));
+    long start =
+        ChronoUnit.MICROS.between(Instant.EPOCH, Instant.parse("2027-01-01T06:00:00Z").plus(ahead));
     node =
         new RunningNode(
             Settings.read(
@@ -78,8 +94,7 @@ final class EmbeddedNode implements AutoCloseable, Plugin {
 
   @Override
   public Components install(Platform platform, Plugin.Server server) {
-    apps = new Applications(platform);
-    return apps.components();
+    return applications.apply(platform);
   }
 
   @Override

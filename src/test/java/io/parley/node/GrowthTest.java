@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.app.Applications;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.http.ViewQuery;
 import io.parley.it.Tier;
@@ -51,10 +52,17 @@ class GrowthTest {
       """
       {"streams": "usage", "time": "/time", "period": "day", "values": {"units": {"sum": "/units"}}}""";
 
+  private Applications apps;
+
+  private Components install(Platform platform) {
+    apps = new Applications(platform);
+    return apps.components();
+  }
+
   @Test
   void theStatusNamesTheCommandThatEndsTheGrowth(@TempDir Path folder) throws IOException {
-    try (EmbeddedNode at = new EmbeddedNode(folder)) {
-      at.commit(at.apps.views().defining("usage", ViewDefinition.parse(VIEW)));
+    try (EmbeddedNode at = new EmbeddedNode(folder, this::install)) {
+      at.commit(apps.views().defining("usage", ViewDefinition.parse(VIEW)));
       limit(at, "usage", days(2), NONE);
       System.out.println("day  headers  database kB  indexes kB  archive kB  heap kB");
       for (int day = 1; day <= DAYS; day++) {
@@ -74,8 +82,8 @@ class GrowthTest {
       at.await("the log is cut", () -> headers(at) < 2L * EVENTS);
       byte[] totals =
           new ViewQuery(
-                  at.apps.views(),
-                  at.apps.statements(),
+                  apps.views(),
+                  apps.statements(),
                   at.node.data.wholeLog(),
                   EntryFilter.ALL,
                   "usage",
@@ -87,7 +95,7 @@ class GrowthTest {
     }
   }
 
-  private static void bill(EmbeddedNode at, int day) {
+  private void bill(EmbeddedNode at, int day) {
     byte[] payload =
         "{\"time\":\"%s\",\"units\":1}".formatted(at.node.clock.instant()).getBytes(UTF_8);
     for (int from = 0; from < EVENTS; from += 1000) {
@@ -102,10 +110,9 @@ class GrowthTest {
     at.beat();
     at.skip(Duration.ofDays(1));
     var closing =
-        at.apps
-            .statements()
+        apps.statements()
             .close(
-                at.apps.views().get("usage"),
+                apps.views().get("usage"),
                 LocalDate.of(2027, 1, day).toString(),
                 false,
                 false,

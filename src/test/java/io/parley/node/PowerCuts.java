@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.parley.app.Applications;
+import io.parley.TestFiles;
 import io.parley.it.server.Ports;
 import io.parley.it.support.Eventually;
 import io.parley.node.config.Settings;
@@ -17,7 +17,6 @@ import io.parley.persistence.admin.StoredSettings;
 import io.parley.replica.NewEntry;
 import io.parley.replica.Store;
 import io.parley.replica.WriteBatch;
-import io.parley.run.Secrets;
 import jakarta.persistence.EntityManagerFactory;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -211,8 +210,8 @@ final class PowerCuts {
               "parley.hazelcast.port", ports.get(index).toString(),
               "parley.hazelcast.members",
                   ports.stream().map(port -> "127.0.0.1:" + port).collect(joining(",")),
-              "parley.cluster.secret-file", Secrets.file(folder.resolve("secret")).toString(),
-              "parley.admin-password-file", Secrets.file(folder.resolve("password")).toString(),
+              "parley.cluster.secret-file", TestFiles.secret(folder.resolve("secret")).toString(),
+              "parley.admin-password-file", TestFiles.secret(folder.resolve("password")).toString(),
               "parley.tlog.key-file", data.resolveSibling("key").toString());
       Settings settings =
           Settings.read(name -> Optional.ofNullable(System.getProperty(name, given.get(name))), id);
@@ -226,7 +225,7 @@ final class PowerCuts {
 
     @Override
     public Components install(Platform platform, Plugin.Server server) {
-      return new Applications(platform).components();
+      return new Components();
     }
 
     @Override

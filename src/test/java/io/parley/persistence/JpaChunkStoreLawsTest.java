@@ -3,6 +3,7 @@ package io.parley.persistence;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.parley.TestFiles;
 import io.parley.checkpoint.Chunk;
 import io.parley.checkpoint.ChunkStore;
 import io.parley.checkpoint.Manifest;
@@ -14,7 +15,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -51,11 +51,7 @@ class JpaChunkStoreLawsTest {
   @AfterContainer
   static void close() throws IOException {
     database.close();
-    try (var files = Files.walk(folder)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    }
+    TestFiles.delete(folder);
   }
 
   private static List<Chunk> state(int seed) {

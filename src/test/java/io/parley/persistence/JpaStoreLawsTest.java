@@ -2,6 +2,7 @@ package io.parley.persistence;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.parley.TestFiles;
 import io.parley.crdt.Origin;
 import io.parley.local.MemoryStore;
 import io.parley.replica.CounterCell;
@@ -46,11 +47,7 @@ class JpaStoreLawsTest {
   static void close() throws IOException {
     first.close();
     second.close();
-    try (var files = Files.walk(folder)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    }
+    TestFiles.delete(folder);
   }
 
   private static void empty(Database database) {

@@ -1,9 +1,10 @@
 package io.parley.postgres;
 
 import io.parley.Machine;
+import io.parley.TestFiles;
 import io.parley.it.support.Eventually;
 import io.parley.persistence.wipe.WipeScript;
-import io.parley.run.PostgresBinaries;
+import io.parley.run.postgres.PostgresBinaries;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -14,7 +15,6 @@ import java.nio.file.StandardCopyOption;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.util.Comparator;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -240,10 +240,6 @@ public final class PostgresServer implements Closeable {
     if (process != null && process.isAlive()) {
       stop(Stop.FAST);
     }
-    try (var files = Files.walk(directory)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    }
+    TestFiles.delete(directory);
   }
 }

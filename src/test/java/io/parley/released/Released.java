@@ -1,18 +1,9 @@
 package io.parley.released;
 
-import io.parley.node.config.Setting;
-import io.parley.node.config.Settings;
 import io.parley.replica.CellKind;
-import java.io.IOException;
-import java.io.Reader;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Properties;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * The commits whose stored data must open, oldest first. Programs are checked only for the {@link
@@ -116,20 +107,6 @@ public enum Released {
     Path given = Path.of(System.getenv().getOrDefault("XDG_CACHE_HOME", ""));
     Path home = given.isAbsolute() ? given : Path.of(System.getProperty("user.home"), ".cache");
     return home.resolve("parley/released").resolve(commit);
-  }
-
-  /** The names of today's settings that this release's nodes would refuse as unknown. */
-  public Set<String> unknownSettings() {
-    Properties known = new Properties();
-    try (Reader text = Files.newBufferedReader(file("settings.properties"))) {
-      known.load(text);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    return Settings.ALL.stream()
-        .map(Setting::name)
-        .filter(name -> !known.containsKey(name))
-        .collect(Collectors.toSet());
   }
 
   @Override

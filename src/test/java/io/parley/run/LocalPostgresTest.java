@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.parley.it.Tier;
 import io.parley.postgres.PostgresServer;
+import io.parley.run.postgres.PostgresBinaries;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;

@@ -5,15 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.parley.node.config.ArchiveSettings;
-import io.parley.node.config.BackupSettings;
-import io.parley.node.config.LimitSettings;
 import io.parley.text.internal.DurationText;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -129,16 +125,5 @@ class DurationsTest {
     Duration year = Duration.ofDays(365);
     assertEquals(year, DurationText.parse("1y", year).within(year));
     assertEquals(Duration.ofDays(366), DurationText.parse("366d", year).within(year));
-    assertEquals(Optional.of(Duration.ofDays(366)), BackupSettings.INTERVAL.value("1y"));
-    assertEquals(Duration.ofDays(3653), LimitSettings.TOMBSTONES.value("P10Y"));
-  }
-
-  @Test
-  void aSettingRefusesOnlyAnAmbiguousM() {
-    assertEquals(Duration.ofMinutes(5), ArchiveSettings.TIMEOUT.value("5M"));
-    String message =
-        assertThrows(IllegalArgumentException.class, () -> LimitSettings.TOMBSTONES.value("6M"))
-            .getMessage();
-    assertTrue(message.contains("ambiguous"), message);
   }
 }

@@ -11,7 +11,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.tukaani.xz.XZInputStream;
 
 /** PostgreSQL's packed programs for one platform. The POM puts this machine's on the class path. */
-public final class PostgresArchive {
+final class PostgresArchive {
   private final URL location;
 
   private PostgresArchive(URL location) {
@@ -23,7 +23,7 @@ public final class PostgresArchive {
    *
    * @throws UnsupportedOperationException if there is none
    */
-  public static PostgresArchive find() {
+  static PostgresArchive find() {
     return named(
         name(
             System.getProperty("os.name"),
@@ -57,7 +57,7 @@ public final class PostgresArchive {
     return new PostgresArchive(location);
   }
 
-  public void unpack(Path folder) throws IOException {
+  void unpack(Path folder) throws IOException {
     Path to = folder.toRealPath();
     try (InputStream packed = location.openStream()) {
       var tar = new TarArchiveInputStream(new XZInputStream(new BufferedInputStream(packed)));

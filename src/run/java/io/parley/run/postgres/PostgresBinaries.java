@@ -3,7 +3,6 @@ package io.parley.run.postgres;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import io.parley.run.postgres.PostgresArchive;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.channels.FileChannel;
@@ -96,7 +95,7 @@ public record PostgresBinaries(Path home, List<String> prefix) {
   }
 
   /** Runs a program to completion. On failure, throws an error with its output. */
-  void run(String program, String... arguments) throws IOException {
+  public void run(String program, String... arguments) throws IOException {
     output(command(program, arguments));
   }
 

@@ -1,4 +1,4 @@
-/** Finds and unpacks PostgreSQL's programs for a local cluster. */
+/** Finds, unpacks and runs PostgreSQL's programs, for local clusters and for tests. */
 @NullMarked
 package io.parley.run.postgres;
 

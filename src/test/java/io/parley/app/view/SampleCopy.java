@@ -4,6 +4,7 @@ import io.parley.crdt.Origin;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.internal.Provenance;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +19,7 @@ public final class SampleCopy {
   private SampleCopy() {}
 
   public static EntryAttributes from(String site, @Nullable String key) {
-    long time = EventTime.micros(WRITTEN);
+    long time = ChronoUnit.MICROS.between(Instant.EPOCH, WRITTEN);
     Provenance from =
         new Provenance(site, ORIGIN, 41, time + 86_400_000_000L, time, -5, new byte[] {1});
     return new EntryAttributes(key, null, "site:" + site, null, null, from);

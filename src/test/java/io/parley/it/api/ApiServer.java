@@ -20,7 +20,7 @@ public final class ApiServer {
   private static ApiServer shared;
 
   private final Server server;
-  private final ApiClient client = new ApiClient(Ports.of("n1", "http").number());
+  private final ApiClient client = new ApiClient(Ports.of("n1", "http"));
 
   private ApiServer(Server server) {
     this.server = server;
@@ -62,9 +62,9 @@ public final class ApiServer {
         "parley.http.hosts",
         "parley.example.org",
         "parley.http.advertised",
-        "http://n1.localhost:" + Ports.of("n1", "http").number(),
+        "http://n1.localhost:" + Ports.of("n1", "http"),
         "parley.http.public-url",
-        "http://127.0.0.1:" + Ports.of("n1", "http").number(),
+        "http://127.0.0.1:" + Ports.of("n1", "http"),
         "parley.http.proxies",
         PROXY,
         "parley.http.embed",
@@ -79,7 +79,7 @@ public final class ApiServer {
 
   /** The port of the application on localhost that may frame the customer's page. */
   public static int embeddingPort() {
-    return Ports.of("n1", "embedding").number();
+    return Ports.of("n1", "embedding");
   }
 
   /** Makes room for the tests that have another use for the servers. */

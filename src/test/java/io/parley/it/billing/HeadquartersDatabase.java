@@ -8,7 +8,7 @@ import io.parley.it.server.Server;
 import io.parley.it.server.ServerSetup;
 import io.parley.it.support.NodeClient;
 import io.parley.postgres.PostgresServer;
-import io.parley.run.PostgresBinaries;
+import io.parley.run.postgres.PostgresBinaries;
 import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;

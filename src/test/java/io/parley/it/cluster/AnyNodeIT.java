@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag(Tier.DEFAULT)
 class AnyNodeIT extends ClusterTest {
   private static String address(Server server) {
-    return "http://127.0.0.1:" + Ports.of(server.name(), "http").number();
+    return "http://127.0.0.1:" + Ports.of(server.name(), "http");
   }
 
   @Test

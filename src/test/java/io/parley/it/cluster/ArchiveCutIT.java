@@ -33,7 +33,7 @@ class ArchiveCutIT {
   void everyReadButTheListsReachesBelowTheCut() throws IOException {
     // Archiving would wait for any other member.
     Map<String, String> alone =
-        Map.of("parley.hazelcast.members", "127.0.0.1:" + Ports.of("n1", "hazelcast").number());
+        Map.of("parley.hazelcast.members", "127.0.0.1:" + Ports.of("n1", "hazelcast"));
     Server server =
         new Server(
             "n1",

@@ -105,7 +105,7 @@ class SitesIT {
             "{'up':{'streams':['sales.{site}']},'down':{'streams':['catalog'],'registers':['price/']}}")
         .expect(201);
     SSLContext identity = Relay.identity(folder, folder.resolve("hq.pem"));
-    int port = Ports.of("n1", "http").number();
+    int port = Ports.of("n1", "http");
     Relay direct = kept(Relay.tls(identity, port));
     Relay behind = kept(Relay.tls(identity, port));
     berlin = shop("berlin", "n2", "wildfly", direct, direct);
@@ -139,8 +139,7 @@ class SitesIT {
     Path archive = Files.createDirectories(folder.resolve(container).resolve("archive"));
     Map<String, String> settings = new HashMap<>(given);
     settings.put("parley.node-id", "n1");
-    settings.put(
-        "parley.hazelcast.members", "127.0.0.1:" + Ports.of(container, "hazelcast").number());
+    settings.put("parley.hazelcast.members", "127.0.0.1:" + Ports.of(container, "hazelcast"));
     settings.put(
         "parley.cluster.secret-file", Secrets.file(archive.resolveSibling("secret")).toString());
     settings.put("parley.archive.url", archive.toString());

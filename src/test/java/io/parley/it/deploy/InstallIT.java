@@ -58,9 +58,9 @@ class InstallIT {
 
   @TempDir private Path folder;
 
-  private final int http = Ports.of("installed", "http").number();
-  private final int https = Ports.of("installed", "https").number();
-  private final int administration = Ports.of("installed", "management").number();
+  private final int http = Ports.of("installed", "http");
+  private final int https = Ports.of("installed", "https");
+  private final int administration = Ports.of("installed", "management");
 
   private final HttpClient client =
       HttpClient.newBuilder()
@@ -145,7 +145,7 @@ class InstallIT {
                 https,
                 folder,
                 administration,
-                Ports.of("installed", "hazelcast").number()));
+                Ports.of("installed", "hazelcast")));
     sh(
         "cd %s; chown root:$(id -gn nobody) parley.env secret password; chmod 640 parley.env secret password"
             .formatted(folder));

@@ -65,7 +65,7 @@ class IntruderIT extends ClusterTest {
 
   /** Sends an object and a 1.9 GB packet over a separate, authenticated connection. */
   private static void send(Server server, byte[] object) throws IOException {
-    int port = Ports.of(server.name(), "hazelcast").number();
+    int port = Ports.of(server.name(), "hazelcast");
     try (Socket socket =
         BareMember.identity(INTRUDER)
             .context()

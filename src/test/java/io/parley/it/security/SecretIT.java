@@ -70,7 +70,7 @@ class SecretIT extends ClusterTest {
   }
 
   private int memberPort(int index) {
-    return Ports.of(cluster.server(index).name(), "hazelcast").number();
+    return Ports.of(cluster.server(index).name(), "hazelcast");
   }
 
   @Test

@@ -1,8 +1,10 @@
 package io.parley.it.server;
 
-import io.parley.run.Port;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
@@ -22,7 +24,7 @@ public final class Ports {
 
   private static final int END = 30_000;
 
-  private static final Map<String, Port> PORTS = new HashMap<>();
+  private static final Map<String, Integer> PORTS = new HashMap<>();
 
   /** Never closed: that would give the ports back. */
   private static final List<FileChannel> RESERVED = new ArrayList<>();
@@ -30,13 +32,19 @@ public final class Ports {
   private Ports() {}
 
   /** Where a node listens for this purpose. */
-  public static synchronized Port of(String node, String purpose) {
-    return PORTS.computeIfAbsent(purpose + " of " + node, Ports::free);
+  public static synchronized int of(String node, String purpose) {
+    return PORTS.computeIfAbsent(purpose + " of " + node, _ -> reserved());
   }
 
   /** A free port that no other test gets. */
   public static synchronized int reserved() {
-    return free("a test").number();
+    for (int attempt = 0; attempt < 100; attempt++) {
+      int number = ThreadLocalRandom.current().nextInt(FIRST, END);
+      if (isFree(number) && reserve(number)) {
+        return number;
+      }
+    }
+    throw new IllegalStateException("ports from " + FIRST + " on: got none free of 100, want one");
   }
 
   /** The first of {@code count} consecutive free ports that no other test gets. */
@@ -44,7 +52,7 @@ public final class Ports {
     while (true) {
       int first = reserved();
       if (IntStream.range(first + 1, first + count)
-          .allMatch(next -> new Port(next, "a test", "it.nodes").isFree() && reserve(next))) {
+          .allMatch(next -> isFree(next) && reserve(next))) {
         return first;
       }
     }
@@ -69,14 +77,14 @@ public final class Ports {
     }
   }
 
-  private static Port free(String purpose) {
-    for (int attempt = 0; attempt < 100; attempt++) {
-      int number = ThreadLocalRandom.current().nextInt(FIRST, END);
-      Port port = new Port(number, purpose, "it.nodes");
-      if (port.isFree() && reserve(number)) {
-        return port;
-      }
+  private static boolean isFree(int number) {
+    try (ServerSocket socket = new ServerSocket()) {
+      // As for a server, a socket in TIME_WAIT does not block the port.
+      socket.setReuseAddress(true);
+      socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), number));
+      return true;
+    } catch (IOException e) {
+      return false;
     }
-    throw new IllegalStateException("ports from " + FIRST + " on: got none free of 100, want one");
   }
 }

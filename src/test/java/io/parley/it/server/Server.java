@@ -7,12 +7,16 @@ import io.parley.it.openapi.ResponseCheck;
 import io.parley.it.support.Admin;
 import io.parley.it.support.NodeClient;
 import io.parley.it.support.SinkTargets;
+import io.parley.node.config.Setting;
+import io.parley.node.config.Settings;
 import io.parley.released.Released;
 import io.parley.run.Database;
 import io.parley.run.NodeSpec;
+import io.parley.run.Port;
 import io.parley.run.Secrets;
 import io.parley.run.ServerProduct;
 import java.io.IOException;
+import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -23,6 +27,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jboss.arquillian.container.test.api.ContainerController;
 
@@ -49,14 +56,13 @@ public final class Server {
     settings.putIfAbsent(
         "parley.hazelcast.members",
         Stream.of("n1", "n2", "n3")
-            .map(member -> "127.0.0.1:" + Ports.of(member, "hazelcast").number())
+            .map(member -> "127.0.0.1:" + Ports.of(member, "hazelcast"))
             .collect(joining(",")));
-    settings.putIfAbsent(
-        "parley.http.advertised", "http://127.0.0.1:" + Ports.of(name, "http").number());
+    settings.putIfAbsent("parley.http.advertised", "http://127.0.0.1:" + Ports.of(name, "http"));
     settings.put(
         "parley.http.playground",
         Stream.of("n1", "n2", "n3")
-            .map(member -> "http://127.0.0.1:" + Ports.of(member, "http").number())
+            .map(member -> "http://127.0.0.1:" + Ports.of(member, "http"))
             .collect(joining(",")));
     settings.putIfAbsent("parley.cluster.secret-file", linkToSecret(name).toString());
     // These tests only kill processes, which loses nothing without a sync either.
@@ -73,13 +79,7 @@ public final class Server {
       // Otherwise each start would hash the password at full cost.
       settings.putIfAbsent("parley.users-file", Admin.users().toString());
     }
-    this.node =
-        new NodeSpec(
-            name,
-            Nodes.folder().resolve(name),
-            Stream.of("http", "management", "hazelcast").map(p -> Ports.of(name, p)).toList(),
-            settings,
-            true);
+    this.node = new NodeSpec(name, Nodes.folder().resolve(name), ports(name), settings, true);
     ServerProduct product = setup.server();
     int management = node.management().number();
     this.client = new NodeClient(node.http().number(), product.health(node).number());
@@ -146,7 +146,7 @@ public final class Server {
 
   /** Where its Hazelcast member listens. */
   public String memberAddress() {
-    return "127.0.0.1:" + Ports.of(name, "hazelcast").number();
+    return "127.0.0.1:" + Ports.of(name, "hazelcast");
   }
 
   /** The node's id. */
@@ -193,10 +193,31 @@ public final class Server {
     }
   }
 
+  /** The ports of a node, in the order of {@link NodeSpec#ports}. */
+  public static List<Port> ports(String name) {
+    return Stream.of("http", "management", "hazelcast")
+        .map(purpose -> new Port(Ports.of(name, purpose), purpose + " of " + name, "it.nodes"))
+        .toList();
+  }
+
+  /** The names of today's settings that a release's nodes would refuse as unknown. */
+  private static Set<String> unknownSettings(Released release) {
+    Properties known = new Properties();
+    try (Reader text = Files.newBufferedReader(release.file("settings.properties"))) {
+      known.load(text);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return Settings.ALL.stream()
+        .map(Setting::name)
+        .filter(name -> !known.containsKey(name))
+        .collect(Collectors.toSet());
+  }
+
   private NodeContainer.Launch launch(List<Path> deployed) {
     Map<String, String> settings = new HashMap<>(node.given());
     if (war.startsWith(Released.newest().cache())) {
-      settings.keySet().removeAll(Released.newest().unknownSettings());
+      settings.keySet().removeAll(unknownSettings(Released.newest()));
     }
     return new NodeContainer.Launch(
         setup.server(),

@@ -63,7 +63,7 @@ public record ServerSetup(String product, Installation installation, Map<String,
         Map.of(
             // For WildFly. Payara's ports were moved during configuration.
             "jboss.https.port",
-            Integer.toString(Ports.of("n2", "http").number()),
+            Integer.toString(Ports.of("n2", "http")),
             // Payara's default database can be reached by others.
             "h2.bindAddress",
             "127.0.0.1"));

@@ -1,7 +1,7 @@
 package io.parley.it.support;
 
+import io.parley.TestFiles;
 import io.parley.it.server.Nodes;
-import io.parley.run.Secrets;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -79,7 +79,7 @@ public final class Admin {
 
   public static Path file() {
     try {
-      return Secrets.file(Nodes.folder().resolve("admin-password"));
+      return TestFiles.secret(Nodes.folder().resolve("admin-password"));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -100,7 +100,7 @@ class BackupRecorder {
     Map<String, String> settings = new HashMap<>(setup.settings());
     settings.put("parley.admin-password-file", Admin.file().toString());
     settings.put("parley.archive.url", data.archive().toString());
-    settings.put("parley.hazelcast.members", "127.0.0.1:" + Ports.of("n1", "hazelcast").number());
+    settings.put("parley.hazelcast.members", "127.0.0.1:" + Ports.of("n1", "hazelcast"));
     settings.put("parley.retention.identities", "1s");
     settings.put("parley.sinks.secrets", secrets.toString());
     settings.put("parley.backup.continuous", "true");

@@ -102,7 +102,7 @@ class DataRecorder {
     awaitReady(n1);
     awaitReady(n2);
 
-    String url = "http://127.0.0.1:" + Ports.of("n1", "http").number();
+    String url = "http://127.0.0.1:" + Ports.of("n1", "http");
     SampleData data = new SampleData(n1, url, n2, saved());
     SamplePrograms programs = new SamplePrograms(release, n1, url, saved());
     data.writeAtBothNodes();
@@ -128,7 +128,7 @@ class DataRecorder {
     settings.put(
         "parley.hazelcast.members",
         Stream.of("n1", "n2")
-            .map(member -> "127.0.0.1:" + Ports.of(member, "hazelcast").number())
+            .map(member -> "127.0.0.1:" + Ports.of(member, "hazelcast"))
             .collect(Collectors.joining(",")));
     settings.put("parley.admin-password-file", Admin.file().toString());
     settings.put("parley.cluster.secret-file", Server.secret().toString());
@@ -139,12 +139,7 @@ class DataRecorder {
       settings.put("parley.backup.folder", scratch.toString());
     }
     NodeSpec node =
-        new NodeSpec(
-            name,
-            Nodes.folder().resolve(name),
-            Stream.of("http", "management", "hazelcast").map(p -> Ports.of(name, p)).toList(),
-            settings,
-            true);
+        new NodeSpec(name, Nodes.folder().resolve(name), Server.ports(name), settings, true);
     ServerProduct product = setup.server();
     Server.delete(node.directory());
     product.configure(setup.scripts());

@@ -57,7 +57,7 @@ public final class LinkedServers implements AutoCloseable {
       throws IOException {
     Map<String, String> settings = new HashMap<>(setup.settings());
     settings.put("parley.node-id", "n1");
-    settings.put("parley.hazelcast.members", "127.0.0.1:" + Ports.of(name, "hazelcast").number());
+    settings.put("parley.hazelcast.members", "127.0.0.1:" + Ports.of(name, "hazelcast"));
     settings.put(
         "parley.cluster.secret-file", Secrets.file(scratch.resolve(name + ".secret")).toString());
     settings.put("parley.archive.url", Files.createDirectories(files.archive()).toString());

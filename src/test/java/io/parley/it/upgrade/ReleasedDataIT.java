@@ -160,8 +160,8 @@ class ReleasedDataIT {
    */
   private static List<String> differences(Released release, Recording recording, NodeClient node) {
     return release == Released.newest()
-        ? recording.differences(node)
-        : recording.differencesBesideOwnCells(node);
+        ? Replay.differences(recording, node)
+        : Replay.differencesBesideOwnCells(recording, node);
   }
 
   /** A server without peers that takes its users from the database, not from a file. */
@@ -170,7 +170,7 @@ class ReleasedDataIT {
     Map<String, String> settings = new HashMap<>(setup.settings());
     settings.put("parley.admin-password-file", Admin.file().toString());
     settings.put("parley.archive.url", Files.createDirectories(saved.archive()).toString());
-    settings.put("parley.hazelcast.members", "127.0.0.1:" + Ports.of("n1", "hazelcast").number());
+    settings.put("parley.hazelcast.members", "127.0.0.1:" + Ports.of("n1", "hazelcast"));
     return new Server(
         "n1", new ServerSetup(setup.product(), setup.installation(), settings), containers);
   }
@@ -202,7 +202,7 @@ class ReleasedDataIT {
   }
 
   private static void setClock(Server server, Released release, Recording recording) {
-    recording.setClock(server);
+    Replay.setClock(recording, server);
     assumeTrue(
         server.clock().isPresent() || !Released.withCorrections().contains(release),
         "the recorded links expire, so this needs Linux and a C compiler to set the node's clock back");

@@ -75,12 +75,13 @@ class ReleasedSitesDataIT {
     Recording headquarters = Recording.read(saved.headquarters().recording());
     servers.shop.restoreDatabase(saved.shop().dataAfterKill());
     Files.writeString(servers.tokenFile, Files.readString(saved.token()));
-    headquarters.setClock(servers.hq);
-    headquarters.setClock(servers.shop);
+    Replay.setClock(headquarters, servers.hq);
+    Replay.setClock(headquarters, servers.shop);
     SampleSales sales = servers.start();
     eventually("the view is filled", () -> get(sales.hq(), "/views/sales/totals"));
-    assertEquals(List.of(), headquarters.differences(sales.hq()));
-    assertEquals(List.of(), Recording.read(saved.shop().recording()).differences(sales.shop()));
+    assertEquals(List.of(), Replay.differences(headquarters, sales.hq()));
+    assertEquals(
+        List.of(), Replay.differences(Recording.read(saved.shop().recording()), sales.shop()));
     return sales;
   }
 

@@ -18,12 +18,12 @@ final class Responses {
   }
 
   void record(String path) {
-    responses.add(path, Recording.summary(node.call("GET", path, null, null)));
+    responses.add(path, Replay.summary(node.call("GET", path, null, null)));
   }
 
   /** Records only these fields. The others change when a node starts. */
   void record(String path, String... fields) {
-    JsonObject whole = Recording.summary(node.call("GET", path, null, null).expect(200));
+    JsonObject whole = Replay.summary(node.call("GET", path, null, null).expect(200));
     JsonObjectBuilder kept = Json.createObjectBuilder();
     for (String field : fields) {
       kept.add(field, whole.getJsonObject("json").get(field));

@@ -290,6 +290,6 @@ final class SampleData {
   }
 
   private JsonObject get(String path) {
-    return Recording.summary(n1.call("GET", path, null, null).expect(200));
+    return Replay.summary(n1.call("GET", path, null, null).expect(200));
   }
 }

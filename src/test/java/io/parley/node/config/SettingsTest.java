@@ -51,6 +51,17 @@ class SettingsTest {
   }
 
   @Test
+  void aDurationTakesYearsAndRefusesOnlyAnAmbiguousM() {
+    assertEquals(Optional.of(Duration.ofDays(366)), BackupSettings.INTERVAL.value("1y"));
+    assertEquals(Duration.ofDays(3653), LimitSettings.TOMBSTONES.value("P10Y"));
+    assertEquals(Duration.ofMinutes(5), ArchiveSettings.TIMEOUT.value("5M"));
+    String message =
+        assertThrows(IllegalArgumentException.class, () -> LimitSettings.TOMBSTONES.value("6M"))
+            .getMessage();
+    assertTrue(message.contains("ambiguous"), message);
+  }
+
+  @Test
   void anInboxThatHoldsNoTwoMessagesIsRefused() {
     String message =
         assertThrows(

@@ -14,6 +14,7 @@ import io.parley.app.view.trace.Trace;
 import io.parley.app.view.trace.Traces;
 import io.parley.archive.store.FolderStore;
 import io.parley.it.support.JsonText;
+import io.parley.it.upgrade.Differences;
 import io.parley.it.upgrade.Recording;
 import io.parley.local.LocalNetwork;
 import io.parley.persistence.Address;
@@ -132,7 +133,7 @@ class ReleasedViewsTest {
     List<String> differences = new ArrayList<>();
     for (Matcher query : queries) {
       String body = new String(respond(query, node, statements), UTF_8);
-      differences.addAll(recording.differences(query.group(), JsonText.object(body)));
+      differences.addAll(Differences.of(recording, query.group(), JsonText.object(body)));
     }
     // Only a server loads the registered peers, so ReleasedDataIT checks whom a period waits for.
     differences.removeIf(one -> one.matches("/views/\\w+/periods \\S+\\.missing: .*"));
