@@ -1,4 +1,4 @@
-package io.parley.node.config;
+package io.parley.app.sink.service;
 
 import io.parley.outbound.HttpProxy;
 import java.net.URI;

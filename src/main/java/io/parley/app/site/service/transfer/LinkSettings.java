@@ -1,4 +1,4 @@
-package io.parley.node.config;
+package io.parley.app.site.service.transfer;
 
 import io.parley.outbound.HttpProxy;
 import io.parley.replica.Limits;
