@@ -39,6 +39,7 @@ import io.parley.limit.FairShares;
 import io.parley.node.RunningNode;
 import io.parley.node.backup.NodeFiles;
 import io.parley.node.backup.RestorePlan;
+import io.parley.node.config.PluginSettings;
 import io.parley.node.config.RestoreSettings;
 import io.parley.node.config.Setting;
 import io.parley.node.config.Settings;
@@ -692,6 +693,7 @@ class ArchitectureTest {
                 .noneMatch(a -> a.getRawType().getPackageName().startsWith("jakarta."))
             && !type.isAssignableTo("jakarta.servlet.Servlet")
             && !type.isAssignableTo("jakarta.servlet.Filter")
+            && !type.isAssignableTo(PluginSettings.class)
             && !(type.getPackageName().equals("io.parley.stock")
                 && !type.getRawInterfaces().isEmpty())
             && !FOR_HIBERNATE.contains(type.getName())

@@ -9,6 +9,7 @@ import io.parley.app.site.service.ServerLinkPorts;
 import io.parley.app.site.service.hub.Hub;
 import io.parley.app.site.service.hub.Sites;
 import io.parley.app.site.service.link.Link;
+import io.parley.app.site.service.transfer.LinkSettings;
 import io.parley.app.statement.service.Statements;
 import io.parley.app.threshold.service.Thresholds;
 import io.parley.app.view.service.BilledPeriods;
@@ -18,6 +19,7 @@ import io.parley.node.DataServices;
 import io.parley.node.Platform;
 import io.parley.node.Plugin;
 import io.parley.node.Service;
+import io.parley.node.config.Settings;
 import io.parley.node.group.EventChanges;
 import io.parley.replica.Store;
 import io.parley.replica.WriteBatch;
@@ -74,6 +76,11 @@ public class ServerApplications implements Plugin {
   @Override
   public int revokeAgain(WriteBatch batch, Map<String, byte[]> later) {
     return Sites.revokeAgain(batch, later);
+  }
+
+  @Override
+  public boolean isLinked(Settings settings) {
+    return settings.get(LinkSettings.URL).isPresent();
   }
 
   @Override

@@ -18,7 +18,6 @@ import io.parley.node.admin.PeerRegistry;
 import io.parley.node.archive.NodeArchive;
 import io.parley.node.backup.ContinuousBackup;
 import io.parley.node.checkpoint.NodeCheckpoints;
-import io.parley.node.config.LinkSettings;
 import io.parley.node.config.MemberSettings;
 import io.parley.node.config.ProtocolSettings;
 import io.parley.node.config.Settings;
@@ -252,7 +251,7 @@ public final class RunningNode implements AutoCloseable {
                 executor.getThreadFactory(),
                 logReader,
                 cellReader,
-                settings.get(LinkSettings.URL).isPresent() ? this::sendableHeads : heads::state,
+                plugin.isLinked(settings) ? this::sendableHeads : heads::state,
                 this::hasFinishedErasures,
                 monitor::lag));
     retention.cleaning.holdFor(applications.holds());

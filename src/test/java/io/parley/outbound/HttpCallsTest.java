@@ -8,12 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import io.parley.app.sink.service.SinkSettings;
 import io.parley.app.site.LinkException;
 import io.parley.app.site.Secret;
 import io.parley.app.site.service.link.HttpTransport;
 import io.parley.identity.PrivateFile;
 import io.parley.node.config.Settings;
-import io.parley.node.config.SinkSettings;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;

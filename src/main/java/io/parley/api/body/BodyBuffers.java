@@ -15,7 +15,6 @@ import io.parley.limit.FairShares;
 import io.parley.node.NodeStatus;
 import io.parley.node.Service;
 import io.parley.node.config.LimitSettings;
-import io.parley.node.config.LinkSettings;
 import io.parley.node.config.Settings;
 import io.parley.node.error.ReplicationException;
 import jakarta.annotation.PostConstruct;
@@ -170,7 +169,7 @@ public class BodyBuffers {
 
   private int max(HttpServletRequest request) {
     if (RequestContext.of(request).route().is(Route.Trait.SITE)) {
-      return LinkSettings.maxBodyBytes(settings.get());
+      return LimitSettings.maxSiteBodyBytes(settings.get());
     }
     return Math.max(
         settings.get().get(LimitSettings.MAX_VALUE),

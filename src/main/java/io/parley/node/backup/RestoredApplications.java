@@ -1,5 +1,6 @@
 package io.parley.node.backup;
 
+import io.parley.node.config.Settings;
 import io.parley.replica.Store;
 import io.parley.replica.WriteBatch;
 import java.util.List;
@@ -23,6 +24,14 @@ public interface RestoredApplications {
    */
   default int revokeAgain(WriteBatch batch, Map<String, byte[]> later) {
     return 0;
+  }
+
+  /**
+   * Whether the node sends its entries to another cluster, which keeps them if this node goes back
+   * to a backup.
+   */
+  default boolean isLinked(Settings settings) {
+    return false;
   }
 
   /** What an administrator must do after the restore, as sentences without a full stop. */

@@ -10,7 +10,6 @@ import io.parley.head.SignedLog;
 import io.parley.node.checkpoint.StateWriter;
 import io.parley.node.config.AccessSettings;
 import io.parley.node.config.BackupSettings;
-import io.parley.node.config.LinkSettings;
 import io.parley.node.config.MemberSettings;
 import io.parley.node.config.RestoreSettings;
 import io.parley.node.config.Settings;
@@ -300,7 +299,7 @@ public final class Restorer {
               + " If you resume its link, or resume, test or define a sink, it sends to the real receivers");
       return;
     }
-    boolean linked = settings.get(LinkSettings.URL).isPresent();
+    boolean linked = node.applications().isLinked(settings);
     // Ask for a margin before the restored time, as a backup may lag that much without a warning.
     String from = LocalTimes.format(plan.time().minus(ContinuousBackup.OVERDUE));
     if (!settings.hazelcast().isAlone()) {

@@ -238,4 +238,12 @@ public final class LimitSettings {
           MAX_GROUP_TRANSFERS);
 
   private LimitSettings() {}
+
+  /**
+   * Returns the size limit for a site's request. A site sends the entries of one commit in one
+   * page, and they may not compress, so the limit is twice the largest append.
+   */
+  public static int maxSiteBodyBytes(Settings settings) {
+    return 2 * Math.max(settings.get(MAX_LINES_BYTES), 2 * Limits.MAX_VALUE_BYTES);
+  }
 }

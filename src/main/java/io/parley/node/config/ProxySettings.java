@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
-/** What the settings for the link's proxy and for that of webhooks have in common. */
+/** Declares and reads the settings of a proxy for outbound calls. */
 @NullMarked
-final class ProxySettings {
+public final class ProxySettings {
   private static final int MAX_LOGIN_BYTES = 4096;
 
   private ProxySettings() {}
 
-  static Setting<Optional<URI>> url(String name, String purpose) {
+  public static Setting<Optional<URI>> url(String name, String purpose) {
     return new Setting<>(
         name,
         "",
@@ -26,12 +26,12 @@ final class ProxySettings {
         true);
   }
 
-  static Setting<Optional<Path>> loginFile(String name) {
+  public static Setting<Optional<Path>> loginFile(String name) {
     return Setting.file(
         name, "A private file with the line USER:PASSWORD. Set it if the proxy requires a login.");
   }
 
-  static HttpProxy proxy(
+  public static HttpProxy proxy(
       Settings settings, Setting<Optional<URI>> url, Setting<Optional<Path>> loginFile) {
     Optional<PrivateFile> file =
         settings

@@ -78,7 +78,7 @@ public record Setting<T>(
     return String.format(Locale.ROOT, "%,d to %,d %s", min, max, unit).strip();
   }
 
-  static Setting<Duration> duration(
+  public static Setting<Duration> duration(
       String name, Duration defaultValue, Duration min, Duration max, String purpose) {
     String allowed = "a duration such as 30s or PT30S, from " + min + " to " + max;
     return new Setting<>(
@@ -124,7 +124,7 @@ public record Setting<T>(
   }
 
   /** The path of a file; empty: none. */
-  static Setting<Optional<Path>> file(String name, String purpose) {
+  public static Setting<Optional<Path>> file(String name, String purpose) {
     return new Setting<>(
         name,
         "",
@@ -137,14 +137,14 @@ public record Setting<T>(
     return new Setting<>(name, "", "the path of a folder", purpose, file(name, purpose).parser());
   }
 
-  static void require(boolean holds, String allowed) {
+  public static void require(boolean holds, String allowed) {
     if (!holds) {
       throw new IllegalArgumentException("want " + allowed);
     }
   }
 
   /** Parses the URL of a server. */
-  static URI httpUrl(String text) {
+  public static URI httpUrl(String text) {
     require(text.matches("(?i)https?://[^?#]+"), "an http or https URL without a query");
     URI url = URI.create(text);
     require(url.getHost() != null && url.getUserInfo() == null, "a host without a login");

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -29,7 +30,7 @@ public final class Settings {
               + " cut can lose the writes of the last seconds, and PostgreSQL's own settings"
               + " apply.");
 
-  /** Every setting. */
+  /** Every setting, including those of {@linkplain PluginSettings plugins}. */
   public static final List<Setting<?>> ALL =
       Stream.of(
               MemberSettings.ALL,
@@ -42,8 +43,7 @@ public final class Settings {
               SigningSettings.ALL,
               WitnessSettings.ALL,
               ArchiveSettings.ALL,
-              SinkSettings.ALL,
-              LinkSettings.ALL,
+              ofPlugins(),
               SignOnSettings.ALL,
               BackupSettings.ALL,
               RestoreSettings.ALL,
@@ -57,6 +57,13 @@ public final class Settings {
 
   private Settings(IdentityHashMap<Setting<?>, Object> values) {
     this.values = values;
+  }
+
+  private static List<Setting<?>> ofPlugins() {
+    // The context's class loader depends on which thread comes first.
+    return ServiceLoader.load(PluginSettings.class, Settings.class.getClassLoader()).stream()
+        .flatMap(plugin -> plugin.get().all().stream())
+        .toList();
   }
 
   /**

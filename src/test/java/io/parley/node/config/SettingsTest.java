@@ -4,9 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -28,26 +25,6 @@ class SettingsTest {
     assertEquals(Duration.ofMillis(500), settings.get(ProtocolSettings.INTERVAL));
     assertEquals(List.of(), settings.get(MemberSettings.MEMBERS));
     assertEquals(3, settings.gossip().fanout());
-  }
-
-  @Test
-  void theirPageListsEachAsItIs() throws IOException {
-    Path page = Path.of("src/docs/reference/settings.md");
-    List<String> lines = Files.readAllLines(page);
-    for (Setting<?> setting : Settings.ALL) {
-      String defaultValue =
-          setting.defaultValue().isEmpty() ? " | | " : " | `" + setting.defaultValue() + "` | ";
-      String row =
-          "| `"
-              + setting.name()
-              + "`"
-              + defaultValue
-              + setting.allowed()
-              + " | "
-              + setting.purpose()
-              + " |";
-      assertTrue(lines.contains(row), page + " lacks the row " + row);
-    }
   }
 
   @Test

@@ -3,7 +3,6 @@ package io.parley.app.sink.service;
 import io.parley.app.sink.EntryFormat;
 import io.parley.app.sink.webhook.Poster;
 import io.parley.node.config.Settings;
-import io.parley.node.config.SinkSettings;
 import io.parley.outbound.HttpCalls;
 import java.io.IOException;
 import java.util.Hashtable;

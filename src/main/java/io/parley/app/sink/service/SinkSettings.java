@@ -1,5 +1,8 @@
 package io.parley.app.sink.service;
 
+import io.parley.node.config.ProxySettings;
+import io.parley.node.config.Setting;
+import io.parley.node.config.Settings;
 import io.parley.outbound.HttpProxy;
 import java.net.URI;
 import java.nio.file.Path;
@@ -45,7 +48,8 @@ public final class SinkSettings {
   public static final Setting<Optional<Path>> PROXY_LOGIN_FILE =
       ProxySettings.loginFile("parley.sinks.proxy-login-file");
 
-  static final List<Setting<?>> ALL = List.of(URLS, DATA_SOURCES, SECRETS, PROXY, PROXY_LOGIN_FILE);
+  public static final List<Setting<?>> ALL =
+      List.of(URLS, DATA_SOURCES, SECRETS, PROXY, PROXY_LOGIN_FILE);
 
   private SinkSettings() {}
 

@@ -11,7 +11,6 @@ import io.parley.app.sink.webhook.WebhookTarget;
 import io.parley.crdt.InvalidInputException;
 import io.parley.json.DefinitionJson;
 import io.parley.node.config.Settings;
-import io.parley.node.config.SinkSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.LongSupplier;

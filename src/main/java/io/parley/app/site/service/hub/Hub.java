@@ -30,7 +30,7 @@ import io.parley.app.site.service.transfer.SiteFeedback;
 import io.parley.app.site.service.transfer.Source;
 import io.parley.crdt.Origin;
 import io.parley.head.KeyNames;
-import io.parley.node.config.LinkSettings;
+import io.parley.node.config.LimitSettings;
 import io.parley.node.writer.Write;
 import io.parley.replica.Changes;
 import io.parley.replica.Entry;
@@ -122,7 +122,7 @@ public final class Hub {
 
   /** The largest body of a request. */
   public int maxBodyBytes() {
-    return LinkSettings.maxBodyBytes(host.data().settings());
+    return LimitSettings.maxSiteBodyBytes(host.data().settings());
   }
 
   private <M> CompletableFuture<byte[]> serve(

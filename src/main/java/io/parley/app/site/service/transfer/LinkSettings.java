@@ -1,7 +1,9 @@
 package io.parley.app.site.service.transfer;
 
+import io.parley.node.config.ProxySettings;
+import io.parley.node.config.Setting;
+import io.parley.node.config.Settings;
 import io.parley.outbound.HttpProxy;
-import io.parley.replica.Limits;
 import java.net.URI;
 import java.net.URL;
 import java.nio.file.Path;
@@ -56,21 +58,13 @@ public final class LinkSettings {
               + " restored from a backup that is younger than this, the site can send the lost"
               + " entries again.");
 
-  static final List<Setting<?>> ALL =
+  public static final List<Setting<?>> ALL =
       List.of(URL, TOKEN_FILE, AUTHORITIES, PROXY, PROXY_LOGIN_FILE, MARGIN);
 
   private LinkSettings() {}
 
   public static HttpProxy proxy(Settings settings) {
     return ProxySettings.proxy(settings, PROXY, PROXY_LOGIN_FILE);
-  }
-
-  /**
-   * Returns the size limit for a site's request. A site sends the entries of one commit in one
-   * page, and they may not compress, so the limit is twice the largest append.
-   */
-  public static int maxBodyBytes(Settings settings) {
-    return 2 * Math.max(settings.get(LimitSettings.MAX_LINES_BYTES), 2 * Limits.MAX_VALUE_BYTES);
   }
 
   private static URI headquarters(String text) {

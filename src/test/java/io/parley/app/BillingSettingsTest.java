@@ -1,0 +1,34 @@
+package io.parley.app;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.parley.node.config.Setting;
+import io.parley.node.config.Settings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class BillingSettingsTest {
+  @Test
+  void thePageListsEachSettingOfTheNodeAndOfBilling() throws IOException {
+    assertTrue(Settings.ALL.containsAll(new BillingSettings().all()));
+    Path page = Path.of("src/docs/reference/settings.md");
+    List<String> lines = Files.readAllLines(page);
+    for (Setting<?> setting : Settings.ALL) {
+      String defaultValue =
+          setting.defaultValue().isEmpty() ? " | | " : " | `" + setting.defaultValue() + "` | ";
+      String row =
+          "| `"
+              + setting.name()
+              + "`"
+              + defaultValue
+              + setting.allowed()
+              + " | "
+              + setting.purpose()
+              + " |";
+      assertTrue(lines.contains(row), page + " lacks the row " + row);
+    }
+  }
+}
