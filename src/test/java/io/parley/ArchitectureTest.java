@@ -26,6 +26,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.CompositeArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import io.parley.api.route.PluginRoutes;
 import io.parley.app.Applications;
 import io.parley.app.correction.service.CorrectionService;
 import io.parley.app.sink.service.Sinks;
@@ -693,6 +694,7 @@ class ArchitectureTest {
                 .noneMatch(a -> a.getRawType().getPackageName().startsWith("jakarta."))
             && !type.isAssignableTo("jakarta.servlet.Servlet")
             && !type.isAssignableTo("jakarta.servlet.Filter")
+            && !type.isAssignableTo(PluginRoutes.class)
             && !type.isAssignableTo(PluginSettings.class)
             && !(type.getPackageName().equals("io.parley.stock")
                 && !type.getRawInterfaces().isEmpty())

@@ -43,7 +43,7 @@ public class IndexResource {
     caller.roles().forEach(role -> roles.add(role.label()));
     JsonObjectBuilder paths = Json.object();
     Scope scope = caller.scope();
-    List<String> open = scope == null ? Routes.index() : List.of("views");
+    List<String> open = scope == null ? Routes.index() : Routes.indexForLinks();
     open.forEach(path -> paths.add(path, uri.getBaseUri().resolve(path).toString()));
     JsonArrayBuilder playground = Json.array();
     settings.get().get(AccessSettings.PLAYGROUND).forEach(playground::add);

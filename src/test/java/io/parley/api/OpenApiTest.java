@@ -10,17 +10,20 @@ import io.parley.api.route.ParleyHeader;
 import io.parley.api.route.QueryNames;
 import io.parley.api.route.Route;
 import io.parley.api.route.Routes;
+import io.parley.app.BillingRoutes;
 import jakarta.ws.rs.ApplicationPath;
 import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
+import java.net.URI;
 import java.net.URISyntaxException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
@@ -159,16 +162,27 @@ class OpenApiTest {
   private static List<Class<?>> resources()
       throws IOException, URISyntaxException, ClassNotFoundException {
     List<Class<?>> resources = new ArrayList<>();
-    java.nio.file.Path classes =
-        java.nio.file.Path.of(IndexResource.class.getResource("IndexResource.class").toURI())
-            .getParent()
-            .getParent();
-    try (Stream<java.nio.file.Path> files = Files.walk(classes)) {
+    for (Class<?> neighbour : List.of(IndexResource.class, BillingRoutes.class)) {
+      URI uri = neighbour.getResource(neighbour.getSimpleName() + ".class").toURI();
+      try (FileSystem _ =
+          uri.getScheme().equals("jar") ? FileSystems.newFileSystem(uri, Map.of()) : null) {
+        resources.addAll(
+            resources(neighbour.getPackageName(), java.nio.file.Path.of(uri).getParent()));
+      }
+    }
+    return resources;
+  }
+
+  private static List<Class<?>> resources(String packageName, java.nio.file.Path folder)
+      throws IOException, ClassNotFoundException {
+    List<Class<?>> resources = new ArrayList<>();
+    try (Stream<java.nio.file.Path> files = Files.walk(folder)) {
       for (java.nio.file.Path file : files.toList()) {
-        String name = classes.relativize(file).toString().replace(File.separatorChar, '.');
-        if (name.matches("(api|app)\\..*\\.class")) {
+        String name = folder.relativize(file).toString().replaceAll("[/\\\\]", ".");
+        if (name.endsWith(".class")) {
           Class<?> type =
-              Class.forName("io.parley." + name.substring(0, name.length() - ".class".length()));
+              Class.forName(
+                  packageName + "." + name.substring(0, name.length() - ".class".length()));
           if (type.isAnnotationPresent(Path.class)) {
             resources.add(type);
           }

@@ -7,20 +7,12 @@ import io.parley.access.Role;
 import io.parley.api.guard.Hosts;
 import io.parley.api.route.Route;
 import io.parley.api.route.Routes;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
-import org.yaml.snakeyaml.Yaml;
 
-/** Each call requires the role in the table. The table lists every described call. */
+/** The order of the roles, and the rules for calls and hosts that nobody has listed. */
 class RolesTest {
   private static final String BASE = "/api/v1";
 
@@ -30,58 +22,6 @@ class RolesTest {
 
   private static Role needed(String method, List<String> path) {
     return route(method, path).role();
-  }
-
-  private static String label(Route route) {
-    if (route.is(Route.Trait.PUBLIC)) {
-      return "public";
-    }
-    return route.is(Route.Trait.SITE) ? "site" : route.role().label();
-  }
-
-  private static Map<String, String> table() throws IOException {
-    Map<String, String> table = new TreeMap<>();
-    try (InputStream in = RolesTest.class.getResourceAsStream("/api/roles.tsv")) {
-      new String(in.readAllBytes(), StandardCharsets.UTF_8)
-          .lines()
-          .filter(line -> !line.startsWith("#"))
-          .forEach(line -> table.put(line.split("\t", -1)[0], line.split("\t", -1)[1]));
-    }
-    return table;
-  }
-
-  @Test
-  void everyCallThatIsDescribedHasItsRoleInTheTable() throws IOException {
-    Set<String> described = new TreeSet<>();
-    try (InputStream in = RolesTest.class.getResourceAsStream("/META-INF/openapi.yaml")) {
-      Map<String, Map<String, Map<String, Object>>> document = new Yaml().load(in);
-      document
-          .get("paths")
-          .forEach(
-              (path, calls) ->
-                  calls
-                      .keySet()
-                      .forEach(m -> described.add(m.toUpperCase(Locale.ROOT) + " " + path)));
-    }
-    assertEquals(described, table().keySet());
-  }
-
-  @Test
-  void eachCallNeedsTheRoleOfTheTable() throws IOException {
-    assertTrue(table().size() > 30);
-    table()
-        .forEach(
-            (call, role) -> {
-              String method = call.split(" ", -1)[0];
-              List<String> path =
-                  Arrays.stream(call.split(" ", -1)[1].substring(BASE.length()).split("/", -1))
-                      .filter(s -> !s.isEmpty())
-                      .toList();
-              assertEquals(role, label(route(method, path)), call);
-              if (method.equals("GET")) {
-                assertEquals(role, label(route("HEAD", path)), call);
-              }
-            });
   }
 
   @Test

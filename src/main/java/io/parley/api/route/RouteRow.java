@@ -15,7 +15,7 @@ import java.util.Set;
  * One row of {@link Routes}; unchanged once the table is built. In a pattern, {@code *} is one
  * segment, and a final {@code /**} is any number of them.
  */
-final class RouteRow {
+public final class RouteRow {
   private static final Set<String> READS = Set.of("GET", "HEAD", "OPTIONS");
 
   private final List<String> pattern;
@@ -40,80 +40,90 @@ final class RouteRow {
     pattern = Paths.segments(path.replace("/**", "")).orElseThrow();
   }
 
+  /** A row whose reads need this role. */
+  public static RouteRow path(String pattern, Role reader) {
+    return new RouteRow(pattern).allow(reader, "GET", "HEAD").allow(Role.READER, "OPTIONS");
+  }
+
+  /** A row that readers may read, and to which writers may post. */
+  public static RouteRow log(String pattern) {
+    return path(pattern, Role.READER).allow(Role.WRITER, "POST").accepts(ParleyHeader.NODES);
+  }
+
   /** Sets the role for these methods. Unlisted methods need {@link Role#ADMIN}. */
-  RouteRow allow(Role role, String... methods) {
+  public RouteRow allow(Role role, String... methods) {
     List.of(methods).forEach(method -> roles.put(method, role));
     return this;
   }
 
   /** Writes accept these headers, besides those that every request may have. */
-  RouteRow accepts(ParleyHeader... headers) {
+  public RouteRow accepts(ParleyHeader... headers) {
     writeHeaders.addAll(List.of(headers));
     return this;
   }
 
   /** Only writes with this method accept these headers. */
-  RouteRow accepts(String method, ParleyHeader... headers) {
+  public RouteRow accepts(String method, ParleyHeader... headers) {
     methodHeaders.put(method, List.of(headers));
     return this;
   }
 
   /** These methods are audited, although they need no administrator. */
-  RouteRow audited(String... methods) {
+  public RouteRow audited(String... methods) {
     audited.addAll(List.of(methods));
     return this;
   }
 
   /** This method has {@link Trait#PARTLY_ADMIN}, and needs at least this role. */
-  RouteRow partlyAdmin(Role least, String method) {
+  public RouteRow partlyAdmin(Role least, String method) {
     partlyAdmin.add(method);
     return allow(least, method);
   }
 
   /** These methods have {@link Trait#PUBLIC}. */
-  RouteRow withoutLogin(String... methods) {
+  public RouteRow withoutLogin(String... methods) {
     publicMethods.addAll(List.of(methods));
     return allow(Role.READER, methods);
   }
 
   /** The responses to these methods warn while the node does not reach a peer. */
-  RouteRow risks(SplitRisk risk, String... methods) {
+  public RouteRow risks(SplitRisk risk, String... methods) {
     List.of(methods).forEach(method -> risks.put(method, risk));
     return this;
   }
 
   /** Reads show named cells. */
-  RouteRow cells() {
+  public RouteRow cells() {
     cells = true;
     return this;
   }
 
   /** No method changes anything. */
-  RouteRow readOnly() {
+  public RouteRow readOnly() {
     readOnly = true;
     return this;
   }
 
   /** See {@link Trait#UNCACHED}. */
-  RouteRow uncached() {
+  public RouteRow uncached() {
     uncached = true;
     return this;
   }
 
   /** A POST has {@link Trait#GZIP_BODY}. Its resource must read the body by the servlet request. */
-  RouteRow gzip() {
+  public RouteRow gzip() {
     gzip = true;
     return this;
   }
 
   /** A POST has {@link Trait#SITE}. */
-  RouteRow forSites() {
+  public RouteRow forSites() {
     forSites = true;
     return allow(Role.WRITER, "POST");
   }
 
   /** The API's index lists the path. */
-  RouteRow indexed() {
+  public RouteRow indexed() {
     indexed = true;
     return this;
   }
@@ -123,7 +133,7 @@ final class RouteRow {
    * check, so they are matched apart from the row's own pattern: the path is not decoded, and a
    * name with an encoded slash is one segment.
    */
-  RouteRow with(Trait trait, String ending) {
+  public RouteRow with(Trait trait, String ending) {
     traitEndings.put(trait, List.of(ending.split("/", -1)));
     return this;
   }

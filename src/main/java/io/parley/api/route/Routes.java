@@ -13,6 +13,8 @@ import static io.parley.api.route.ParleyHeader.REPLACES;
 import static io.parley.api.route.ParleyHeader.ROOT;
 import static io.parley.api.route.ParleyHeader.SOURCE;
 import static io.parley.api.route.ParleyHeader.SOURCE_SEQUENCE;
+import static io.parley.api.route.RouteRow.log;
+import static io.parley.api.route.RouteRow.path;
 
 import io.parley.access.Role;
 import io.parley.api.http.Paths;
@@ -22,6 +24,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,7 +35,12 @@ import java.util.stream.Stream;
  * exists.
  */
 public final class Routes {
-  private static final List<RouteRow> TABLE =
+  private static final List<PluginRoutes> PLUGINS =
+      ServiceLoader.load(PluginRoutes.class, Routes.class.getClassLoader()).stream()
+          .map(ServiceLoader.Provider::get)
+          .toList();
+
+  private static final List<RouteRow> BEFORE_PLUGINS =
       List.of(
           path("", READER),
           appends("log/entries").gzip().indexed(),
@@ -52,36 +60,15 @@ public final class Routes {
           path("tlog/**", AUDITOR).uncached().indexed(),
           log("streams/*").cells().risks(SplitRisk.POLICY, "PATCH", "DELETE"),
           log("streams/*/events").gzip(),
-          log("streams/*/corrections").gzip().uncached(),
           appends("streams/*/entries").gzip(),
-          path("streams/*/loads", READER)
-              .allow(WRITER, "POST")
-              .cells()
-              .uncached()
-              .with(Trait.STREAMED_BODY, "v1/streams/*/loads")
-              .with(Trait.UNLIMITED_BODY, "v1/streams/*/loads"),
-          path("streams/*/loads/columns", READER).allow(WRITER, "PATCH"),
-          path("streams/*/loads/undo", READER).allow(WRITER, "POST"),
-          // An invalid name may hold slashes. A writer gets the resource's 400 for it, not a 403.
-          appends("streams/**").indexed(),
+          appends("streams").indexed(),
           path("retention", MONITOR).indexed(),
-          path("sources/**", READER),
-          path("views/*/deletion", ADMIN).cells().uncached(),
-          // No Parley-Nodes: closing a period can answer 202, which would also mean too few nodes.
-          path("views/*/periods/**", READER).cells().uncached(),
-          path("views/**", READER).accepts(NODES).cells().uncached().indexed(),
-          // Neither a test nor a check is a single write that could wait for other nodes.
-          path("sinks/*/check", READER),
-          path("sinks/*/test", READER),
-          path("sinks/**", READER).accepts(NODES).cells().uncached().indexed(),
-          path("sites/*/keys", AUDITOR).cells().uncached(),
-          path("sites/*/policy", AUDITOR).cells().uncached(),
-          path("sites/**", READER).accepts(NODES).cells().uncached().indexed(),
-          path("site-templates/**", READER).accepts(NODES).cells().uncached().indexed(),
-          path("link/enrol", ADMIN).forSites(),
-          path("link/up", ADMIN).forSites(),
-          path("link/down", ADMIN).forSites().readOnly(),
-          path("link/**", READER).accepts(NODES).cells().uncached().indexed(),
+          path("sources/**", READER));
+
+  private static final List<RouteRow> AFTER_PLUGINS =
+      List.of(
+          // An invalid name may hold slashes. A writer gets the resource's 400 for it, not a 403.
+          appends("streams/**"),
           group("groups/*/members/*/poll", "POST").readOnly(),
           group("groups/*/members/**", "PUT", "DELETE", "POST").accepts(NODES),
           group("groups/*/partitions/*/states", "POST")
@@ -165,24 +152,19 @@ public final class Routes {
           path("audit", ADMIN).indexed(),
           path("metrics", MONITOR).indexed());
 
+  private static final List<RouteRow> TABLE =
+      Stream.of(
+              BEFORE_PLUGINS.stream(),
+              PLUGINS.stream().flatMap(plugin -> plugin.rows().stream()),
+              AFTER_PLUGINS.stream())
+          .flatMap(rows -> rows)
+          .toList();
+
   /**
    * A GET of these has {@link Trait#SCOPED}. None is a subtree, so a new route is closed to links.
    */
   private static final List<RouteRow> FOR_LINKS =
-      Stream.of(
-              "",
-              "views",
-              "views/*",
-              "views/*/totals",
-              "views/*/entries",
-              "views/*/usage",
-              "views/*/policy",
-              "views/*/periods",
-              "views/*/periods/*",
-              "views/*/periods/*/unbilled",
-              "views/*/periods/*/statements",
-              "views/*/periods/*/statements/*",
-              "views/*/periods/*/statements/*/receipt")
+      Stream.concat(Stream.of(""), PLUGINS.stream().flatMap(plugin -> plugin.forLinks().stream()))
           .map(RouteRow::new)
           .toList();
 
@@ -198,14 +180,6 @@ public final class Routes {
   private static final RouteRow OUTSIDE = new RouteRow("/**");
 
   private Routes() {}
-
-  private static RouteRow path(String pattern, Role reader) {
-    return new RouteRow(pattern).allow(reader, "GET", "HEAD").allow(READER, "OPTIONS");
-  }
-
-  private static RouteRow log(String pattern) {
-    return path(pattern, READER).allow(WRITER, "POST").accepts(NODES);
-  }
 
   private static RouteRow appends(String pattern) {
     return log(pattern).accepts(KEY, ID, SOURCE, SOURCE_SEQUENCE);
@@ -269,5 +243,13 @@ public final class Routes {
   /** The paths that the API's index lists, relative to its base. */
   public static List<String> index() {
     return TABLE.stream().flatMap(row -> row.indexPath().stream()).toList();
+  }
+
+  /** The part of the {@link #index} that a customer's link may read. */
+  public static List<String> indexForLinks() {
+    return index().stream()
+        .filter(
+            path -> FOR_LINKS.stream().anyMatch(row -> row.matches(List.of(path.split("/", -1)))))
+        .toList();
   }
 }
