@@ -26,7 +26,7 @@ public final class EntryLookup {
   private static final Comparator<Place> LOG_ORDER =
       Comparator.comparingLong(Place::timestamp).thenComparing(Place::origin);
 
-  private final LookupKeeper keeper;
+  private final Indexes indexes;
 
   /** Whether a lookup fails if damage may hide one of its results. */
   private final boolean complete;
@@ -36,7 +36,7 @@ public final class EntryLookup {
   }
 
   private EntryLookup(LookupKeeper keeper, boolean complete) {
-    this.keeper = keeper;
+    this.indexes = keeper.indexes();
     this.complete = complete;
   }
 
@@ -52,20 +52,17 @@ public final class EntryLookup {
     }
     List<Hash> wanted = List.copyOf(identities);
     List<ShortHash> hashes = wanted.stream().map(ShortHash::of).toList();
-    return keeper.read(
-        indexes -> {
+    return indexes.read(
+        view -> {
           // An entry with an unknown identity could be a match, wherever it is in the logs.
-          requireKnown(indexes, indexes.nextUnknown(indexes.identities, 0), Positions.NONE);
-          List<List<Posting>> postings = indexes.identities.findEach(hashes);
+          requireKnown(view, view.nextUnknown(view.identities(), 0), Positions.NONE);
+          List<List<Posting>> postings = view.identities().findEach(hashes);
           Map<Hash, List<Place>> found = new HashMap<>();
           for (int i = 0; i < wanted.size(); i++) {
             if (!postings.get(i).isEmpty()) {
               found.put(
                   wanted.get(i),
-                  postings.get(i).stream()
-                      .map(one -> place(indexes, one))
-                      .sorted(LOG_ORDER)
-                      .toList());
+                  postings.get(i).stream().map(one -> place(view, one)).sorted(LOG_ORDER).toList());
             }
           }
           return found;
@@ -79,15 +76,14 @@ public final class EntryLookup {
    *     other order, a repair between the two lookups would add a posting that the first has
    *     missed, and remove the mark that the second should have found
    */
-  private void requireKnown(Indexes indexes, long unknown, long end) {
+  private void requireKnown(Indexes.View view, long unknown, long end) {
     if (complete && unknown < end) {
-      throw new DamagedException(
-          Damage.entry(indexes.originAt(unknown), OriginKey.number(unknown)));
+      throw new DamagedException(Damage.entry(view.originAt(unknown), OriginKey.number(unknown)));
     }
   }
 
-  private static Place place(Indexes indexes, Posting posting) {
-    Origin origin = indexes.originAt(posting.position());
+  private static Place place(Indexes.View view, Posting posting) {
+    Origin origin = view.originAt(posting.position());
     return new Place(
         origin, OriginKey.number(posting.position()), posting.version(), posting.timestamp());
   }
@@ -98,14 +94,14 @@ public final class EntryLookup {
    * @param streams selects streams by their numbers
    */
   public List<Long> withKey(ShortHash key, long from, long to, IntPredicate streams, int max) {
-    return keeper.read(
-        indexes -> {
+    return indexes.read(
+        view -> {
           // An entry with an unknown key matters only before the last result of a full page.
-          long unknown = indexes.nextUnknown(indexes.keys, from);
+          long unknown = view.nextUnknown(view.keys(), from);
           List<Posting> found =
-              indexes.keys.find(key, from, to, one -> streams.test(one.tag()), max);
+              view.keys().find(key, from, to, one -> streams.test(one.tag()), max);
           requireKnown(
-              indexes,
+              view,
               unknown,
               found.isEmpty() || found.size() < max ? to : found.get(max - 1).position());
           return found.stream().map(Posting::position).toList();
@@ -117,23 +113,6 @@ public final class EntryLookup {
    * if its entry is indexed again, as in a rebuild.
    */
   public boolean expire(VersionVector stable, long before, int max) {
-    return keeper.maintain(
-        indexes -> {
-          keeper.commit(indexes);
-          // The scan sees only committed postings, hence the commit before it. An identity with
-          // several entries is never expired here.
-          List<Posting> due =
-              indexes.identities.scanSingles(
-                  one ->
-                      one.tag() == Posting.MAY_EXPIRE
-                          && one.timestamp() < before
-                          && one.version() <= stable.get(indexes.originAt(one.position())),
-                  max);
-          Update update = new Update();
-          due.forEach(one -> update.removed().add(one.position()));
-          indexes.identities.apply(update);
-          keeper.commit(indexes);
-          return due.size() == max;
-        });
+    return indexes.expire(stable, before, max);
   }
 }

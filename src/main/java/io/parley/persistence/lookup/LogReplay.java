@@ -40,6 +40,30 @@ import org.jspecify.annotations.Nullable;
 final class LogReplay {
   private static final int PAGE = 1024;
 
+  /** Indexes that were just opened. No other thread sees them before the replay has ended. */
+  interface Target {
+    /** Tells the number that an origin has in positions. */
+    void name(int originNo, Origin origin);
+
+    /** The numbers of the origins whose logs have a {@link #progress}. */
+    Set<Integer> indexedLogs();
+
+    Progress progress(int originNo);
+
+    void setProgress(int originNo, Progress progress);
+
+    /** The positions whose identity or key was hidden by damage when they were indexed. */
+    Positions unknown() throws IOException;
+
+    void apply(IndexBatch batch);
+
+    /** Makes a purge due. */
+    void keyErased();
+
+    /** Commits if {@code limit} entries are in memory, or a restart would replay too many. */
+    void commitIfFull(int limit) throws IOException;
+  }
+
   /**
    * A log as the database has it now.
    *
@@ -59,7 +83,7 @@ final class LogReplay {
 
   private final Reads reads;
   private final Origins origins;
-  private final Indexes indexes;
+  private final Target indexes;
   private final LookupKeeper.Streams streams;
   private final int limit;
   private @Nullable ToIntFunction<String> streamNumbers;
@@ -69,8 +93,7 @@ final class LogReplay {
    *
    * @param limit how many entries may be held in memory
    */
-  LogReplay(
-      Reads reads, Origins origins, Indexes indexes, LookupKeeper.Streams streams, int limit) {
+  LogReplay(Reads reads, Origins origins, Target indexes, LookupKeeper.Streams streams, int limit) {
     this.reads = reads;
     this.origins = origins;
     this.indexes = indexes;
@@ -86,12 +109,12 @@ final class LogReplay {
   void run() throws IOException {
     List<Log> logs = reads.read("the logs", this::logs);
     // Indexes that cover nothing yet read every entry anyway.
-    Positions changed = indexes.logs.isEmpty() ? new Positions() : readChanged();
+    Positions changed = indexes.indexedLogs().isEmpty() ? new Positions() : readChanged();
     Set<Integer> known = logs.stream().map(Log::originNo).collect(Collectors.toSet());
-    if (!known.containsAll(indexes.logs.keySet())) {
+    if (!known.containsAll(indexes.indexedLogs())) {
       throw mismatch("it has a log that the database lacks");
     }
-    Indexes.Batch outdated = indexes.new Batch(this::streamNumber);
+    IndexBatch outdated = new IndexBatch(this::streamNumber);
     changed.ranges().forEach(outdated::remove);
     for (Log log : logs) {
       indexes.name(log.originNo(), log.origin());
@@ -103,18 +126,13 @@ final class LogReplay {
       // A crash after the commit of the identities, and before that of the keys, leaves identities
       // beyond the progress. Those postings are removed, because indexNew adds them again.
       outdated.removeAny(log.position(progress.size()), log.end());
-      if (progress.size() == 0) {
-        indexes.logs.remove(log.originNo());
-      } else {
-        indexes.logs.put(log.originNo(), progress);
-      }
+      indexes.setProgress(log.originNo(), progress);
     }
-    outdated.apply();
+    indexes.apply(outdated);
     // Also read the entries again whose id or key was hidden by damage. They need not be
     // listed as changed, because repairing a tile or a neighbour can make an untouched entry
     // readable.
-    changed.addAll(indexes.identities.unknown());
-    changed.addAll(indexes.keys.unknown());
+    changed.addAll(indexes.unknown());
     for (Log log : logs) {
       indexChanged(log, changed);
       indexNew(log);
@@ -216,11 +234,11 @@ final class LogReplay {
               .limit(PAGE)
               .mapToObj(OriginKey::number)
               .toList();
-      Indexes.Batch batch = indexes.new Batch(this::streamNumber);
+      IndexBatch batch = new IndexBatch(this::streamNumber);
       // The postings of changed entries are gone already, but not those of damaged ones.
       page.stream().map(log::position).forEach(at -> batch.removeAny(at, at + 1));
       indexPage(log, page, batch);
-      commitIfFull();
+      indexes.commitIfFull(limit);
       next = changed.next(log.position(page.get(page.size() - 1)) + 1);
     }
   }
@@ -231,13 +249,11 @@ final class LogReplay {
       long to = Math.min(log.size(), from + PAGE);
       long leaf =
           indexPage(
-              log,
-              LongStream.range(from, to).boxed().toList(),
-              indexes.new Batch(this::streamNumber));
-      indexes.logs.put(
+              log, LongStream.range(from, to).boxed().toList(), new IndexBatch(this::streamNumber));
+      indexes.setProgress(
           log.originNo(),
           new Progress(log.first(), to, to == log.size() ? log.root() : Progress.UNKNOWN, leaf));
-      commitIfFull();
+      indexes.commitIfFull(limit);
     }
   }
 
@@ -247,7 +263,7 @@ final class LogReplay {
    *
    * @return the digest of the last one's leaf
    */
-  private long indexPage(Log log, List<Long> sequences, Indexes.Batch batch) {
+  private long indexPage(Log log, List<Long> sequences, IndexBatch batch) {
     Map<Long, ReplayedRow> rows = reads.read("headers", em -> rows(em, log, sequences));
     boolean reported = false;
     for (long sequence : sequences) {
@@ -263,7 +279,7 @@ final class LogReplay {
         reads.damage().accept(new DamagedException(Damage.entry(log.origin(), sequence)));
       }
     }
-    batch.apply();
+    indexes.apply(batch);
     ReplayedRow last = rows.get(sequences.get(sequences.size() - 1));
     return last == null ? Progress.UNKNOWN : Progress.digest(last.entry().leaf());
   }
@@ -286,11 +302,5 @@ final class LogReplay {
       streamNumbers = reads.read("the streams", streams::stored);
     }
     return streamNumbers.applyAsInt(stream);
-  }
-
-  private void commitIfFull() throws IOException {
-    if (indexes.isFull(limit)) {
-      indexes.commit(indexes.freeze());
-    }
   }
 }
