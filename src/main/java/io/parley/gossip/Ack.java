@@ -24,6 +24,6 @@ public record Ack(Origin sender, VersionVector committed, boolean whole) impleme
 
   @Override
   public long weight() {
-    return PushMessage.vectorBytes(committed);
+    return VectorWeight.of(committed);
   }
 }

@@ -24,6 +24,6 @@ public record AckRequest(Origin sender, VersionVector wanted, boolean whole) imp
 
   @Override
   public long weight() {
-    return PushMessage.vectorBytes(wanted);
+    return VectorWeight.of(wanted);
   }
 }

@@ -1,11 +1,7 @@
 package io.parley.gossip;
 
-import io.parley.crdt.Bucket;
 import io.parley.crdt.Origin;
-import io.parley.replica.Digest;
 import io.parley.replica.DigestPart;
-import io.parley.replica.Limits;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -19,20 +15,6 @@ public record BucketAnswer(Origin sender, List<DigestPart> parts) implements Mes
   /** Copies the list. */
   public BucketAnswer {
     parts = List.copyOf(parts);
-  }
-
-  static BucketAnswer of(Origin sender, Digest digest, List<Bucket> buckets) {
-    List<DigestPart> parts = new ArrayList<>();
-    int origins = 0;
-    for (Bucket bucket : buckets) {
-      DigestPart part = digest.part(bucket);
-      origins += part.origins().size();
-      if (origins > Limits.MAX_MESSAGE_ORIGINS) {
-        break;
-      }
-      parts.add(part);
-    }
-    return new BucketAnswer(sender, parts);
   }
 
   @Override

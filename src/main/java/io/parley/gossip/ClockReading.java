@@ -6,7 +6,4 @@ package io.parley.gossip;
  * @param wall since the epoch, as the system says; may be wrong, stand still and jump
  * @param elapsed since some moment of this process; only goes forward, at the right pace
  */
-public record ClockReading(long wall, long elapsed) {
-  /** The placeholder before the first reading. */
-  static final ClockReading NONE = new ClockReading(0, 0);
-}
+public record ClockReading(long wall, long elapsed) {}

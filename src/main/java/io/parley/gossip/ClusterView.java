@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
+import java.util.function.UnaryOperator;
 
 /**
  * What this node knows of the other nodes: who they are, their clocks and faults, how far to trust
@@ -30,7 +30,7 @@ final class ClusterView {
 
   final Peers peers = new Peers(this::forget);
   final Faults faults = new Faults();
-  final HeadChannel heads = new HeadChannel();
+  final SignedHeads heads;
   final Stability stability;
   final MissingWrites missing = new MissingWrites(peers, faults);
 
@@ -38,10 +38,10 @@ final class ClusterView {
   final Map<Origin, RetentionPeers.Cut> cuts = new TreeMap<>();
 
   /**
-   * Checks a peer's cut before this node follows it. Null if this node has no {@link ForkResolver},
-   * in which case cuts are followed unchecked.
+   * Selects the {@link #cuts} that this node may follow. A {@link ForkResolver} checks them.
+   * Without one, they are all followed.
    */
-  @Nullable CutChecks cutChecks;
+  UnaryOperator<Map<Origin, RetentionPeers.Cut>> confirmCuts = UnaryOperator.identity();
 
   /**
    * For each log, damaged entries that a peer has already cut. {@link Repairs} adds them, and the
@@ -78,9 +78,11 @@ final class ClusterView {
   /**
    * @param random seeded by the caller
    */
-  ClusterView(Replica replica, Random random, Supplier<GossipSettings> settings) {
+  ClusterView(
+      Replica replica, SignedHeads heads, Random random, Supplier<GossipSettings> settings) {
     long maxAhead = replica.maxAhead();
     this.guard = new OriginGuard(replica, peers, random);
+    this.heads = heads;
     this.settings = settings;
     this.trips = new RoundTrips(random.nextLong());
     this.digests = new PeerDigests(trips);

@@ -144,7 +144,7 @@ public final class Committer {
       return;
     }
     abandon();
-    if (gossip.cluster().heads.isConnected()) {
+    if (gossip.heads().isConnected()) {
       replica.reissue(restamping, gossip.turns().newIncarnation());
     } else {
       replica.store().restamp(restamping);
@@ -159,7 +159,7 @@ public final class Committer {
    * @since 1.2.0
    */
   public long secondCopies(Restamping restamping) {
-    if (restamping.count() == 0 || !gossip.cluster().heads.isConnected()) {
+    if (restamping.count() == 0 || !gossip.heads().isConnected()) {
       return 0;
     }
     OriginPages.Read<Entry> moved =

@@ -96,7 +96,7 @@ final class DeltaHandler {
     }
     // An offer is an empty page that only says that the peer has more. Several peers usually offer
     // the same cells, so LossRecovery picks whom to ask.
-    if (page.isOffer()) {
+    if (PageOffers.isOffer(page)) {
       if (recovery.accepts(from, turn.elapsed())) {
         ask(from);
       }
@@ -104,7 +104,7 @@ final class DeltaHandler {
     }
     // Apply the pages if they can be committed now, or have nothing new. Otherwise hold them, and
     // ask for the page that continues them.
-    if (!pages.awaitsPage(from, run) || batch.result().version().covers(run.versions())) {
+    if (!pages.awaitsPage(from, run) || batch.result().version().covers(HeldPages.versions(run))) {
       applyPages(from, run, basis, batch);
     } else if (pages.hold(from, run, false)) {
       // Holding the page is progress too: the request for it is answered, the backoff ends, and the
@@ -112,7 +112,7 @@ final class DeltaHandler {
       recovery.responded(from);
       recovery.news(true, turn.elapsed());
       recovery.requested(from, turn.elapsed());
-      turn.afterCommit(() -> outgoing.requestPage(from, run.versions()));
+      turn.afterCommit(() -> outgoing.requestPage(from, HeldPages.versions(run)));
     }
   }
 
@@ -125,7 +125,7 @@ final class DeltaHandler {
               if (pages.hasExpired(peer, run) || insistsOnDisputedOrigin(peer, run)) {
                 pages.drop(peer);
               } else if (!pages.isComplete(peer) && recovery.asksAgain(peer, run, elapsed)) {
-                outgoing.requestPage(peer, run.versions());
+                outgoing.requestPage(peer, HeldPages.versions(run));
               }
             });
   }
@@ -162,7 +162,7 @@ final class DeltaHandler {
                   && admission.unwitnessed(peer, run.deltas(), batch).isEmpty()) {
                 pages.drop(peer);
                 try {
-                  if (run.follows(batch.result().version())) {
+                  if (HeldPages.follows(run, batch.result().version())) {
                     applyPages(peer, run, null, batch);
                   }
                 } catch (RefusedException e) {
@@ -247,7 +247,7 @@ final class DeltaHandler {
 
   /** Whether a push is whole, continues its origin without a gap, and has its causes here. */
   private boolean isReady(PushMessage push, WriteBatch batch) {
-    if (push.isPiece() || !push.delta().joins(batch.version(push.delta().origin()))) {
+    if (HoldbackQueue.isPiece(push) || !push.delta().joins(batch.version(push.delta().origin()))) {
       return false;
     }
     String from = push.sender().node();

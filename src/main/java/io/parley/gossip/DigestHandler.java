@@ -10,6 +10,7 @@ import io.parley.replica.Replica;
 import io.parley.replica.WriteBatch;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /**
  * Handles a peer's digest. It measures the peer's clock and delay, checks for forks, records what
@@ -27,7 +28,10 @@ import java.util.Optional;
  */
 final class DigestHandler {
   private final Replica replica;
-  private final Acknowledgements acks;
+
+  /** Takes the versions that a peer has committed. */
+  private final BiConsumer<String, VersionVector> acks;
+
   private final Joining joining;
   private final SendPause sendPause;
   private final ForkDetector forks;
@@ -45,7 +49,7 @@ final class DigestHandler {
   DigestHandler(
       Replica replica,
       ClusterView cluster,
-      Acknowledgements acks,
+      BiConsumer<String, VersionVector> acks,
       Joining joining,
       SendPause sendPause,
       ForkDetector forks,
@@ -174,7 +178,7 @@ final class DigestHandler {
     forks.compare(from, ours, message.digest(), reconciliation.isDone(from));
     reconciliation.onDigest(from, message.digest(), batch);
     forks.confirm(from, batch.current(), ours, message.digest());
-    acks.onDigest(from, theirs);
+    acks.accept(from, theirs);
     cluster.reported(from, message.exchange(), theirs, replica.state().version());
     if (cluster.guard.wantsAnswers() && message.exchange() == joining.exchange()) {
       turn.afterCommit(() -> cluster.guard.answered(from, message.report()));

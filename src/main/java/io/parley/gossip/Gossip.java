@@ -63,6 +63,7 @@ import java.util.function.UnaryOperator;
 public final class Gossip {
   private final Replica replica;
   private final Random random;
+  private final HeadChannel heads = new HeadChannel();
   private final ClusterView cluster;
   private final Joining joining;
   private final Outgoing outgoing;
@@ -86,7 +87,7 @@ public final class Gossip {
     Turn turn = new Turn();
     Incarnations incarnations = new Incarnations(random);
     long exchange = random.nextLong();
-    this.cluster = new ClusterView(replica, random, () -> this.settings);
+    this.cluster = new ClusterView(replica, heads, random, () -> this.settings);
     this.joining = new Joining(exchange, cluster.guard::holdsJoining);
 
     this.outgoing =
@@ -101,6 +102,7 @@ public final class Gossip {
             replica,
             random,
             cluster,
+            heads,
             turn,
             incarnations,
             sendPause,
@@ -203,8 +205,8 @@ public final class Gossip {
    * @param tasks queues a task for the signing thread; may drop it if the queue is full
    */
   public void onHeads(Supplier<HeadsState> state, LogTiles tiles, Consumer<Consumer<Heads>> tasks) {
-    cluster.heads.connect(state, tiles, tasks);
-    cluster.heads.observe(state());
+    heads.connect(state, tiles, tasks);
+    heads.observe(state());
   }
 
   // ---- peers ----
@@ -344,8 +346,8 @@ public final class Gossip {
   /** Runs one round for the timer. Call between turns. */
   public void round(ClockReading reading) {
     boolean paused = settings.paused();
-    cluster.heads.observe(state());
-    cluster.heads.submit(heads -> heads.pause(paused));
+    heads.observe(state());
+    heads.submit(signer -> signer.pause(paused));
     round(reading, paused, want -> want);
   }
 
@@ -376,6 +378,10 @@ public final class Gossip {
 
   OriginGuard guard() {
     return cluster.guard;
+  }
+
+  HeadChannel heads() {
+    return heads;
   }
 
   ClusterView cluster() {

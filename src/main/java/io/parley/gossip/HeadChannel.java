@@ -1,5 +1,6 @@
 package io.parley.gossip;
 
+import io.parley.head.Evidence;
 import io.parley.head.Head;
 import io.parley.head.HeadsState;
 import io.parley.head.LogTiles;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * writer reads the published heads through it, and queues tasks for that thread. Until it is
  * connected, it does nothing.
  */
-final class HeadChannel {
+final class HeadChannel implements SignedHeads {
   /**
    * The number of proofs after which a page gets only those that its receiver cannot do without:
    * where its entries end before the log's head. Entries that reach a head can be checked against
@@ -46,12 +47,23 @@ final class HeadChannel {
     return tiles != null;
   }
 
-  HeadsState state() {
+  @Override
+  public HeadsState state() {
     return state.get();
   }
 
   void submit(Consumer<Heads> task) {
     tasks.accept(task);
+  }
+
+  @Override
+  public void receive(HeadMessage message) {
+    submit(heads -> heads.receive(message));
+  }
+
+  @Override
+  public void report(Evidence evidence) {
+    submit(heads -> heads.report(evidence));
   }
 
   /** Notes how much this node has written itself. Call it whenever the state may have changed. */
@@ -66,8 +78,8 @@ final class HeadChannel {
     written = now.of(now.current());
   }
 
-  /** Proves the entries of a page, as far as their writers' heads cover them. */
-  List<PrefixProof> prove(List<Delta> deltas) {
+  @Override
+  public List<PrefixProof> prove(List<Delta> deltas) {
     List<PrefixProof> proofs = new ArrayList<>();
     for (Delta delta : deltas) {
       Head head = state().log(delta.origin()).latestByWriter().orElse(null);

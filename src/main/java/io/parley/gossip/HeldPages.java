@@ -1,10 +1,12 @@
 package io.parley.gossip;
 
 import io.parley.crdt.VersionVector;
+import io.parley.replica.Delta;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,7 +71,7 @@ final class HeldPages {
    */
   @Nullable PageRun join(String peer, PageRun page, VersionVector here) {
     // Held pages are useless once their cells have arrived in another way.
-    runs.values().removeIf(run -> here.covers(run.versions()));
+    runs.values().removeIf(run -> here.covers(versions(run)));
     if (hasAll(page.needs(), here)) {
       return page;
     }
@@ -77,17 +79,28 @@ final class HeldPages {
     // The page continues the held ones if it builds on all of them, and on nothing else that is
     // missing here.
     if (held == null
-        || !page.needs().covers(held.versions())
-        || !here.merge(held.versions()).covers(page.needs())) {
+        || !page.needs().covers(versions(held))
+        || !here.merge(versions(held)).covers(page.needs())) {
       return null;
     }
     runs.remove(peer);
     try {
-      return held.follows(here) ? held.then(page) : null;
+      return follows(held, here) ? held.then(page) : null;
     } catch (IllegalArgumentException e) {
       // The peer has restamped its cells in between.
       return null;
     }
+  }
+
+  /** Where the pages end. */
+  static VersionVector versions(PageRun run) {
+    return VersionVector.of(
+        run.deltas().stream().collect(Collectors.toMap(Delta::origin, Delta::to, Math::max)));
+  }
+
+  /** Whether this node has all that the pages build on, apart from what they bring themselves. */
+  static boolean follows(PageRun run, VersionVector here) {
+    return here.covers(run.needs()) || here.merge(versions(run)).covers(run.needs());
   }
 
   /** A method of its own, so that a test of the simulator can break this check. */

@@ -40,12 +40,17 @@ final class HoldbackQueue {
     return remove(held -> wanted.test(held.push()));
   }
 
+  /** Whether a push's commit continues in the next push. */
+  static boolean isPiece(PushMessage push) {
+    return push.delta().head() == null;
+  }
+
   /** Joins a push to the held pieces that it continues, so that a commit is applied whole (I13). */
   PushMessage withEarlierPieces(PushMessage push) {
     List<PushMessage> pieces =
         take(
             held ->
-                held.isPiece()
+                isPiece(held)
                     && held.sender().equals(push.sender())
                     && held.delta().to() == push.delta().from());
     if (pieces.isEmpty()) {

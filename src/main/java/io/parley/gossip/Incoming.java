@@ -54,7 +54,7 @@ final class Incoming {
         new DigestHandler(
             replica,
             cluster,
-            acks,
+            acks::onDigest,
             joining,
             sendPause,
             forks,

@@ -43,7 +43,7 @@ final class Outgoing {
   private final RoundTrips trips;
   private final Faults faults;
   private final Peers peers;
-  private final HeadChannel heads;
+  private final SignedHeads heads;
   private final SendPause sendPause;
 
   private int maxMessageBytes;
@@ -96,7 +96,7 @@ final class Outgoing {
                 return;
               }
               int room = maxMessageBytes - Message.ENVELOPE_BYTES;
-              for (Delta piece : delta.cut(room - PushMessage.vectorBytes(seen))) {
+              for (Delta piece : delta.cut(room - VectorWeight.of(seen))) {
                 PushMessage push = new PushMessage(replica.state().current(), piece, seen);
                 if (push.weight() <= room) {
                   sent++;
@@ -137,7 +137,7 @@ final class Outgoing {
     String node = request.sender().node();
     Digest digest = sentDigest(request.digest()).orElse(null);
     if (digest != null) {
-      send(node, BucketAnswer.of(replica.state().current(), digest, request.buckets()));
+      send(node, SentDigests.answer(replica.state().current(), digest, request.buckets()));
     } else {
       trips.doubt(node);
       fullDigest(node, trips.exchange(), now, Want.NOTHING, Answer.NEVER);
@@ -218,7 +218,7 @@ final class Outgoing {
     // pages.
     VersionVector listed = basis == null ? has : held;
     boolean offers = want == Want.LOST;
-    int room = maxMessageBytes - Message.ENVELOPE_BYTES - PushMessage.vectorBytes(listed);
+    int room = maxMessageBytes - Message.ENVELOPE_BYTES - VectorWeight.of(listed);
     Page page =
         Page.read(
             replica.store(),
@@ -233,7 +233,7 @@ final class Outgoing {
     Origin self = replica.state().current();
     if (offers
         && (page.more() || page.deltas().stream().mapToLong(Delta::weight).sum() > OFFER_BYTES)) {
-      send(node, PageMessage.offer(self));
+      send(node, PageOffers.from(self));
       return Optional.empty();
     }
     List<PrefixProof> proofs = heads.prove(page.deltas());

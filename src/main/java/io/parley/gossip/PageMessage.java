@@ -51,15 +51,6 @@ public record PageMessage(
 
   @Override
   public long weight() {
-    return deltas.stream().mapToLong(Delta::weight).sum() + PushMessage.vectorBytes(have);
-  }
-
-  /** An empty page that only says that the sender has more. */
-  static PageMessage offer(Origin sender) {
-    return new PageMessage(sender, VersionVector.EMPTY, List.of(), true);
-  }
-
-  boolean isOffer() {
-    return more && deltas.isEmpty();
+    return deltas.stream().mapToLong(Delta::weight).sum() + VectorWeight.of(have);
   }
 }

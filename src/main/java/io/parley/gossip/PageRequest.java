@@ -21,6 +21,6 @@ public record PageRequest(Origin sender, VersionVector held) implements Message 
 
   @Override
   public long weight() {
-    return PushMessage.vectorBytes(held);
+    return VectorWeight.of(held);
   }
 }

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * Consecutive pages from one peer, joined so that one transaction commits them (I13). A page alone
@@ -35,17 +34,6 @@ public record PageRun(
 
   /** Leaves room for the other origins in a page's list of versions. */
   private static final int MAX_ORIGINS = Limits.MAX_MESSAGE_ORIGINS / 2;
-
-  /** Where the pages end. */
-  VersionVector versions() {
-    return VersionVector.of(
-        deltas.stream().collect(Collectors.toMap(Delta::origin, Delta::to, Math::max)));
-  }
-
-  /** Whether this node has all that the pages build on, apart from what they bring themselves. */
-  boolean follows(VersionVector here) {
-    return here.covers(needs) || here.merge(versions()).covers(needs);
-  }
 
   /**
    * These pages and the next.

@@ -11,7 +11,4 @@ import java.util.OptionalLong;
  * @param refused by how many microseconds the peer's cells are ahead that this node refuses for
  *     their timestamps; empty if it refuses none
  */
-public record PeerClock(OptionalLong offset, boolean agrees, OptionalLong refused) {
-  /** The clock of a peer that has not reported its time. */
-  static final PeerClock UNKNOWN = new PeerClock(OptionalLong.empty(), true, OptionalLong.empty());
-}
+public record PeerClock(OptionalLong offset, boolean agrees, OptionalLong refused) {}

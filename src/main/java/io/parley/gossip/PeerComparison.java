@@ -44,7 +44,7 @@ final class PeerComparison {
     this.faults = gossip.cluster().faults;
     this.reader = reader;
     this.cuts = new CutChecks(replica, gossip);
-    gossip.cluster().cutChecks = cuts;
+    gossip.cluster().confirmCuts = cuts::confirmed;
   }
 
   /**

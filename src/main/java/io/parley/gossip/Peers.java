@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -32,6 +33,10 @@ final class Peers {
    * Limits the cost of a flood of made-up names.
    */
   static final int MAX_PEERS = Limits.MAX_EXPECTED_NODES - 1;
+
+  /** The clock of a peer that has not reported its time. */
+  private static final PeerClock UNKNOWN_CLOCK =
+      new PeerClock(OptionalLong.empty(), true, OptionalLong.empty());
 
   private static final class PeerRecord {
     private String address = "";
@@ -377,7 +382,7 @@ final class Peers {
                     -1,
                     0,
                     VersionVector.empty(),
-                    PeerClock.UNKNOWN,
+                    UNKNOWN_CLOCK,
                     Optional.empty(),
                     removed.admission(node))));
     entries.forEach(
@@ -394,7 +399,7 @@ final class Peers {
                   e.heardRound,
                   e.heardMicros,
                   e.known,
-                  PeerClock.UNKNOWN,
+                  UNKNOWN_CLOCK,
                   Optional.ofNullable(e.report),
                   removed.admission(node)));
         });

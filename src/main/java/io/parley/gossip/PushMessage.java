@@ -25,21 +25,9 @@ public record PushMessage(Origin sender, Delta delta, VersionVector seen) implem
     Objects.requireNonNull(seen, "seen");
   }
 
-  /** An upper bound of what one origin takes in a version vector, bytes. */
-  private static final int VECTOR_ENTRY_BYTES = 100;
-
   @Override
   public long weight() {
-    return delta.weight() + vectorBytes(seen);
-  }
-
-  /** Whether the commit continues in the next push. */
-  boolean isPiece() {
-    return delta.head() == null;
-  }
-
-  static int vectorBytes(VersionVector vector) {
-    return VECTOR_ENTRY_BYTES * vector.size();
+    return delta.weight() + VectorWeight.of(seen);
   }
 
   /**

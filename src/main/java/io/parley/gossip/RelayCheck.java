@@ -46,7 +46,7 @@ final class RelayCheck {
   /** Since when a log has stayed at this size for lack of a proof. */
   private record Wait(long size, long since) {}
 
-  private final HeadChannel heads;
+  private final SignedHeads heads;
   private final Faults faults;
   private final RoundTrips trips;
   private final HeldPages pages;
@@ -87,7 +87,7 @@ final class RelayCheck {
         }
       }
     }
-    turn.afterCommit(() -> heads.submit(one -> one.receive(message)));
+    turn.afterCommit(() -> heads.receive(message));
   }
 
   private void note(Map<String, Map<Origin, Claim>> claims, String peer, PrefixProof proof) {
@@ -211,7 +211,7 @@ final class RelayCheck {
               proof.size(),
               root,
               List.of());
-      heads.submit(one -> one.report(evidence));
+      heads.report(evidence);
       throw new RefusedException(
           Refusal.FORK,
           log.origin(),

@@ -75,7 +75,7 @@ public sealed interface RepairMessage extends Message {
   record Cells(Origin sender, Delta delta, VersionVector has, Hash hash) implements RepairMessage {
     @Override
     public long weight() {
-      return delta.weight() + PushMessage.vectorBytes(has) + Hash.SIZE;
+      return delta.weight() + VectorWeight.of(has) + Hash.SIZE;
     }
   }
 }

@@ -22,6 +22,7 @@ final class RepairRequests {
 
   private final Replica replica;
   private final Gossip gossip;
+  private final RoundTrips trips;
   private final Transport transport;
   private final Random random;
 
@@ -31,9 +32,11 @@ final class RepairRequests {
   /** The slow peers that are not asked in this tick, because their responses are on their way. */
   private final Set<String> awaited = new HashSet<>();
 
-  RepairRequests(Replica replica, Gossip gossip, Transport transport, Random random) {
+  RepairRequests(
+      Replica replica, Gossip gossip, RoundTrips trips, Transport transport, Random random) {
     this.replica = replica;
     this.gossip = gossip;
+    this.trips = trips;
     this.transport = transport;
     this.random = random;
   }
@@ -69,7 +72,7 @@ final class RepairRequests {
             .toList();
     if (!peers.isEmpty()) {
       String peer = peers.get(random.nextInt(peers.size()));
-      requests.computeIfAbsent(peer, _ -> new Retry(gossip.cluster().trips, peer)).sent();
+      requests.computeIfAbsent(peer, _ -> new Retry(trips, peer)).sent();
       transport.send(
           peer, new RepairMessage.Request(replica.state().current(), origin, entries, from));
     }

@@ -98,7 +98,7 @@ public final class Repairs {
     this.gossip = gossip;
     this.committer = committer;
     this.transport = transport;
-    this.requests = new RepairRequests(replica, gossip, transport, random);
+    this.requests = new RepairRequests(replica, gossip, gossip.cluster().trips, transport, random);
     this.passwords = new MissingPasswords(replica);
     gossip.cluster().cellDamage = this::mayLackCells;
     gossip.cluster().foundCellDamage = this::hasFoundCellDamage;

@@ -171,8 +171,7 @@ public final class RetentionPeers {
         .cuts
         .entrySet()
         .removeIf(one -> state.of(one.getKey()).log().size() >= one.getValue().start().size());
-    return Collections.unmodifiableMap(
-        cluster.cutChecks == null ? cluster.cuts : cluster.cutChecks.confirmed(cluster.cuts));
+    return Collections.unmodifiableMap(cluster.confirmCuts.apply(cluster.cuts));
   }
 
   /** Reports a fork, because the log here has an entry that cannot be among the cut ones. */

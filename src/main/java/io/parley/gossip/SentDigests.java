@@ -1,10 +1,15 @@
 package io.parley.gossip;
 
+import io.parley.crdt.Bucket;
+import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
 import io.parley.replica.BriefDigest;
 import io.parley.replica.Digest;
+import io.parley.replica.DigestPart;
 import io.parley.replica.Limits;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -79,5 +84,20 @@ final class SentDigests {
     return Optional.ofNullable(
             kept.computeIfPresent(root, (same, one) -> new Kept(one.digest(), now)))
         .map(Kept::digest);
+  }
+
+  /** The requested buckets of a digest, or as many of the first ones as fit a message. */
+  static BucketAnswer answer(Origin sender, Digest digest, List<Bucket> buckets) {
+    List<DigestPart> parts = new ArrayList<>();
+    int origins = 0;
+    for (Bucket bucket : buckets) {
+      DigestPart part = digest.part(bucket);
+      origins += part.origins().size();
+      if (origins > Limits.MAX_MESSAGE_ORIGINS) {
+        break;
+      }
+      parts.add(part);
+    }
+    return new BucketAnswer(sender, parts);
   }
 }

@@ -56,7 +56,7 @@ final class StatusReader {
     Clocks clocks = cluster.clocks;
     long written = replica.state().of(replica.state().current()).timestamp();
     boolean tooFarAhead =
-        !turns.lastReading().equals(ClockReading.NONE) && written > cluster.timestamps.get();
+        !turns.lastReading().equals(Turn.NO_READING) && written > cluster.timestamps.get();
     return new ClockStatus(
         clocks.offset(),
         clocks.outlier(),

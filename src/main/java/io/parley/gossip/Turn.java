@@ -9,9 +9,12 @@ import java.util.Map;
  * time, the responses that wait for the commit, and the count of refused messages.
  */
 final class Turn {
+  /** The placeholder before the first reading. */
+  static final ClockReading NO_READING = new ClockReading(0, 0);
+
   private final CommitHooks hooks = new CommitHooks();
   private final Map<Refusal, Long> refused = new EnumMap<>(Refusal.class);
-  private ClockReading now = ClockReading.NONE;
+  private ClockReading now = NO_READING;
   private long round;
 
   CommitHooks hooks() {

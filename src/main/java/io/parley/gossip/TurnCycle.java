@@ -22,6 +22,7 @@ final class TurnCycle {
   private final Replica replica;
   private final Random random;
   private final ClusterView cluster;
+  private final HeadChannel heads;
   private final Turn turn;
   private final CommitHooks hooks;
   private final Incarnations incarnations;
@@ -33,7 +34,7 @@ final class TurnCycle {
   /** Whether an older member has this node's id, so that this node must stay silent. */
   private final BooleanSupplier duplicate;
 
-  private ClockReading lastReading = ClockReading.NONE;
+  private ClockReading lastReading = Turn.NO_READING;
 
   /** Whether the next turn must start a new incarnation; see {@link #endIncarnation}. */
   private boolean incarnationDue;
@@ -47,6 +48,7 @@ final class TurnCycle {
       Replica replica,
       Random random,
       ClusterView cluster,
+      HeadChannel heads,
       Turn turn,
       Incarnations incarnations,
       SendPause sendPause,
@@ -57,6 +59,7 @@ final class TurnCycle {
     this.replica = replica;
     this.random = random;
     this.cluster = cluster;
+    this.heads = heads;
     this.turn = turn;
     this.hooks = turn.hooks();
     this.incarnations = incarnations;
@@ -75,7 +78,7 @@ final class TurnCycle {
     sendPause.expire(reading.elapsed());
     turn.begin(reading, rounds.number());
     cluster.trips.advance(reading.elapsed());
-    cluster.heads.observe(replica.state());
+    heads.observe(replica.state());
     // Committer has just read the clocks. The limit follows them before the batch takes it over.
     cluster.timestamps.advance(reading);
     batch.acceptUpTo(cluster.timestamps.get());
@@ -119,7 +122,7 @@ final class TurnCycle {
     if (!batch.isEmpty()) {
       hooks.first(() -> incoming.acks.committed(before));
     }
-    cluster.heads.observe(replica.state());
+    heads.observe(replica.state());
     incoming.feeder.committed(batch.version(batch.current()) > before.version(batch.current()));
     // Probes go last. The response to one then shows that all messages of this turn were handled or
     // are lost.

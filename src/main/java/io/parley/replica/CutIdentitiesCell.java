@@ -79,34 +79,6 @@ record CutIdentitiesCell(Stamp stamp, String name, Origin log, List<Part> parts)
                   new Origin(in.name(), in.number()),
                   in.records(LogStart.BLOCK, Part::read)));
 
-  static final KindBehavior<CutIdentitiesCell> BEHAVIOR =
-      new KindBehavior<>(KIND, "retention") {
-        @Override
-        void deleteAgain(CutIdentitiesCell cell, Origin forked, WriteBatch batch) {
-          batch.write(cell::tombstone);
-        }
-
-        /*
-         * Drops a list of forked entries. Its versions now belong to the kept side, whose entries
-         * it would hide.
-         */
-        @Override
-        ForkedWrite forked(CutIdentitiesCell cell, ForkedSide side) {
-          return cell.entries().stream().anyMatch(one -> side.isForked(EntryRef.of(one)))
-              ? ForkedWrite.dropped(cell)
-              : side.asDeclared(cell);
-        }
-
-        @Override
-        public List<Hash> identities(CutIdentitiesCell cell) {
-          return cell.parts.stream()
-              .flatMap(part -> part.items().stream())
-              .map(Item::identity)
-              .distinct()
-              .toList();
-        }
-      };
-
   private static final Hash NO_DIGEST = Hash.sha256();
 
   CutIdentitiesCell {

@@ -110,7 +110,7 @@ public record ElementCell(
         stamp,
         nameOf(in.name(), in.name()),
         in.number(),
-        Records.readVector(in),
+        EntryRef.readVector(in),
         null,
         in.flag() ? new byte[0] : null,
         in.natural());
@@ -122,7 +122,7 @@ public record ElementCell(
         stamp,
         nameOf(in.name(), in.name()),
         in.number(),
-        Records.readVector(in),
+        EntryRef.readVector(in),
         in.text(),
         in.bytes(),
         in.natural());
@@ -130,7 +130,7 @@ public record ElementCell(
 
   @Override
   public void write(FieldWriter to) {
-    Records.writeVector(seen, to.text(collectionOf(name)).text(keyOf(name)).number(lane));
+    EntryRef.writeVector(seen, to.text(collectionOf(name)).text(keyOf(name)).number(lane));
     if (kind.tag() == SET.tag()) {
       to.flag(live());
     } else {

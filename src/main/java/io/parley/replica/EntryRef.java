@@ -4,6 +4,8 @@ import io.parley.crdt.InvalidInputException;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * Names an entry, or any other write, by its origin and version, so that it can be compared with a
@@ -48,6 +50,20 @@ public record EntryRef(Origin origin, long version) implements Comparable<EntryR
 
   FieldWriter write(FieldWriter to) {
     return to.text(origin.node()).number(origin.incarnation()).number(version);
+  }
+
+  /** Writes a version vector as one reference for each origin. */
+  static void writeVector(VersionVector vector, FieldWriter to) {
+    to.records(
+        vector.asMap().entrySet(),
+        (one, out) -> new EntryRef(one.getKey(), one.getValue()).write(out));
+  }
+
+  static VersionVector readVector(FieldReader in) {
+    List<EntryRef> versions = in.records(Limits.MAX_ORIGINS, EntryRef::read);
+    return VersionVector.of(
+        Records.ascending("origins", versions, EntryRef::origin, Limits.MAX_ORIGINS).stream()
+            .collect(Collectors.toMap(EntryRef::origin, EntryRef::version)));
   }
 
   @Override

@@ -377,7 +377,7 @@ public final class ForkComparison {
         return new Writes(side.unshared(page), version());
       }
       List<Cell> whole =
-          page.stream().filter(cell -> !PageEnd.sameCommit(cell, next.get(0))).toList();
+          page.stream().filter(cell -> !PageCut.sameCommit(cell, next.get(0))).toList();
       page = whole.isEmpty() ? page : whole;
     }
     return new Writes(side.unshared(page), end(page, version()));

@@ -55,8 +55,6 @@ record IdWindowCell(Stamp stamp, String name, Window window) implements NamedCel
                           Limits.MAX_EXPECTED_NODES,
                           one -> new Unheard(Checks.name(one.name()), one.natural())))));
 
-  static final KindBehavior<IdWindowCell> BEHAVIOR = new KindBehavior<>(KIND, "retention");
-
   IdWindowCell {
     Checks.name(name);
   }

@@ -112,7 +112,7 @@ final class PageCheck {
       for (int i = 1; i < delta.cells().size(); i++) {
         Cell cell = delta.cells().get(i - 1);
         Cell next = delta.cells().get(i);
-        if (cell.timestamp() <= limit && PageEnd.sameCommit(cell, next)) {
+        if (cell.timestamp() <= limit && PageCut.sameCommit(cell, next)) {
           continued.merge(cell.timestamp(), next.timestamp(), Math::max);
         }
       }

@@ -46,7 +46,7 @@ final class PageCut {
     // A gap may be before an origin's first cell in the page, or after any of its cells.
     skips |= started.add(origin) && cell.version() > have.get(origin) + 1;
     skips |= next > cell.version() + 1;
-    if (successor != null && PageEnd.sameCommit(cell, successor)) {
+    if (successor != null && sameCommit(cell, successor)) {
       open.add(origin);
     } else {
       open.remove(origin);
@@ -69,5 +69,13 @@ final class PageCut {
         .values()
         .forEach(cells -> cells.removeIf(cell -> CellMerge.ORDER.compare(cell, last) > 0));
     return new PageEnd(Set.of(), skips);
+  }
+
+  /**
+   * Whether two cells of one origin may be of one commit. Within a commit, each version is stamped
+   * one microsecond after the one before.
+   */
+  static boolean sameCommit(Cell cell, Cell later) {
+    return later.timestamp() - cell.timestamp() == later.version() - cell.version();
   }
 }

@@ -18,12 +18,4 @@ public record PageEnd(Set<Origin> open, boolean skips) {
   public PageEnd {
     open = Set.copyOf(open);
   }
-
-  /**
-   * Whether two cells of one origin may be of one commit. Within a commit, each version is stamped
-   * one microsecond after the one before.
-   */
-  static boolean sameCommit(Cell cell, Cell later) {
-    return later.timestamp() - cell.timestamp() == later.version() - cell.version();
-  }
 }

@@ -34,7 +34,7 @@ public record PartitionCell(
                   stamp,
                   in.name(),
                   GroupEpoch.read(in),
-                  Records.readVector(in),
+                  EntryRef.readVector(in),
                   in.records(GroupDefinition.MAX_KEEP, PartitionCheckpoint::read),
                   in.natural(),
                   in.natural()));
@@ -88,7 +88,7 @@ public record PartitionCell(
 
   @Override
   public void write(FieldWriter to) {
-    Records.writeVector(seen, epoch.write(to.text(name)));
+    EntryRef.writeVector(seen, epoch.write(to.text(name)));
     to.records(checkpoints, PartitionCheckpoint::write).number(taken).number(takenMillis);
   }
 

@@ -41,7 +41,7 @@ public record PartitionCheckpoint(
   /** Binds the cursor, each state's name, format, size and root, and the parked entries. */
   public Hash id() {
     CanonicalWriter unit = new CanonicalWriter(PartitionCell.KIND.tag());
-    Records.writeVector(cursor, unit);
+    EntryRef.writeVector(cursor, unit);
     unit.records(states, StateRef::write)
         .records(parked(), (one, to) -> one.ref().write(to).number(one.tries()));
     return Hash.sha256(unit.toByteArray());
@@ -87,13 +87,13 @@ public record PartitionCheckpoint(
         in.natural(),
         in.natural(),
         in.name(),
-        Records.readVector(in),
+        EntryRef.readVector(in),
         in.records(MAX_STATES, StateRef::read),
         in.records(Integer.MAX_VALUE, FailedEntry::read));
   }
 
   void write(FieldWriter to) {
-    Records.writeVector(cursor, to.number(number).number(time).text(member));
+    EntryRef.writeVector(cursor, to.number(number).number(time).text(member));
     to.records(states, StateRef::write).records(failed, FailedEntry::write);
   }
 }

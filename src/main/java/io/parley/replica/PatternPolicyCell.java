@@ -61,8 +61,8 @@ record PatternPolicyCell(
             RetentionLimits.read(in),
             RetentionLimits.read(in),
             RetentionLimits.read(in),
-            Records.readVector(in))
-        : new PatternPolicyCell(stamp, pattern, deleted, NONE, NONE, NONE, Records.readVector(in));
+            EntryRef.readVector(in))
+        : new PatternPolicyCell(stamp, pattern, deleted, NONE, NONE, NONE, EntryRef.readVector(in));
   }
 
   /** Whether this cell's node had the other cell when it wrote this one. */
@@ -92,7 +92,7 @@ record PatternPolicyCell(
       archive.write(hardLimit.write(retention.write(to)));
     }
     if (seen.size() > 0) {
-      Records.writeVector(seen, to);
+      EntryRef.writeVector(seen, to);
     }
   }
 

@@ -26,7 +26,7 @@ record RecordCell(Stamp stamp, String name, VersionVector seen, byte[] value) im
               new RecordCell(
                   stamp,
                   in.name(),
-                  Records.readVector(in),
+                  EntryRef.readVector(in),
                   Objects.requireNonNullElse(in.bytes(), new byte[0])));
 
   static final KindBehavior<RecordCell> BEHAVIOR =
@@ -78,7 +78,7 @@ record RecordCell(Stamp stamp, String name, VersionVector seen, byte[] value) im
 
   @Override
   public void write(FieldWriter to) {
-    Records.writeVector(seen, to.text(name));
+    EntryRef.writeVector(seen, to.text(name));
     to.bytes(value.length == 0 ? null : value);
   }
 

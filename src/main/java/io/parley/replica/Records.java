@@ -1,7 +1,6 @@
 package io.parley.replica;
 
 import io.parley.crdt.InvalidInputException;
-import io.parley.crdt.VersionVector;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -10,7 +9,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,19 +50,6 @@ final class Records {
       Checks.range("records", values.size(), 1, max);
     } while (in.hasRemaining());
     return Collections.unmodifiableList(values);
-  }
-
-  static void writeVector(VersionVector vector, FieldWriter to) {
-    to.records(
-        vector.asMap().entrySet(),
-        (one, out) -> new EntryRef(one.getKey(), one.getValue()).write(out));
-  }
-
-  static VersionVector readVector(FieldReader in) {
-    List<EntryRef> versions = in.records(Limits.MAX_ORIGINS, EntryRef::read);
-    return VersionVector.of(
-        ascending("origins", versions, EntryRef::origin, Limits.MAX_ORIGINS).stream()
-            .collect(Collectors.toMap(EntryRef::origin, EntryRef::version)));
   }
 
   /** A copy of a list that stands for a set or map, and so must have one form. */

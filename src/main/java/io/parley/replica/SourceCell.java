@@ -33,19 +33,6 @@ record SourceCell(Stamp stamp, String name, SourceNumbers numbers) implements Na
                           MAX_RANGES,
                           one -> new SourceNumbers.Range(one.natural(), one.natural())))));
 
-  static final KindBehavior<SourceCell> BEHAVIOR =
-      new KindBehavior<>(KIND, "retention") {
-        @Override
-        public InSnapshot inSnapshot() {
-          return InSnapshot.READ_FIRST;
-        }
-
-        @Override
-        public SourceNumbers numbers(SourceCell cell) {
-          return cell.numbers;
-        }
-      };
-
   SourceCell {
     Checks.name(name);
     Checks.range("ranges", numbers.ranges().size(), 1, MAX_RANGES);

@@ -59,8 +59,7 @@ class ExchangeTest {
     a.receive(digest(b, Want.ALL, Answer.NEVER), digest(b, Want.ALL, Answer.NEVER));
 
     assertEquals(
-        List.of(true, false),
-        a.take(PageMessage.class).stream().map(PageMessage::isOffer).toList());
+        List.of(true, false), a.take(PageMessage.class).stream().map(PageOffers::isOffer).toList());
   }
 
   @Test

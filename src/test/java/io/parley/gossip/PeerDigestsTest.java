@@ -51,7 +51,7 @@ class PeerDigestsTest {
   }
 
   private List<Digest> answer(Digest from, List<Bucket> buckets) {
-    return digests.add(BucketAnswer.of(PEER, from, buckets), OWN, 0, requests).stream()
+    return digests.add(SentDigests.answer(PEER, from, buckets), OWN, 0, requests).stream()
         .map(DigestMessage::digest)
         .toList();
   }

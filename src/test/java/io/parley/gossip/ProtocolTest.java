@@ -194,8 +194,8 @@ class ProtocolTest {
     for (int i = 0; i < 2; i++) {
       c.elapsed += LossRecovery.LOST_MICROS;
       c.receive(
-          PageMessage.offer(a.replica.state().current()),
-          PageMessage.offer(b.replica.state().current()));
+          PageOffers.from(a.replica.state().current()),
+          PageOffers.from(b.replica.state().current()));
       c.take().stream()
           .filter(sent -> ((DigestMessage) sent.message()).want() == DigestMessage.Want.ALL)
           .forEach(sent -> asked.add(sent.to()));
