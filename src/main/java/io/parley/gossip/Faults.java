@@ -69,7 +69,7 @@ final class Faults {
 
   private @Nullable ForkResolution resolving;
 
-  /** Records what a peer's digest says about a {@link #doubted} origin, for {@link ForkSides}. */
+  /** Records what a peer's digest says about a {@link #doubted} origin, for {@code ForkSides}. */
   void reported(String peer, Origin origin, Digest.Summary there) {
     summaries.computeIfAbsent(origin, o -> new TreeMap<>()).put(peer, there);
   }

@@ -115,7 +115,7 @@ final class RoundTrips {
   /**
    * Records an exchange number that many digests carry, as all do while this node joins. A response
    * does not tell which of them it answers, so it measures no round trip. It only shows that the
-   * peer read its clock after the first of them was sent, which {@link PeerClockBounds} needs.
+   * peer read its clock after the first of them was sent, which {@code PeerClockBounds} needs.
    */
   void repeats(long exchange) {
     if (exchange != repeated) {
