@@ -16,7 +16,7 @@ import io.parley.replica.LogMark;
 import io.parley.replica.LogStart;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Store;
-import io.parley.replica.internal.IdentityIndex;
+import io.parley.replica.internal.identity.IdentityIndex;
 import io.parley.tlog.Tile;
 import java.util.ArrayList;
 import java.util.HashMap;

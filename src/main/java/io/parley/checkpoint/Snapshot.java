@@ -13,7 +13,7 @@ import io.parley.replica.OriginPages;
 import io.parley.replica.OriginState;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Store;
-import io.parley.replica.internal.KindTraits.InSnapshot;
+import io.parley.replica.internal.kind.KindTraits.InSnapshot;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

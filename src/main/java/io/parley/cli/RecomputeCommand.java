@@ -16,7 +16,7 @@ import io.parley.cli.support.Http;
 import io.parley.cli.support.Terminal;
 import io.parley.cli.support.Workspace;
 import io.parley.replica.StreamPattern;
-import io.parley.replica.internal.StatementStreams;
+import io.parley.replica.internal.stream.StatementStreams;
 import io.parley.tlog.Policy;
 import io.parley.tlog.TreeHead;
 import io.parley.tlog.VerificationException;

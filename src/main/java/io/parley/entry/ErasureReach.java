@@ -8,9 +8,9 @@ import io.parley.replica.NamedCell;
 import io.parley.replica.Stamp;
 import io.parley.replica.Store;
 import io.parley.replica.WriteBatch;
-import io.parley.replica.internal.Corrections;
-import io.parley.replica.internal.RecordKind;
-import io.parley.replica.internal.StatementStreams;
+import io.parley.replica.internal.kind.RecordKind;
+import io.parley.replica.internal.stream.Corrections;
+import io.parley.replica.internal.stream.StatementStreams;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -9,7 +9,7 @@ import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.NewEntry;
 import io.parley.replica.internal.Provenance;
-import io.parley.replica.internal.StatementStreams;
+import io.parley.replica.internal.stream.StatementStreams;
 import io.parley.retention.internal.Originals;
 import io.parley.tlog.NoteSignature;
 import io.parley.tlog.Receipt;

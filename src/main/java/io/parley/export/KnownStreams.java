@@ -4,7 +4,7 @@ import io.parley.crdt.Origin;
 import io.parley.replica.EntrySummary;
 import io.parley.replica.Removals;
 import io.parley.replica.Replica;
-import io.parley.replica.internal.StreamNames;
+import io.parley.replica.internal.stream.StreamNames;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;

@@ -2,6 +2,10 @@ package io.parley.gossip;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.gossip.internal.cluster.ClusterView;
+import io.parley.gossip.internal.cluster.WholeReports;
+import io.parley.gossip.internal.send.Outgoing;
+import io.parley.gossip.internal.turn.Turn;
 import io.parley.replica.Limits;
 import io.parley.replica.Replica;
 import io.parley.replica.ReplicaState;

@@ -2,6 +2,7 @@ package io.parley.gossip;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.gossip.internal.cluster.WholeReports;
 import io.parley.replica.ReplicaState;
 import java.util.Set;
 

@@ -1,6 +1,7 @@
 package io.parley.gossip;
 
 import io.parley.crdt.Origin;
+import io.parley.gossip.internal.repair.RepairResponder;
 import io.parley.replica.CopyNote;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryHeader;

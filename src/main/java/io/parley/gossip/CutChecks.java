@@ -1,6 +1,8 @@
 package io.parley.gossip;
 
 import io.parley.crdt.Origin;
+import io.parley.gossip.internal.join.StartMarking;
+import io.parley.gossip.internal.repair.RepairResponder;
 import io.parley.merkle.Hash;
 import io.parley.replica.LogStart;
 import io.parley.replica.Replica;

@@ -2,6 +2,8 @@ package io.parley.gossip;
 
 import io.parley.crdt.Origin;
 import io.parley.gossip.ForkRefusedException.Reason;
+import io.parley.gossip.internal.peer.Faults;
+import io.parley.gossip.internal.peer.Peers;
 import io.parley.replica.Digest;
 import java.util.Comparator;
 import java.util.List;

@@ -1,5 +1,7 @@
 package io.parley.gossip;
 
+import io.parley.gossip.internal.head.SignedHeads;
+import io.parley.gossip.internal.receive.RelayCheck;
 import io.parley.head.Evidence;
 import io.parley.head.Head;
 import io.parley.head.HeadsState;

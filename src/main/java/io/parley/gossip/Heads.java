@@ -1,6 +1,8 @@
 package io.parley.gossip;
 
 import io.parley.crdt.Origin;
+import io.parley.gossip.internal.head.HeadQueue;
+import io.parley.gossip.internal.head.HeadSigner;
 import io.parley.head.CheckedHeads;
 import io.parley.head.CheckedHeads.Outcome;
 import io.parley.head.Evidence;

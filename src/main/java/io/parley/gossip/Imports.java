@@ -2,6 +2,9 @@ package io.parley.gossip;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.gossip.internal.cluster.ClusterView;
+import io.parley.gossip.internal.join.Incarnations;
+import io.parley.gossip.internal.receive.Reconciliation;
 import io.parley.replica.Delta;
 import io.parley.replica.EntryRef;
 import io.parley.replica.LocalRecord;

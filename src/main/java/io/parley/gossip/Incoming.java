@@ -1,5 +1,21 @@
 package io.parley.gossip;
 
+import io.parley.gossip.internal.cluster.ClusterView;
+import io.parley.gossip.internal.join.Incarnations;
+import io.parley.gossip.internal.join.Joining;
+import io.parley.gossip.internal.peer.Peers;
+import io.parley.gossip.internal.peer.Trust;
+import io.parley.gossip.internal.receive.DeltaHandler;
+import io.parley.gossip.internal.receive.DigestHandler;
+import io.parley.gossip.internal.receive.ForkDetector;
+import io.parley.gossip.internal.receive.Reconciliation;
+import io.parley.gossip.internal.receive.RelayCheck;
+import io.parley.gossip.internal.receive.Returns;
+import io.parley.gossip.internal.send.Outgoing;
+import io.parley.gossip.internal.send.PageFeeder;
+import io.parley.gossip.internal.send.Probes;
+import io.parley.gossip.internal.send.SendPause;
+import io.parley.gossip.internal.turn.Turn;
 import io.parley.replica.Refusal;
 import io.parley.replica.RefusedException;
 import io.parley.replica.Replica;

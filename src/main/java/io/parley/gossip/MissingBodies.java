@@ -2,6 +2,10 @@ package io.parley.gossip;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.gossip.internal.cluster.ClusterView;
+import io.parley.gossip.internal.recovery.Retry;
+import io.parley.gossip.internal.send.Outgoing;
+import io.parley.gossip.internal.turn.Turn;
 import io.parley.replica.Absence;
 import io.parley.replica.DamagedException;
 import io.parley.replica.Entry;

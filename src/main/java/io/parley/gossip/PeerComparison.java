@@ -3,6 +3,7 @@ package io.parley.gossip;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.gossip.ForkResolver.Next;
+import io.parley.gossip.internal.peer.Faults;
 import io.parley.replica.CounterBaselines;
 import io.parley.replica.Digest;
 import io.parley.replica.ForkComparison;

@@ -1,6 +1,7 @@
 package io.parley.gossip;
 
 import io.parley.crdt.Origin;
+import io.parley.gossip.internal.peer.Trust;
 import io.parley.replica.Entry;
 import io.parley.replica.RepairStore;
 import java.util.Optional;

@@ -1,6 +1,8 @@
 package io.parley.gossip;
 
 import io.parley.crdt.Origin;
+import io.parley.gossip.internal.repair.RepairRequests;
+import io.parley.gossip.internal.repair.RepairResponder;
 import io.parley.replica.Absence;
 import io.parley.replica.CellRepair;
 import io.parley.replica.Damage;

@@ -2,6 +2,8 @@ package io.parley.gossip;
 
 import io.parley.crdt.InvalidInputException;
 import io.parley.crdt.Origin;
+import io.parley.gossip.internal.cluster.ClusterView;
+import io.parley.gossip.internal.peer.Peers;
 import io.parley.replica.Replica;
 import java.util.List;
 import java.util.Map;

@@ -2,6 +2,10 @@ package io.parley.gossip;
 
 import io.parley.gossip.DigestMessage.Answer;
 import io.parley.gossip.DigestMessage.Want;
+import io.parley.gossip.internal.cluster.ClusterView;
+import io.parley.gossip.internal.join.Joining;
+import io.parley.gossip.internal.peer.Peers;
+import io.parley.gossip.internal.send.Outgoing;
 import io.parley.replica.Replica;
 import java.util.List;
 import java.util.Random;

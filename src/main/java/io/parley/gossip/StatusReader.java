@@ -1,6 +1,10 @@
 package io.parley.gossip;
 
 import io.parley.crdt.Origin;
+import io.parley.gossip.internal.clock.Clocks;
+import io.parley.gossip.internal.cluster.ClusterView;
+import io.parley.gossip.internal.send.Outgoing;
+import io.parley.gossip.internal.turn.Turn;
 import io.parley.replica.Replica;
 import java.util.OptionalLong;
 import java.util.Set;

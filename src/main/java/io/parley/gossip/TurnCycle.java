@@ -1,6 +1,13 @@
 package io.parley.gossip;
 
 import io.parley.crdt.Origin;
+import io.parley.gossip.internal.cluster.ClusterView;
+import io.parley.gossip.internal.join.Incarnations;
+import io.parley.gossip.internal.join.StartMarking;
+import io.parley.gossip.internal.send.Outgoing;
+import io.parley.gossip.internal.send.SendPause;
+import io.parley.gossip.internal.turn.CommitHooks;
+import io.parley.gossip.internal.turn.Turn;
 import io.parley.replica.CounterBaselines;
 import io.parley.replica.Replica;
 import io.parley.replica.ReplicaState;

@@ -16,7 +16,7 @@ import io.parley.replica.PartitionCell;
 import io.parley.replica.Partitions;
 import io.parley.replica.Store;
 import io.parley.replica.WriteBatch;
-import io.parley.replica.internal.MovedRanges;
+import io.parley.replica.internal.history.MovedRanges;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

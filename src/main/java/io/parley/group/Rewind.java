@@ -10,7 +10,7 @@ import io.parley.replica.PartitionCell;
 import io.parley.replica.PartitionCheckpoint;
 import io.parley.replica.ReplayCell;
 import io.parley.replica.WriteBatch;
-import io.parley.replica.internal.MovedRanges;
+import io.parley.replica.internal.history.MovedRanges;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -10,7 +10,7 @@ import io.parley.replica.LogIndex;
 import io.parley.replica.LogIndex.Location;
 import io.parley.replica.LogIndex.SequenceRange;
 import io.parley.replica.LogIndex.StreamSummary;
-import io.parley.replica.internal.SourceNumbers;
+import io.parley.replica.internal.identity.SourceNumbers;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -14,7 +14,7 @@ import io.parley.persistence.JpaStore;
 import io.parley.persistence.LocalRecords;
 import io.parley.persistence.wipe.StoredMarks;
 import io.parley.replica.Replica;
-import io.parley.replica.internal.IdentityPolicy;
+import io.parley.replica.internal.identity.IdentityPolicy;
 import io.parley.retention.Cleaner;
 import java.util.ArrayList;
 import java.util.List;

@@ -40,7 +40,7 @@ import io.parley.replica.Restamping;
 import io.parley.replica.Store;
 import io.parley.replica.StoreException;
 import io.parley.replica.Truncation;
-import io.parley.replica.internal.StreamNames;
+import io.parley.replica.internal.stream.StreamNames;
 import io.parley.segment.Segments;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;

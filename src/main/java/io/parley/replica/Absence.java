@@ -1,5 +1,6 @@
 package io.parley.replica;
 
+import io.parley.replica.internal.field.Checks;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,5 +1,6 @@
 package io.parley.replica;
 
+import io.parley.replica.internal.scan.CellMerge;
 import java.util.Comparator;
 
 /**

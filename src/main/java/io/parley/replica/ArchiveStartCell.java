@@ -1,5 +1,8 @@
 package io.parley.replica;
 
+import io.parley.replica.internal.field.Checks;
+import io.parley.replica.internal.scan.CellMerge;
+
 /**
  * States that all entries of a log before a position have expired, so the archive drops their
  * headers. Merge: the latest position wins.

@@ -1,5 +1,6 @@
 package io.parley.replica;
 
+import io.parley.replica.internal.field.Records;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;

@@ -3,6 +3,7 @@ package io.parley.replica;
 import io.parley.crdt.InvalidInputException;
 import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
+import io.parley.replica.internal.field.Checks;
 import java.util.Collections;
 import java.util.SortedSet;
 import java.util.TreeSet;

@@ -1,9 +1,9 @@
 package io.parley.replica;
 
 import io.parley.crdt.VersionVector;
-import io.parley.replica.internal.Patterns;
-import io.parley.replica.internal.PolicyRule;
-import io.parley.replica.internal.PolicyWrites;
+import io.parley.replica.internal.retention.PolicyRule;
+import io.parley.replica.internal.retention.PolicyWrites;
+import io.parley.replica.internal.stream.Patterns;
 import java.util.Objects;
 
 /**

@@ -1,6 +1,7 @@
 package io.parley.replica;
 
 import io.parley.crdt.Origin;
+import io.parley.replica.internal.fork.ForkPoint;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.parley.replica;
 
-import io.parley.replica.internal.DefinitionKind;
-import io.parley.replica.internal.KindTraits;
-import io.parley.replica.internal.Policies;
-import io.parley.replica.internal.PolicyWrites;
-import io.parley.replica.internal.RecordKind;
+import io.parley.replica.internal.kind.DefinitionKind;
+import io.parley.replica.internal.kind.KindTraits;
+import io.parley.replica.internal.kind.RecordKind;
+import io.parley.replica.internal.retention.Policies;
+import io.parley.replica.internal.retention.PolicyWrites;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;

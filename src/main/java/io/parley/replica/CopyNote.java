@@ -1,7 +1,9 @@
 package io.parley.replica;
 
 import io.parley.crdt.Origin;
-import io.parley.replica.internal.Corrections;
+import io.parley.replica.internal.dedup.CopyRule;
+import io.parley.replica.internal.field.Checks;
+import io.parley.replica.internal.stream.Corrections;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;

@@ -3,7 +3,7 @@ package io.parley.replica;
 import io.parley.crdt.Origin;
 import io.parley.crdt.PnCounter;
 import io.parley.merkle.Hash;
-import io.parley.replica.internal.StartMark;
+import io.parley.replica.internal.history.StartMark;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -4,6 +4,7 @@ import io.parley.crdt.GCounter;
 import io.parley.crdt.InvalidInputException;
 import io.parley.crdt.Origin;
 import io.parley.crdt.PnCounter;
+import io.parley.replica.internal.field.Checks;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.parley.crdt.InvalidInputException;
 import io.parley.replica.internal.CounterExpiry;
-import io.parley.replica.internal.Definition;
-import io.parley.replica.internal.DefinitionKind;
+import io.parley.replica.internal.field.Checks;
+import io.parley.replica.internal.kind.Definition;
+import io.parley.replica.internal.kind.DefinitionKind;
+import io.parley.replica.internal.scan.CellMerge;
 import org.jspecify.annotations.Nullable;
 
 /**

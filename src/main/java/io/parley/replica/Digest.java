@@ -5,6 +5,7 @@ import io.parley.crdt.Origin;
 import io.parley.crdt.OriginMap;
 import io.parley.crdt.VersionVector;
 import io.parley.merkle.Hash;
+import io.parley.replica.internal.field.Checks;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;

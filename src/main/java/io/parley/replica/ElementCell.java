@@ -2,6 +2,8 @@ package io.parley.replica;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.replica.internal.field.CellWeight;
+import io.parley.replica.internal.field.Checks;
 import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,7 @@
 package io.parley.replica;
 
 import io.parley.crdt.VersionVector;
+import io.parley.replica.internal.scan.CellMerge;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.parley.replica;
 import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
 import io.parley.replica.internal.Provenance;
+import io.parley.replica.internal.field.Checks;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 

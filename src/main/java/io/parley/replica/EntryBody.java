@@ -1,6 +1,7 @@
 package io.parley.replica;
 
 import io.parley.merkle.Hash;
+import io.parley.replica.internal.field.Checks;
 import java.util.Arrays;
 
 /**

@@ -3,6 +3,8 @@ package io.parley.replica;
 import io.parley.crdt.InvalidInputException;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.replica.internal.field.Checks;
+import io.parley.replica.internal.field.Records;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,9 +1,11 @@
 package io.parley.replica;
 
 import io.parley.merkle.Hash;
-import io.parley.replica.internal.ErasureTimes;
-import io.parley.replica.internal.Patterns;
 import io.parley.replica.internal.Provenance.Scope;
+import io.parley.replica.internal.field.Checks;
+import io.parley.replica.internal.field.Records;
+import io.parley.replica.internal.retention.ErasureTimes;
+import io.parley.replica.internal.stream.Patterns;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;

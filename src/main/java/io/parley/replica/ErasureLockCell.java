@@ -1,5 +1,7 @@
 package io.parley.replica;
 
+import io.parley.replica.internal.scan.CellMerge;
+
 /**
  * A replicated <b>lock</b>, which forbids erasure in one stream. {@link PatternLockCell} does the
  * same for all streams that match a pattern, and {@link PolicyTable} answers whether a stream is

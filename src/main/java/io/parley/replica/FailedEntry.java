@@ -1,6 +1,7 @@
 package io.parley.replica;
 
 import io.parley.crdt.InvalidInputException;
+import io.parley.replica.internal.field.Checks;
 
 /**
  * An entry that a consumer group has failed to handle. After too many tries it is <b>parked</b>:

@@ -1,7 +1,8 @@
 package io.parley.replica;
 
 import io.parley.crdt.VersionVector;
-import io.parley.replica.internal.MovedRanges;
+import io.parley.replica.internal.feed.FeedReader;
+import io.parley.replica.internal.history.MovedRanges;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;

@@ -1,6 +1,7 @@
 package io.parley.replica;
 
 import io.parley.merkle.Hash;
+import io.parley.replica.internal.field.Records;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;

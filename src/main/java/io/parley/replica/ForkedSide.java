@@ -1,5 +1,7 @@
 package io.parley.replica;
 
+import io.parley.replica.internal.fork.ForkPoint;
+import io.parley.replica.internal.fork.LogComparison;
 import java.util.List;
 
 /**

@@ -1,6 +1,9 @@
 package io.parley.replica;
 
 import io.parley.crdt.InvalidInputException;
+import io.parley.replica.internal.field.Checks;
+import io.parley.replica.internal.field.Records;
+import io.parley.replica.internal.scan.CellMerge;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;

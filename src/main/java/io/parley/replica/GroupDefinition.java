@@ -1,7 +1,9 @@
 package io.parley.replica;
 
 import io.parley.merkle.Hash;
-import io.parley.replica.internal.StatementStreams;
+import io.parley.replica.internal.field.Checks;
+import io.parley.replica.internal.field.Records;
+import io.parley.replica.internal.stream.StatementStreams;
 import java.nio.ByteBuffer;
 import java.util.List;
 

@@ -2,7 +2,7 @@ package io.parley.replica;
 
 import io.parley.crdt.Origin;
 import io.parley.replica.internal.Overflow;
-import io.parley.replica.internal.PolicyRule;
+import io.parley.replica.internal.retention.PolicyRule;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;

@@ -2,6 +2,7 @@ package io.parley.replica;
 
 import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
+import io.parley.replica.internal.field.Checks;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -2,6 +2,7 @@ package io.parley.replica;
 
 import io.parley.crdt.InvalidInputException;
 import io.parley.merkle.Hash;
+import io.parley.replica.internal.field.Checks;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,7 +2,10 @@ package io.parley.replica;
 
 import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
-import io.parley.replica.internal.SourceNumbers;
+import io.parley.replica.internal.dedup.CutIdentitiesCell;
+import io.parley.replica.internal.dedup.IdWindowCell;
+import io.parley.replica.internal.dedup.SourceCell;
+import io.parley.replica.internal.identity.SourceNumbers;
 import java.util.List;
 
 /** The {@link KindBehavior}s of the cells with which identities outlive their entries. */

@@ -2,9 +2,14 @@ package io.parley.replica;
 
 import io.parley.crdt.VersionVector;
 import io.parley.merkle.Hash;
-import io.parley.replica.internal.IdentityIndex;
-import io.parley.replica.internal.IdentityRecords;
-import io.parley.replica.internal.SourceNumbers;
+import io.parley.replica.internal.dedup.CopyRule;
+import io.parley.replica.internal.dedup.CutIdentitiesCell;
+import io.parley.replica.internal.dedup.IdWindowCell;
+import io.parley.replica.internal.dedup.SourceCell;
+import io.parley.replica.internal.identity.IdentityIndex;
+import io.parley.replica.internal.identity.IdentityRecords;
+import io.parley.replica.internal.identity.SourceNumbers;
+import io.parley.replica.internal.scan.CellMerge;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.parley.replica;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.PnCounter;
-import io.parley.replica.internal.KindTraits;
+import io.parley.replica.internal.kind.KindTraits;
 import java.util.Map;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;

@@ -4,7 +4,7 @@ import io.parley.crdt.HybridClock;
 import io.parley.crdt.Origin;
 import io.parley.merkle.Frontier;
 import io.parley.merkle.Hash;
-import io.parley.replica.internal.StartMark;
+import io.parley.replica.internal.history.StartMark;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;

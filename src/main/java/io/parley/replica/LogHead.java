@@ -1,6 +1,7 @@
 package io.parley.replica;
 
 import io.parley.merkle.Hash;
+import io.parley.replica.internal.field.Checks;
 import java.util.Objects;
 
 /** The size and RFC 9162 root of one origin's log. */

@@ -4,6 +4,8 @@ import io.parley.crdt.Origin;
 import io.parley.merkle.Frontier;
 import io.parley.merkle.Hash;
 import io.parley.merkle.MerkleTree;
+import io.parley.replica.internal.field.Checks;
+import io.parley.replica.internal.field.Records;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

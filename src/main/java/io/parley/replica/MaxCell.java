@@ -1,6 +1,8 @@
 package io.parley.replica;
 
 import io.parley.crdt.Origin;
+import io.parley.replica.internal.field.Checks;
+import io.parley.replica.internal.scan.CellMerge;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,10 @@
 package io.parley.replica;
 
 import io.parley.crdt.Origin;
-import io.parley.replica.internal.MovedRange;
-import io.parley.replica.internal.MovedRanges;
+import io.parley.replica.internal.field.Checks;
+import io.parley.replica.internal.history.MovedRange;
+import io.parley.replica.internal.history.MovedRanges;
+import io.parley.replica.internal.scan.CellMerge;
 import java.util.List;
 
 /**

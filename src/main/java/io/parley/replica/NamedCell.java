@@ -1,5 +1,6 @@
 package io.parley.replica;
 
+import io.parley.replica.internal.field.CellWeight;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;

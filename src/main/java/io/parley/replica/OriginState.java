@@ -3,6 +3,7 @@ package io.parley.replica;
 import io.parley.crdt.Origin;
 import io.parley.merkle.Frontier;
 import io.parley.merkle.SetHash;
+import io.parley.replica.internal.field.Checks;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,11 @@
 package io.parley.replica;
 
 import io.parley.crdt.Origin;
-import io.parley.replica.IdWindowCell.Unheard;
-import io.parley.replica.IdWindowCell.Window;
-import io.parley.replica.internal.IdentityPolicy;
+import io.parley.replica.internal.dedup.CopyRule;
+import io.parley.replica.internal.dedup.IdWindowCell;
+import io.parley.replica.internal.dedup.IdWindowCell.Unheard;
+import io.parley.replica.internal.dedup.IdWindowCell.Window;
+import io.parley.replica.internal.identity.IdentityPolicy;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -2,6 +2,8 @@ package io.parley.replica;
 
 import io.parley.merkle.Hash;
 import io.parley.replica.internal.Owner;
+import io.parley.replica.internal.field.Checks;
+import io.parley.replica.internal.scan.CellMerge;
 import org.jspecify.annotations.Nullable;
 
 /**

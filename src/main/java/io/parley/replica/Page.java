@@ -2,6 +2,8 @@ package io.parley.replica;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.replica.internal.scan.CellMerge;
+import io.parley.replica.internal.scan.PageCut;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

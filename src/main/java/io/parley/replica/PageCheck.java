@@ -1,6 +1,7 @@
 package io.parley.replica;
 
 import io.parley.crdt.Origin;
+import io.parley.replica.internal.scan.PageCut;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -3,7 +3,9 @@ package io.parley.replica;
 import io.parley.crdt.InvalidInputException;
 import io.parley.crdt.VersionVector;
 import io.parley.merkle.Hash;
-import io.parley.replica.internal.KindTraits;
+import io.parley.replica.internal.field.CellWeight;
+import io.parley.replica.internal.field.Records;
+import io.parley.replica.internal.kind.KindTraits;
 import java.util.List;
 import java.util.function.Predicate;
 

@@ -1,8 +1,10 @@
 package io.parley.replica;
 
 import io.parley.crdt.VersionVector;
-import io.parley.replica.internal.Corrections;
-import io.parley.replica.internal.FeedOptions;
+import io.parley.replica.internal.feed.FeedDuplicates;
+import io.parley.replica.internal.feed.FeedReader;
+import io.parley.replica.internal.stream.Corrections;
+import io.parley.replica.internal.stream.FeedOptions;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

@@ -3,6 +3,7 @@ package io.parley.replica;
 import io.parley.crdt.InvalidInputException;
 import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
+import io.parley.replica.internal.field.Checks;
 import java.nio.ByteBuffer;
 
 /** Maps entries to a group's partitions. Stored cursors depend on it, so it must never change. */

@@ -1,6 +1,7 @@
 package io.parley.replica;
 
-import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.scan.CellMerge;
+import io.parley.replica.internal.stream.Patterns;
 
 /**
  * Forbids erasure in the streams that match a pattern. Nothing undoes it. Merge: the earliest write

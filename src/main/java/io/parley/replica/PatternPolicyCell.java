@@ -3,8 +3,9 @@ package io.parley.replica;
 import static io.parley.replica.RetentionLimits.NONE;
 
 import io.parley.crdt.VersionVector;
-import io.parley.replica.internal.Patterns;
-import io.parley.replica.internal.PolicyRule;
+import io.parley.replica.internal.retention.PolicyRule;
+import io.parley.replica.internal.scan.CellMerge;
+import io.parley.replica.internal.stream.Patterns;
 
 /**
  * The limits of the streams that match a pattern. Merge: the latest write of a pattern wins.

@@ -1,7 +1,7 @@
 package io.parley.replica;
 
 import io.parley.crdt.Origin;
-import io.parley.replica.internal.StartMark;
+import io.parley.replica.internal.history.StartMark;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.parley.replica;
 
-import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.stream.Patterns;
 import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;

@@ -3,9 +3,9 @@ package io.parley.replica;
 import static io.parley.replica.PatternPolicyCell.PATTERNS;
 import static io.parley.replica.RetentionLimits.NONE;
 
-import io.parley.replica.internal.Patterns;
-import io.parley.replica.internal.Policies;
-import io.parley.replica.internal.PolicyRule;
+import io.parley.replica.internal.retention.Policies;
+import io.parley.replica.internal.retention.PolicyRule;
+import io.parley.replica.internal.stream.Patterns;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,5 +1,7 @@
 package io.parley.replica;
 
+import io.parley.replica.internal.field.Checks;
+
 /**
  * What a node no longer has of an origin, because it has cut the log or purged tombstones, and what
  * it still has to check as a result. It differs between nodes, and no digest covers it. Each number

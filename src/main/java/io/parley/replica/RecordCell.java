@@ -1,7 +1,9 @@
 package io.parley.replica;
 
 import io.parley.crdt.VersionVector;
-import io.parley.replica.internal.RecordKind;
+import io.parley.replica.internal.field.Checks;
+import io.parley.replica.internal.kind.RecordKind;
+import io.parley.replica.internal.scan.CellMerge;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;

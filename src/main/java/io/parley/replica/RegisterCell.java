@@ -2,6 +2,7 @@ package io.parley.replica;
 
 import io.parley.crdt.LwwRegister;
 import io.parley.crdt.Origin;
+import io.parley.replica.internal.field.Checks;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Objects;

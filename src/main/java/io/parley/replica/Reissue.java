@@ -3,7 +3,7 @@ package io.parley.replica;
 import io.parley.crdt.Origin;
 import io.parley.merkle.Frontier;
 import io.parley.merkle.SetHash;
-import io.parley.replica.internal.MovedRange;
+import io.parley.replica.internal.history.MovedRange;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;

@@ -1,5 +1,7 @@
 package io.parley.replica;
 
+import io.parley.replica.internal.field.Checks;
+import io.parley.replica.internal.scan.CellMerge;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

@@ -2,8 +2,8 @@ package io.parley.replica;
 
 import io.parley.crdt.Origin;
 import io.parley.replica.internal.CounterExpiry;
-import io.parley.replica.internal.Policies;
-import io.parley.replica.internal.StartMarks;
+import io.parley.replica.internal.history.StartMarks;
+import io.parley.replica.internal.retention.Policies;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

@@ -1,5 +1,8 @@
 package io.parley.replica;
 
+import io.parley.replica.internal.field.Checks;
+import io.parley.replica.internal.field.Records;
+import io.parley.replica.internal.scan.CellMerge;
 import java.util.Comparator;
 import java.util.List;
 

@@ -1,5 +1,7 @@
 package io.parley.replica;
 
+import io.parley.replica.internal.scan.CellMerge;
+
 /**
  * A stream's own retention policy, which says how much of it is kept. Merge: the latest write wins.
  *

@@ -1,5 +1,7 @@
 package io.parley.replica;
 
+import io.parley.replica.internal.field.Checks;
+
 /**
  * How much of a stream is kept. The oldest entries beyond any limit expire. 0 means no limit.
  *

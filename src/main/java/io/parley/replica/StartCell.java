@@ -1,6 +1,7 @@
 package io.parley.replica;
 
-import io.parley.replica.internal.StartMark;
+import io.parley.replica.internal.field.Checks;
+import io.parley.replica.internal.history.StartMark;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.parley.replica;
 import io.parley.crdt.InvalidInputException;
 import io.parley.merkle.Hash;
 import io.parley.merkle.MerkleTree;
+import io.parley.replica.internal.field.Checks;
 
 /**
  * One named state in a {@link PartitionCheckpoint}.

@@ -4,6 +4,7 @@ import io.parley.crdt.Bucket;
 import io.parley.crdt.Origin;
 import io.parley.crdt.OriginMap;
 import io.parley.replica.internal.Owner;
+import io.parley.replica.internal.scan.Scans;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,7 +1,8 @@
 package io.parley.replica;
 
 import io.parley.crdt.InvalidInputException;
-import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.field.Checks;
+import io.parley.replica.internal.stream.Patterns;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 

@@ -1,5 +1,7 @@
 package io.parley.replica;
 
+import io.parley.replica.internal.field.Checks;
+
 /**
  * The space that cells take in the store. Every change updates it, so the cells never need
  * counting.

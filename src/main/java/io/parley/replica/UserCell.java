@@ -1,6 +1,8 @@
 package io.parley.replica;
 
 import io.parley.merkle.Hash;
+import io.parley.replica.internal.field.Checks;
+import io.parley.replica.internal.scan.CellMerge;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

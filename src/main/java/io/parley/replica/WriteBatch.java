@@ -7,6 +7,8 @@ import io.parley.crdt.VersionVector;
 import io.parley.merkle.Hash;
 import io.parley.replica.internal.Overflow;
 import io.parley.replica.internal.Owners;
+import io.parley.replica.internal.dedup.IdentityCache;
+import io.parley.replica.internal.field.Checks;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;

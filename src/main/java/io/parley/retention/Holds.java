@@ -11,7 +11,7 @@ import io.parley.replica.NamedCell;
 import io.parley.replica.Partitions;
 import io.parley.replica.Stamp;
 import io.parley.replica.WriteBatch;
-import io.parley.replica.internal.Corrections;
+import io.parley.replica.internal.stream.Corrections;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

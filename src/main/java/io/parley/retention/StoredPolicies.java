@@ -3,8 +3,8 @@ package io.parley.retention;
 import io.parley.replica.CellKinds;
 import io.parley.replica.RetentionCell;
 import io.parley.replica.WriteBatch;
-import io.parley.replica.internal.Patterns;
-import io.parley.replica.internal.Policies;
+import io.parley.replica.internal.retention.Policies;
+import io.parley.replica.internal.stream.Patterns;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

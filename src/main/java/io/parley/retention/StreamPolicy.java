@@ -6,9 +6,9 @@ import io.parley.replica.RetentionCell;
 import io.parley.replica.RetentionLimits;
 import io.parley.replica.StreamPattern;
 import io.parley.replica.WriteBatch;
-import io.parley.replica.internal.Policies;
-import io.parley.replica.internal.PolicyRule;
-import io.parley.replica.internal.PolicyWrites;
+import io.parley.replica.internal.retention.Policies;
+import io.parley.replica.internal.retention.PolicyRule;
+import io.parley.replica.internal.retention.PolicyWrites;
 
 /**
  * What a stream keeps.

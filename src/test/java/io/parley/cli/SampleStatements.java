@@ -33,7 +33,7 @@ import io.parley.replica.EntryRef;
 import io.parley.replica.Identity;
 import io.parley.replica.NewEntry;
 import io.parley.replica.Stamp;
-import io.parley.replica.internal.StatementStreams;
+import io.parley.replica.internal.stream.StatementStreams;
 import io.parley.tlog.Receipt;
 import jakarta.json.JsonObjectBuilder;
 import java.io.ByteArrayOutputStream;

@@ -13,7 +13,7 @@ import io.parley.replica.ErasureCell;
 import io.parley.replica.ErasureLockCell;
 import io.parley.replica.NewEntry;
 import io.parley.replica.RetentionLimits;
-import io.parley.replica.internal.PolicyRule;
+import io.parley.replica.internal.retention.PolicyRule;
 import io.parley.retention.Erasures;
 import io.parley.retention.StreamPolicy;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.parley.gossip;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.gossip.internal.recovery.LossRecovery;
 import io.parley.replica.Replicas;
 import io.parley.replica.WriteBatch;
 import java.util.List;

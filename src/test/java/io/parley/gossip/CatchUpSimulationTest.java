@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.Seeds;
 import io.parley.crdt.VersionVector;
+import io.parley.gossip.internal.recovery.LossRecovery;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;

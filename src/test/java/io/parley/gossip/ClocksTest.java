@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.gossip.internal.send.SendPause;
 import io.parley.local.MemoryStore;
 import io.parley.replica.CounterCell;
 import io.parley.replica.Refusal;

@@ -11,7 +11,7 @@ import io.parley.replica.ElementCell;
 import io.parley.replica.Elements;
 import io.parley.replica.OriginState;
 import io.parley.replica.WriteBatch;
-import io.parley.replica.internal.StartMark;
+import io.parley.replica.internal.history.StartMark;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

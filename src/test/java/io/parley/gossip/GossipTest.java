@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.gossip.internal.recovery.LossRecovery;
 import io.parley.local.MemoryStore;
 import io.parley.replica.Delta;
 import io.parley.replica.Entry;

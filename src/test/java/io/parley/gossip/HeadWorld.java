@@ -1,6 +1,7 @@
 package io.parley.gossip;
 
 import io.parley.crdt.Origin;
+import io.parley.gossip.internal.head.HeadSigner;
 import io.parley.head.Evidence;
 import io.parley.head.HeadsState;
 import io.parley.head.SignedLog;

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.crdt.Origin;
+import io.parley.gossip.internal.head.HeadSigner;
 import io.parley.head.Evidence;
 import io.parley.head.Head;
 import io.parley.head.HeadSignature.Role;

@@ -20,7 +20,7 @@ import io.parley.replica.ReplayCell;
 import io.parley.replica.RetentionCell;
 import io.parley.replica.RetentionLimits;
 import io.parley.replica.UserCell;
-import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.stream.Patterns;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

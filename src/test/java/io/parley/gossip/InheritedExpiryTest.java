@@ -3,6 +3,7 @@ package io.parley.gossip;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.gossip.internal.peer.Faults;
 import io.parley.replica.Damage;
 import io.parley.replica.DamagedException;
 import io.parley.replica.EntryAttributes;

@@ -16,7 +16,7 @@ import io.parley.replica.NamedCell;
 import io.parley.replica.NewEntry;
 import io.parley.replica.Stamp;
 import io.parley.replica.WriteBatch;
-import io.parley.replica.internal.IdentityPolicy;
+import io.parley.replica.internal.identity.IdentityPolicy;
 import io.parley.retention.CutCursors;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -9,7 +9,7 @@ import io.parley.replica.Identity;
 import io.parley.replica.NewEntry;
 import io.parley.replica.RetentionLimits;
 import io.parley.replica.WriteBatch;
-import io.parley.replica.internal.SourceNumbers;
+import io.parley.replica.internal.identity.SourceNumbers;
 import io.parley.retention.Erasures;
 import io.parley.retention.StreamPolicy;
 import java.time.Duration;

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.gossip.internal.recovery.LossRecovery;
+import io.parley.gossip.internal.send.PageOffers;
 import io.parley.local.MemoryStore;
 import io.parley.replica.Delta;
 import java.util.ArrayList;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.gossip.internal.receive.RelayCheck;
 import io.parley.head.Evidence;
 import io.parley.head.Head;
 import io.parley.head.HeadSignature.Role;

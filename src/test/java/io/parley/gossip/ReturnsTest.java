@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.crdt.Origin;
+import io.parley.gossip.internal.recovery.LossRecovery;
 import io.parley.local.MemoryStore;
 import io.parley.replica.Digest;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package io.parley.gossip;
 
+import io.parley.gossip.internal.recovery.LossRecovery;
 import io.parley.local.MemoryStore;
 import io.parley.replica.Replica;
 import io.parley.replica.Replicas;

@@ -2,6 +2,11 @@ package io.parley.gossip;
 
 import io.parley.checkpoint.Checkpoint;
 import io.parley.checkpoint.NodeHeader;
+import io.parley.gossip.internal.cluster.MissingWrites;
+import io.parley.gossip.internal.cluster.Stability;
+import io.parley.gossip.internal.head.HeadSigner;
+import io.parley.gossip.internal.receive.Reconciliation;
+import io.parley.gossip.internal.recovery.HeldPages;
 import io.parley.group.Progress;
 import io.parley.it.Tier;
 import io.parley.replica.BriefDigest;
@@ -143,7 +148,7 @@ class SimulatorCanFailTest {
   @Tag(Tier.FULL)
   void aFeedInWhichTheCopyThatSortsFirstWinsIsNoticed() throws Exception {
     core.replace(
-        Class.forName("io.parley.replica.FeedDuplicates"),
+        Class.forName("io.parley.replica.internal.feed.FeedDuplicates"),
         "precedes",
         Breakages.FirstCopyWins.class);
     assertNoticed(StreamWorld.class, "I15 delivered twice", 0);

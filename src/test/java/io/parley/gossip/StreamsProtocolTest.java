@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.gossip.internal.cluster.MissingWrites;
+import io.parley.gossip.internal.cluster.Stability;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

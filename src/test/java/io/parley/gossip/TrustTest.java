@@ -7,6 +7,8 @@ import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.gossip.DigestMessage.Answer;
 import io.parley.gossip.DigestMessage.Want;
+import io.parley.gossip.internal.peer.NewOrigins;
+import io.parley.gossip.internal.peer.Trust;
 import io.parley.merkle.Hash;
 import io.parley.replica.Delta;
 import io.parley.replica.Digest;

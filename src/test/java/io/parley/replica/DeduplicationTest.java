@@ -9,6 +9,7 @@ import io.parley.local.MemoryStore;
 import io.parley.merkle.Hash;
 import io.parley.replica.Deduplicator.Result;
 import io.parley.replica.Deduplicator.Status;
+import io.parley.replica.internal.feed.FeedReader;
 import java.lang.reflect.Proxy;
 import java.util.HashSet;
 import java.util.List;

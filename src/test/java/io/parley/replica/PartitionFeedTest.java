@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.parley.crdt.InvalidInputException;
 import io.parley.crdt.VersionVector;
 import io.parley.local.MemoryStore;
+import io.parley.replica.internal.feed.FeedReader;
+import io.parley.replica.internal.scan.CellMerge;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;

@@ -1,5 +1,7 @@
 package io.parley.replica;
 
+import io.parley.replica.internal.scan.CellMerge;
+
 /**
  * A kind that declares no behavior. The earliest write of a name wins, so a copy loses against its
  * original.

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
+import io.parley.replica.internal.scan.CellMerge;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;

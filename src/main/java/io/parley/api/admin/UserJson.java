@@ -5,7 +5,7 @@ import io.parley.access.Role;
 import io.parley.access.User;
 import io.parley.api.text.Json;
 import io.parley.replica.StreamPattern;
-import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.stream.Patterns;
 import io.parley.text.internal.Warning;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObjectBuilder;

@@ -3,7 +3,7 @@ package io.parley.api.definition;
 import io.parley.api.text.Json;
 import io.parley.node.state.DefinitionService;
 import io.parley.node.writer.Write;
-import io.parley.replica.internal.Definition;
+import io.parley.replica.internal.kind.Definition;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonReader;

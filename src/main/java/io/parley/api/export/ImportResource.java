@@ -20,7 +20,7 @@ import io.parley.export.Importer;
 import io.parley.node.Service;
 import io.parley.node.export.NodeExports;
 import io.parley.node.writer.Bulkhead;
-import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.stream.Patterns;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonArrayBuilder;

@@ -16,7 +16,7 @@ import io.parley.node.retention.PolicyChange;
 import io.parley.node.retention.PolicyService;
 import io.parley.node.writer.Write;
 import io.parley.replica.StreamPattern;
-import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.stream.Patterns;
 import io.parley.retention.CleanerStatus;
 import io.parley.retention.RetentionPreview;
 import jakarta.json.JsonObjectBuilder;

@@ -22,7 +22,7 @@ import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.NewEntry;
 import io.parley.replica.StreamPattern;
-import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.stream.Patterns;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObjectBuilder;

@@ -9,7 +9,7 @@ import io.parley.api.text.Times;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.StreamPattern;
-import io.parley.replica.internal.Corrections;
+import io.parley.replica.internal.stream.Corrections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;

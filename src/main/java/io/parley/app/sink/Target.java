@@ -4,7 +4,7 @@ import io.parley.app.view.index.RemovalSet;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
-import io.parley.replica.internal.MovedRanges;
+import io.parley.replica.internal.history.MovedRanges;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

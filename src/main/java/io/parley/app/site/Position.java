@@ -11,7 +11,7 @@ import io.parley.merkle.Hash;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.Limits;
 import io.parley.replica.StreamPattern;
-import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.stream.Patterns;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;

@@ -7,7 +7,7 @@ import io.parley.json.DefinitionJson;
 import io.parley.replica.Limits;
 import io.parley.replica.StreamPattern;
 import io.parley.replica.internal.Provenance;
-import io.parley.replica.internal.StatementStreams;
+import io.parley.replica.internal.stream.StatementStreams;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import io.parley.app.site.proto.Missed;
 import io.parley.app.site.proto.Progress;
 import io.parley.app.site.proto.StoredSpan;
 import io.parley.replica.Entry;
-import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.stream.Patterns;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

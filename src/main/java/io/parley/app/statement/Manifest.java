@@ -8,7 +8,7 @@ import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.NewEntry;
 import io.parley.replica.StreamPattern;
-import io.parley.replica.internal.StatementStreams;
+import io.parley.replica.internal.stream.StatementStreams;
 import io.parley.retention.internal.Originals;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObject;

@@ -3,7 +3,7 @@ package io.parley.app.statement;
 import io.parley.replica.CellKinds;
 import io.parley.replica.RetentionLimits;
 import io.parley.replica.WriteBatch;
-import io.parley.replica.internal.PolicyRule;
+import io.parley.replica.internal.retention.PolicyRule;
 import io.parley.retention.StreamPolicy;
 import java.util.Collection;
 import java.util.stream.Stream;

@@ -12,7 +12,7 @@ import io.parley.json.DefinitionJson;
 import io.parley.json.JsonTree;
 import io.parley.json.Pointer;
 import io.parley.replica.StreamPattern;
-import io.parley.replica.internal.StatementStreams;
+import io.parley.replica.internal.stream.StatementStreams;
 import io.parley.text.Durations;
 import java.time.DateTimeException;
 import java.time.Duration;

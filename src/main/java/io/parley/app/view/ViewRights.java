@@ -2,7 +2,7 @@ package io.parley.app.view;
 
 import io.parley.replica.EntryFilter;
 import io.parley.replica.StreamPattern;
-import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.stream.Patterns;
 import java.util.List;
 
 /**

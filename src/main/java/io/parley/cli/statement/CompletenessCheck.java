@@ -20,7 +20,7 @@ import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
 import io.parley.replica.StreamPattern;
 import io.parley.replica.internal.Provenance;
-import io.parley.replica.internal.StatementStreams;
+import io.parley.replica.internal.stream.StatementStreams;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.EnumMap;

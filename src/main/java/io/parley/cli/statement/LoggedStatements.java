@@ -8,7 +8,7 @@ import io.parley.crdt.Origin;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
 import io.parley.replica.StreamPattern;
-import io.parley.replica.internal.StatementStreams;
+import io.parley.replica.internal.stream.StatementStreams;
 import io.parley.tlog.VerificationException;
 import jakarta.json.JsonObject;
 import java.util.ArrayList;

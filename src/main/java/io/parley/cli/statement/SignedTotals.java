@@ -6,7 +6,7 @@ import io.parley.app.statement.Records;
 import io.parley.cli.statement.Receipts.Proved;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
-import io.parley.replica.internal.StatementStreams;
+import io.parley.replica.internal.stream.StatementStreams;
 import io.parley.tlog.VerificationException;
 import jakarta.json.JsonNumber;
 import jakarta.json.JsonObject;

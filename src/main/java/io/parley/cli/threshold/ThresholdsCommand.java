@@ -4,7 +4,7 @@ import io.parley.cli.remote.Api;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.support.Table;
 import io.parley.cli.view.OneView;
-import io.parley.replica.internal.StatementStreams;
+import io.parley.replica.internal.stream.StatementStreams;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

@@ -5,7 +5,7 @@ import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.PartitionCell;
 import io.parley.replica.Store;
-import io.parley.replica.internal.KindTraits;
+import io.parley.replica.internal.kind.KindTraits;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

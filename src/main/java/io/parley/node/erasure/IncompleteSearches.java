@@ -8,7 +8,7 @@ import io.parley.replica.NamedCell;
 import io.parley.replica.Stamp;
 import io.parley.replica.Store;
 import io.parley.replica.WriteBatch;
-import io.parley.replica.internal.RecordKind;
+import io.parley.replica.internal.kind.RecordKind;
 import io.parley.text.internal.Warning;
 import java.util.ArrayList;
 import java.util.Comparator;

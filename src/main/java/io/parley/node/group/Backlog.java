@@ -9,7 +9,7 @@ import io.parley.replica.GroupDefinition;
 import io.parley.replica.LogIndex;
 import io.parley.replica.Partitions;
 import io.parley.replica.ReplicaState;
-import io.parley.replica.internal.Corrections;
+import io.parley.replica.internal.stream.Corrections;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;

@@ -3,8 +3,8 @@ package io.parley.node.retention;
 import static io.parley.replica.RetentionLimits.NONE;
 
 import io.parley.replica.RetentionLimits;
-import io.parley.replica.internal.Policies;
-import io.parley.replica.internal.PolicyRule;
+import io.parley.replica.internal.retention.Policies;
+import io.parley.replica.internal.retention.PolicyRule;
 import io.parley.retention.StreamPolicy;
 import org.jspecify.annotations.Nullable;
 

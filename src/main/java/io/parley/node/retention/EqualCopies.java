@@ -16,7 +16,7 @@ import io.parley.replica.NamedCell;
 import io.parley.replica.Stamp;
 import io.parley.replica.Store;
 import io.parley.replica.WriteBatch;
-import io.parley.replica.internal.RecordKind;
+import io.parley.replica.internal.kind.RecordKind;
 import io.parley.retention.Erasures;
 import io.parley.retention.internal.RowQuery;
 import java.util.ArrayList;

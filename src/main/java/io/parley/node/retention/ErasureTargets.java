@@ -18,7 +18,7 @@ import io.parley.replica.ReplicaState;
 import io.parley.replica.Stamp;
 import io.parley.replica.Store;
 import io.parley.replica.WriteBatch;
-import io.parley.replica.internal.StatementStreams;
+import io.parley.replica.internal.stream.StatementStreams;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,7 @@ import io.parley.entry.ErasureReach;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
-import io.parley.replica.internal.Corrections;
+import io.parley.replica.internal.stream.Corrections;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

@@ -14,7 +14,7 @@ import io.parley.replica.ReplicaState;
 import io.parley.replica.Stamp;
 import io.parley.replica.Store;
 import io.parley.replica.WriteBatch;
-import io.parley.replica.internal.RecordKind;
+import io.parley.replica.internal.kind.RecordKind;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

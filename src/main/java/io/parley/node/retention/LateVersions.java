@@ -14,7 +14,7 @@ import io.parley.replica.NamedCell;
 import io.parley.replica.Stamp;
 import io.parley.replica.Store;
 import io.parley.replica.WriteBatch;
-import io.parley.replica.internal.RecordKind;
+import io.parley.replica.internal.kind.RecordKind;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.parley.node.retention;
 
 import io.parley.replica.RetentionLimits;
-import io.parley.replica.internal.PolicyRule;
+import io.parley.replica.internal.retention.PolicyRule;
 import io.parley.retention.StreamPolicy;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;

@@ -10,7 +10,7 @@ import io.parley.replica.EntryHeader;
 import io.parley.replica.EntryRef;
 import io.parley.replica.Stamp;
 import io.parley.replica.WriteBatch;
-import io.parley.replica.internal.StatementStreams;
+import io.parley.replica.internal.stream.StatementStreams;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

@@ -8,7 +8,7 @@ import io.parley.replica.CellKinds;
 import io.parley.replica.Changes;
 import io.parley.replica.NamedCell;
 import io.parley.replica.Stamp;
-import io.parley.replica.internal.RecordKind;
+import io.parley.replica.internal.kind.RecordKind;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;

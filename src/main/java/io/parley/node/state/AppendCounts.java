@@ -1,7 +1,7 @@
 package io.parley.node.state;
 
 import io.parley.replica.Changes;
-import io.parley.replica.internal.Corrections;
+import io.parley.replica.internal.stream.Corrections;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** What became of the entries that callers sent to this node since its start. Thread-safe. */

@@ -2,7 +2,7 @@ package io.parley.node.state;
 
 import io.parley.replica.Absence;
 import io.parley.replica.Entry;
-import io.parley.replica.internal.Corrections;
+import io.parley.replica.internal.stream.Corrections;
 import org.jspecify.annotations.NullMarked;
 
 /**

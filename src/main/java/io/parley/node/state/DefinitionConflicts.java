@@ -5,7 +5,7 @@ import io.parley.replica.Changes;
 import io.parley.replica.NamedCell;
 import io.parley.replica.Store;
 import io.parley.replica.WriteBatch;
-import io.parley.replica.internal.Definition;
+import io.parley.replica.internal.kind.Definition;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -20,7 +20,7 @@ import io.parley.replica.Identity;
 import io.parley.replica.LogIndex;
 import io.parley.replica.NewEntry;
 import io.parley.replica.WriteBatch;
-import io.parley.replica.internal.Corrections;
+import io.parley.replica.internal.stream.Corrections;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

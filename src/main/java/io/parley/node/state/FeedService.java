@@ -12,7 +12,7 @@ import io.parley.replica.LogIndex;
 import io.parley.replica.LostWrites;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Store;
-import io.parley.replica.internal.MovedRanges;
+import io.parley.replica.internal.history.MovedRanges;
 import io.parley.retention.CutCursors;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -8,7 +8,7 @@ import io.parley.gossip.Peer;
 import io.parley.node.writer.Writes;
 import io.parley.replica.Entry;
 import io.parley.replica.Feed;
-import io.parley.replica.internal.MovedRanges;
+import io.parley.replica.internal.history.MovedRanges;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

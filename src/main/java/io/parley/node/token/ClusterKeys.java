@@ -7,7 +7,7 @@ import io.parley.head.PublicKeys;
 import io.parley.json.JsonLibrary;
 import io.parley.merkle.Hash;
 import io.parley.node.state.DefinitionService;
-import io.parley.replica.internal.Definition;
+import io.parley.replica.internal.kind.Definition;
 import io.parley.tlog.VerifierKey;
 import jakarta.json.JsonObject;
 import java.util.ArrayDeque;

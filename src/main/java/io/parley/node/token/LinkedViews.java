@@ -3,7 +3,7 @@ package io.parley.node.token;
 import io.parley.access.Scope;
 import io.parley.json.JsonLibrary;
 import io.parley.node.state.DefinitionService;
-import io.parley.replica.internal.Definition;
+import io.parley.replica.internal.kind.Definition;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonObjectBuilder;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import io.parley.json.JsonLibrary;
 import io.parley.node.state.DefinitionService;
 import io.parley.node.writer.Operation;
 import io.parley.node.writer.Write;
-import io.parley.replica.internal.Definition;
+import io.parley.replica.internal.kind.Definition;
 import io.parley.tlog.VerifierKey;
 import jakarta.json.JsonNumber;
 import jakarta.json.JsonObject;

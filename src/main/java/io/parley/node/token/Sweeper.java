@@ -1,7 +1,7 @@
 package io.parley.node.token;
 
 import io.parley.replica.UserCell;
-import io.parley.replica.internal.Definition;
+import io.parley.replica.internal.kind.Definition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;

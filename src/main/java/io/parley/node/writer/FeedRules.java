@@ -2,7 +2,7 @@ package io.parley.node.writer;
 
 import io.parley.crdt.Origin;
 import io.parley.replica.LostWrites;
-import io.parley.replica.internal.FeedOptions;
+import io.parley.replica.internal.stream.FeedOptions;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -8,7 +8,7 @@ import io.parley.persistence.lookup.EntryLookup;
 import io.parley.persistence.transaction.Statements;
 import io.parley.replica.Entry;
 import io.parley.replica.Identity;
-import io.parley.replica.internal.IdentityIndex.Place;
+import io.parley.replica.internal.identity.IdentityIndex.Place;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

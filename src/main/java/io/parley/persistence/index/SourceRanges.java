@@ -6,7 +6,7 @@ import io.parley.replica.Entry;
 import io.parley.replica.Identity;
 import io.parley.replica.LogIndex.SequenceRange;
 import io.parley.replica.internal.Producer;
-import io.parley.replica.internal.SourceNumbers;
+import io.parley.replica.internal.identity.SourceNumbers;
 import jakarta.persistence.EntityManager;
 import java.util.ArrayList;
 import java.util.HashMap;

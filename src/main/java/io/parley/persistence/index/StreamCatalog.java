@@ -6,7 +6,7 @@ import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.LogIndex.StreamSummary;
 import io.parley.replica.StreamPattern;
-import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.stream.Patterns;
 import jakarta.persistence.EntityManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;

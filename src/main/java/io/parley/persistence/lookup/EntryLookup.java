@@ -7,7 +7,7 @@ import io.parley.persistence.log.OriginKey;
 import io.parley.replica.Damage;
 import io.parley.replica.DamagedException;
 import io.parley.replica.StoreException;
-import io.parley.replica.internal.IdentityIndex.Place;
+import io.parley.replica.internal.identity.IdentityIndex.Place;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;

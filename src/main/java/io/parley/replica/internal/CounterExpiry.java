@@ -3,6 +3,7 @@ package io.parley.replica.internal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.parley.merkle.Hash;
+import io.parley.replica.internal.kind.Definition;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;

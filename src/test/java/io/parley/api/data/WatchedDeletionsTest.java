@@ -16,7 +16,7 @@ import io.parley.replica.NamedCell;
 import io.parley.replica.Replica;
 import io.parley.replica.Replicas;
 import io.parley.replica.WriteBatch;
-import io.parley.replica.internal.MovedRange;
+import io.parley.replica.internal.history.MovedRange;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

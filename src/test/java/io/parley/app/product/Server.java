@@ -57,7 +57,7 @@ import io.parley.replica.Replica;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.StoreException;
 import io.parley.replica.WriteBatch;
-import io.parley.replica.internal.IdentityPolicy;
+import io.parley.replica.internal.identity.IdentityPolicy;
 import io.parley.retention.Cleaner;
 import io.parley.segment.Segments;
 import java.lang.reflect.InvocationHandler;

@@ -18,7 +18,7 @@ import io.parley.replica.LogStart;
 import io.parley.replica.NewEntry;
 import io.parley.replica.RetentionLimits;
 import io.parley.replica.internal.Provenance;
-import io.parley.replica.internal.StatementStreams;
+import io.parley.replica.internal.stream.StatementStreams;
 import io.parley.retention.StreamPolicy;
 import io.parley.retention.internal.Originals;
 import io.parley.text.internal.Warning;

@@ -21,7 +21,7 @@ import io.parley.replica.LogStart;
 import io.parley.replica.NewEntry;
 import io.parley.replica.RetentionLimits;
 import io.parley.replica.internal.Provenance;
-import io.parley.replica.internal.StatementStreams;
+import io.parley.replica.internal.stream.StatementStreams;
 import io.parley.retention.StreamPolicy;
 import jakarta.json.JsonObject;
 import java.math.BigDecimal;

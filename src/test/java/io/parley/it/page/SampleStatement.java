@@ -21,7 +21,7 @@ import io.parley.replica.EntryHeader;
 import io.parley.replica.EntryRef;
 import io.parley.replica.Identity;
 import io.parley.replica.Stamp;
-import io.parley.replica.internal.StatementStreams;
+import io.parley.replica.internal.stream.StatementStreams;
 import io.parley.tlog.NoteSignature;
 import io.parley.tlog.Receipt;
 import io.parley.tlog.SignedNote;

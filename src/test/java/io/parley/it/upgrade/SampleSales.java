@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.parley.cli.Run;
 import io.parley.it.support.NodeClient;
-import io.parley.replica.internal.StatementStreams;
+import io.parley.replica.internal.stream.StatementStreams;
 import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;

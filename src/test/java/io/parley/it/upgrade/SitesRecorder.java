@@ -14,7 +14,7 @@ import io.parley.released.Folders;
 import io.parley.released.Released;
 import io.parley.released.SavedFiles;
 import io.parley.released.SavedSites;
-import io.parley.replica.internal.StatementStreams;
+import io.parley.replica.internal.stream.StatementStreams;
 import io.parley.tlog.Tile;
 import jakarta.json.JsonValue;
 import java.io.IOException;

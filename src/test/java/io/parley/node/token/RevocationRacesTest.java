@@ -9,7 +9,7 @@ import io.parley.Trials;
 import io.parley.access.Caller;
 import io.parley.access.Login;
 import io.parley.node.state.DefinitionService;
-import io.parley.replica.internal.Definition;
+import io.parley.replica.internal.kind.Definition;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;

@@ -6,7 +6,7 @@ import io.parley.app.erasure.service.Impact.Holder;
 import io.parley.app.erasure.service.Impact.Place;
 import io.parley.app.erasure.service.KeyRequest;
 import io.parley.node.erasure.IncompleteSearches.Cause;
-import io.parley.replica.internal.StatementStreams;
+import io.parley.replica.internal.stream.StatementStreams;
 import io.parley.retention.Erasures;
 import io.parley.text.internal.Warning;
 import java.util.ArrayList;

@@ -13,7 +13,7 @@ import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;
 import io.parley.replica.StoreException;
-import io.parley.replica.internal.StatementStreams;
+import io.parley.replica.internal.stream.StatementStreams;
 import io.parley.retention.Erasures;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -11,7 +11,7 @@ import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryHeader;
 import io.parley.replica.EntryRef;
-import io.parley.replica.internal.StatementStreams;
+import io.parley.replica.internal.stream.StatementStreams;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -18,7 +18,7 @@ import io.parley.node.retention.ErasureTargets;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryHeader;
 import io.parley.replica.Identity;
-import io.parley.replica.internal.StatementStreams;
+import io.parley.replica.internal.stream.StatementStreams;
 import io.parley.retention.internal.Originals;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonNumber;

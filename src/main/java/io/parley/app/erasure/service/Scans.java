@@ -7,7 +7,7 @@ import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.StreamPattern;
-import io.parley.replica.internal.StatementStreams;
+import io.parley.replica.internal.stream.StatementStreams;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

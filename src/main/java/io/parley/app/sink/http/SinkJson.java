@@ -10,7 +10,7 @@ import io.parley.app.sink.SinkDefinition;
 import io.parley.app.sink.service.SinkStatus;
 import io.parley.app.sink.service.Sinks;
 import io.parley.archive.format.Layout;
-import io.parley.replica.internal.Definition;
+import io.parley.replica.internal.kind.Definition;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;

@@ -12,7 +12,7 @@ import io.parley.app.sink.service.SinkStatus;
 import io.parley.app.sink.service.Sinks;
 import io.parley.node.state.DefinitionService;
 import io.parley.node.writer.Write;
-import io.parley.replica.internal.Definition;
+import io.parley.replica.internal.kind.Definition;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

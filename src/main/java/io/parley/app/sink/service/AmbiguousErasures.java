@@ -4,7 +4,7 @@ import io.parley.app.sink.Doubt;
 import io.parley.app.sink.SinkDefinition;
 import io.parley.node.erasure.IncompleteSearches;
 import io.parley.replica.ErasureCell;
-import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.stream.Patterns;
 import java.util.List;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;

@@ -13,7 +13,7 @@ import io.parley.replica.Absence;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
 import io.parley.replica.FailedEntry;
-import io.parley.replica.internal.MovedRanges;
+import io.parley.replica.internal.history.MovedRanges;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -2,7 +2,7 @@ package io.parley.app.sink.service;
 
 import io.parley.crdt.VersionVector;
 import io.parley.group.Group;
-import io.parley.replica.internal.MovedRanges;
+import io.parley.replica.internal.history.MovedRanges;
 
 /**
  * Protects the rows that a sink's table got before the sink was rewound. Each rewind begins an

@@ -6,7 +6,7 @@ import io.parley.app.view.Correction;
 import io.parley.group.Group;
 import io.parley.node.group.PollService.Item;
 import io.parley.replica.Entry;
-import io.parley.replica.internal.StatementStreams;
+import io.parley.replica.internal.stream.StatementStreams;
 import java.util.Optional;
 
 /** Decides which entries a sink's target gets, and in which form. */

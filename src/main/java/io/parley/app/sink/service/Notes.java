@@ -9,7 +9,7 @@ import io.parley.json.DefinitionJson;
 import io.parley.node.state.DefinitionService;
 import io.parley.replica.EntryRef;
 import io.parley.replica.WriteBatch;
-import io.parley.replica.internal.Definition;
+import io.parley.replica.internal.kind.Definition;
 import jakarta.json.JsonObjectBuilder;
 import java.util.ArrayList;
 import java.util.EnumMap;

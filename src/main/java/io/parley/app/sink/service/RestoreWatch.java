@@ -4,7 +4,7 @@ import io.parley.concurrent.SerialTask;
 import io.parley.node.Component;
 import io.parley.replica.LocalRecord;
 import io.parley.replica.WriteBatch;
-import io.parley.replica.internal.Definition;
+import io.parley.replica.internal.kind.Definition;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;

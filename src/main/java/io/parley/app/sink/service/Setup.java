@@ -7,7 +7,7 @@ import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.service.Views;
 import io.parley.crdt.InvalidInputException;
 import io.parley.group.Group;
-import io.parley.replica.internal.Definition;
+import io.parley.replica.internal.kind.Definition;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

@@ -6,7 +6,7 @@ import io.parley.group.Group;
 import io.parley.node.group.GroupLag;
 import io.parley.node.group.Skipped;
 import io.parley.replica.EntryRef;
-import io.parley.replica.internal.Definition;
+import io.parley.replica.internal.kind.Definition;
 import io.parley.text.internal.Warning;
 import java.util.List;
 import java.util.Optional;

@@ -12,7 +12,7 @@ import io.parley.node.state.DefinitionService;
 import io.parley.node.writer.Write;
 import io.parley.replica.GroupCell;
 import io.parley.replica.WriteBatch;
-import io.parley.replica.internal.Definition;
+import io.parley.replica.internal.kind.Definition;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.parley.app.sink.service;
 
 import io.parley.app.sink.SinkDefinition;
 import io.parley.app.sink.TargetException;
-import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.stream.Patterns;
 import io.parley.retention.internal.RowQuery;
 import java.util.Collection;
 import java.util.LinkedHashSet;

@@ -9,7 +9,7 @@ import io.parley.app.sink.webhook.Endpoint.Reply;
 import io.parley.app.sink.webhook.Receipt.Verdict;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.EntryRef;
-import io.parley.replica.internal.Corrections;
+import io.parley.replica.internal.stream.Corrections;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.parley.app.site.proto.Progress;
 import io.parley.app.site.proto.Report;
 import io.parley.app.site.service.hub.SiteStatus;
 import io.parley.app.site.service.link.LinkStatus;
-import io.parley.replica.internal.Definition;
+import io.parley.replica.internal.kind.Definition;
 import jakarta.json.JsonObjectBuilder;
 
 /** The JSON of a site at headquarters. */

@@ -6,7 +6,7 @@ import io.parley.app.site.Secret;
 import io.parley.app.site.service.hub.Sites;
 import io.parley.node.state.DefinitionService;
 import io.parley.node.writer.Write;
-import io.parley.replica.internal.Definition;
+import io.parley.replica.internal.kind.Definition;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

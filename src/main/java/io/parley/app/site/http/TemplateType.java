@@ -6,7 +6,7 @@ import io.parley.api.text.Json;
 import io.parley.app.site.service.hub.Sites;
 import io.parley.node.state.DefinitionService;
 import io.parley.node.writer.Write;
-import io.parley.replica.internal.Definition;
+import io.parley.replica.internal.kind.Definition;
 import jakarta.json.JsonObjectBuilder;
 import java.util.List;
 

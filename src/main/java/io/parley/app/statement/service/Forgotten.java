@@ -8,7 +8,7 @@ import io.parley.node.state.DefinitionService;
 import io.parley.replica.CellKinds;
 import io.parley.replica.Entry;
 import io.parley.replica.WriteBatch;
-import io.parley.replica.internal.StatementStreams;
+import io.parley.replica.internal.stream.StatementStreams;
 
 /**
  * Prevents double billing after a view's statements have themselves expired. Without its

@@ -5,7 +5,7 @@ import io.parley.crdt.InvalidInputException;
 import io.parley.crdt.VersionVector;
 import io.parley.node.error.ReplicationException;
 import io.parley.replica.Entry;
-import io.parley.replica.internal.StatementStreams;
+import io.parley.replica.internal.stream.StatementStreams;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.parley.app.view.service.Views;
 import io.parley.json.DefinitionJson;
 import io.parley.node.state.DefinitionService;
 import io.parley.replica.Store;
-import io.parley.replica.internal.Definition;
+import io.parley.replica.internal.kind.Definition;
 import java.util.Collection;
 import java.util.List;
 

@@ -6,7 +6,7 @@ import io.parley.app.statement.Statement;
 import io.parley.app.statement.Summary;
 import io.parley.app.view.index.RemovalSet;
 import io.parley.app.view.query.Slice;
-import io.parley.replica.internal.StatementStreams;
+import io.parley.replica.internal.stream.StatementStreams;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;

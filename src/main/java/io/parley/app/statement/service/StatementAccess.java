@@ -8,7 +8,7 @@ import io.parley.app.view.service.Views;
 import io.parley.node.error.ReplicationException;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.StoreException;
-import io.parley.replica.internal.StatementStreams;
+import io.parley.replica.internal.stream.StatementStreams;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

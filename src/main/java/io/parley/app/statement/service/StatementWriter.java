@@ -16,7 +16,7 @@ import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryRef;
 import io.parley.replica.NewEntry;
 import io.parley.replica.WriteBatch;
-import io.parley.replica.internal.StatementStreams;
+import io.parley.replica.internal.stream.StatementStreams;
 import jakarta.json.JsonObjectBuilder;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;

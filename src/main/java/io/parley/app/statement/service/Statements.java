@@ -31,7 +31,7 @@ import io.parley.replica.Entry;
 import io.parley.replica.Store;
 import io.parley.replica.StreamPattern;
 import io.parley.replica.WriteBatch;
-import io.parley.replica.internal.StatementStreams;
+import io.parley.replica.internal.stream.StatementStreams;
 import io.parley.retention.internal.StatementHolds;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -4,7 +4,7 @@ import io.parley.merkle.Hash;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.WriteBatch;
-import io.parley.replica.internal.StatementStreams;
+import io.parley.replica.internal.stream.StatementStreams;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

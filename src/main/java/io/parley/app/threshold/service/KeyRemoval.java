@@ -12,7 +12,7 @@ import io.parley.replica.LogIndex;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.StreamPattern;
 import io.parley.replica.WriteBatch;
-import io.parley.replica.internal.StatementStreams;
+import io.parley.replica.internal.stream.StatementStreams;
 import io.parley.retention.Erasures;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,7 +7,7 @@ import io.parley.replica.EntryRef;
 import io.parley.replica.EntrySummary;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.internal.Provenance;
-import io.parley.replica.internal.StatementStreams;
+import io.parley.replica.internal.stream.StatementStreams;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

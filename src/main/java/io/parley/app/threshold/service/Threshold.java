@@ -11,7 +11,7 @@ import io.parley.json.JsonTree;
 import io.parley.merkle.Hash;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.GroupCell;
-import io.parley.replica.internal.Definition;
+import io.parley.replica.internal.kind.Definition;
 import jakarta.json.JsonObjectBuilder;
 import java.math.BigDecimal;
 import java.util.List;

@@ -21,7 +21,7 @@ import io.parley.replica.ErasureCell;
 import io.parley.replica.GroupCell;
 import io.parley.replica.Store;
 import io.parley.replica.WriteBatch;
-import io.parley.replica.internal.Definition;
+import io.parley.replica.internal.kind.Definition;
 import io.parley.text.internal.Warning;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

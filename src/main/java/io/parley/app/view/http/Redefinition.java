@@ -18,7 +18,7 @@ import io.parley.node.error.ReplicationException;
 import io.parley.node.state.DefinitionService;
 import io.parley.node.token.LinkedViews;
 import io.parley.node.writer.Write;
-import io.parley.replica.internal.Definition;
+import io.parley.replica.internal.kind.Definition;
 import io.parley.text.internal.Warning;
 import java.util.ArrayList;
 import java.util.List;

@@ -17,7 +17,7 @@ import io.parley.app.view.service.ViewBehindException;
 import io.parley.archive.format.Layout;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.StreamPattern;
-import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.stream.Patterns;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;

@@ -19,7 +19,7 @@ import io.parley.node.monitor.ReplicaLag;
 import io.parley.node.state.DefinitionService;
 import io.parley.node.writer.Write;
 import io.parley.replica.EntryFilter;
-import io.parley.replica.internal.Definition;
+import io.parley.replica.internal.kind.Definition;
 import io.parley.text.internal.Warning;
 import java.util.List;
 import java.util.Map;

@@ -19,7 +19,7 @@ import io.parley.app.view.service.ViewStatus;
 import io.parley.app.view.service.Views;
 import io.parley.archive.format.Layout;
 import io.parley.json.Differences;
-import io.parley.replica.internal.Definition;
+import io.parley.replica.internal.kind.Definition;
 import io.parley.text.internal.Warning;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;

@@ -14,7 +14,7 @@ import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.internal.IdWindow;
-import io.parley.replica.internal.StatementStreams;
+import io.parley.replica.internal.stream.StatementStreams;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -7,7 +7,7 @@ import io.parley.json.JsonTree;
 import io.parley.node.state.DefinitionConflict;
 import io.parley.node.state.DefinitionService;
 import io.parley.replica.WriteBatch;
-import io.parley.replica.internal.Definition;
+import io.parley.replica.internal.kind.Definition;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonReader;

@@ -4,7 +4,7 @@ import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.index.RemovalSet.Expiries;
 import io.parley.node.state.DefinitionService;
 import io.parley.replica.WriteBatch;
-import io.parley.replica.internal.Definition;
+import io.parley.replica.internal.kind.Definition;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -14,7 +14,7 @@ import io.parley.node.error.LimitReachedException;
 import io.parley.node.state.DefinitionService;
 import io.parley.node.writer.Write;
 import io.parley.replica.WriteBatch;
-import io.parley.replica.internal.Definition;
+import io.parley.replica.internal.kind.Definition;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObjectBuilder;
 import java.util.List;

@@ -14,7 +14,7 @@ import io.parley.app.view.index.ViewReader;
 import io.parley.crdt.InvalidInputException;
 import io.parley.crdt.VersionVector;
 import io.parley.node.error.ReplicationException;
-import io.parley.replica.internal.Definition;
+import io.parley.replica.internal.kind.Definition;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalDouble;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.parley.local.LocalNetwork;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.NewEntry;
-import io.parley.replica.internal.StatementStreams;
+import io.parley.replica.internal.stream.StatementStreams;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.io.TempDir;

@@ -8,7 +8,7 @@ import io.parley.local.LocalNode;
 import io.parley.local.MemoryStore;
 import io.parley.node.group.GroupLag;
 import io.parley.replica.LocalRecord;
-import io.parley.replica.internal.Definition;
+import io.parley.replica.internal.kind.Definition;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -14,7 +14,7 @@ import io.parley.app.site.service.hub.SiteStatus;
 import io.parley.app.site.service.link.HqCorrections;
 import io.parley.app.site.service.link.LinkStatus;
 import io.parley.crdt.Origin;
-import io.parley.replica.internal.Definition;
+import io.parley.replica.internal.kind.Definition;
 import java.net.URI;
 import java.util.List;
 

@@ -13,7 +13,7 @@ import io.parley.app.view.EventTime;
 import io.parley.local.LocalNetwork;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.RetentionLimits;
-import io.parley.replica.internal.StatementStreams;
+import io.parley.replica.internal.stream.StatementStreams;
 import io.parley.retention.StreamPolicy;
 import java.time.Duration;
 import java.time.Instant;

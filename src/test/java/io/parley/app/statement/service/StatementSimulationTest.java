@@ -16,7 +16,7 @@ import io.parley.app.view.service.ViewNode;
 import io.parley.local.LocalNetwork;
 import io.parley.replica.RetentionLimits;
 import io.parley.replica.StoreException;
-import io.parley.replica.internal.StatementStreams;
+import io.parley.replica.internal.stream.StatementStreams;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;

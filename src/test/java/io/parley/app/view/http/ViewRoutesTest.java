@@ -38,7 +38,7 @@ import io.parley.replica.EntryFilter;
 import io.parley.replica.Identity;
 import io.parley.replica.NewEntry;
 import io.parley.replica.StreamPattern;
-import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.stream.Patterns;
 import io.parley.text.internal.Warning;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;

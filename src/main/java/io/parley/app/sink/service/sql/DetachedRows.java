@@ -8,7 +8,7 @@ import io.parley.crdt.Origin;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
-import io.parley.replica.internal.MovedRanges;
+import io.parley.replica.internal.history.MovedRanges;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.parley.app.view.index.RemovalSet;
 import io.parley.app.view.index.ViewRow;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
-import io.parley.replica.internal.MovedRanges;
+import io.parley.replica.internal.history.MovedRanges;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -5,7 +5,7 @@ import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.CursorText;
 import io.parley.replica.ErasureCell;
-import io.parley.replica.internal.MovedRanges;
+import io.parley.replica.internal.history.MovedRanges;
 import java.nio.BufferUnderflowException;
 import java.sql.SQLException;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
 import io.parley.replica.Identity;
 import io.parley.replica.Stamp;
-import io.parley.replica.internal.MovedRanges;
+import io.parley.replica.internal.history.MovedRanges;
 import java.sql.SQLException;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;

@@ -14,7 +14,7 @@ import io.parley.crdt.VersionVector;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
 import io.parley.replica.ReplicaState;
-import io.parley.replica.internal.Corrections;
+import io.parley.replica.internal.stream.Corrections;
 import io.parley.retention.internal.RowQuery;
 import java.sql.SQLException;
 import java.util.List;

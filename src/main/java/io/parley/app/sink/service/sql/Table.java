@@ -5,7 +5,7 @@ import static io.parley.app.sink.service.sql.Session.quoted;
 import io.parley.crdt.Origin;
 import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
-import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.stream.Patterns;
 import java.math.BigDecimal;
 import java.sql.PreparedStatement;
 import java.sql.SQLDataException;

@@ -3,7 +3,7 @@ package io.parley.app.sink.service.sql;
 import io.parley.app.sink.service.sql.Positions.Cursor;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
-import io.parley.replica.internal.MovedRanges;
+import io.parley.replica.internal.history.MovedRanges;
 import java.sql.SQLException;
 import java.util.Map;
 

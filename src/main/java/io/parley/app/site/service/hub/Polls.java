@@ -8,7 +8,7 @@ import io.parley.replica.Changes;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.NamedCell;
 import io.parley.replica.RegisterCell;
-import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.stream.Patterns;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

@@ -4,7 +4,7 @@ import io.parley.app.site.SiteDefinition;
 import io.parley.app.view.service.SiteReports;
 import io.parley.app.view.service.Views;
 import io.parley.node.state.DefinitionService;
-import io.parley.replica.internal.Definition;
+import io.parley.replica.internal.kind.Definition;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

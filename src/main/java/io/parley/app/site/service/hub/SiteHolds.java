@@ -9,7 +9,7 @@ import io.parley.app.site.service.transfer.SharedRecords;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
-import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.stream.Patterns;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

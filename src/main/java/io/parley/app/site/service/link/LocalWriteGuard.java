@@ -7,8 +7,8 @@ import io.parley.app.site.service.transfer.Received;
 import io.parley.app.site.service.transfer.RegisterReceiver;
 import io.parley.entry.Original;
 import io.parley.replica.Entry;
-import io.parley.replica.internal.Patterns;
 import io.parley.replica.internal.Provenance;
+import io.parley.replica.internal.stream.Patterns;
 import java.util.List;
 
 /**

@@ -18,7 +18,7 @@ import io.parley.replica.EntryFilter;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.RetentionLimits;
 import io.parley.replica.StreamPattern;
-import io.parley.replica.internal.StatementStreams;
+import io.parley.replica.internal.stream.StatementStreams;
 import io.parley.retention.StreamPolicy;
 import java.util.ArrayList;
 import java.util.Comparator;

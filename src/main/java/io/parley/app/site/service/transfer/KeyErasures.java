@@ -10,7 +10,7 @@ import io.parley.replica.Entry;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.Stamp;
 import io.parley.replica.WriteBatch;
-import io.parley.replica.internal.StatementStreams;
+import io.parley.replica.internal.stream.StatementStreams;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;

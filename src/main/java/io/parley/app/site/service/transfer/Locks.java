@@ -2,7 +2,7 @@ package io.parley.app.site.service.transfer;
 
 import io.parley.replica.CellKinds;
 import io.parley.replica.StreamPattern;
-import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.stream.Patterns;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;

@@ -13,7 +13,7 @@ import io.parley.replica.ErasureCell;
 import io.parley.replica.LogIndex;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Stamp;
-import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.stream.Patterns;
 import io.parley.retention.ErasureForbiddenException;
 import java.util.ArrayList;
 import java.util.Collection;

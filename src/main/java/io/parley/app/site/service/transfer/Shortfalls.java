@@ -11,7 +11,7 @@ import io.parley.crdt.Origin;
 import io.parley.replica.Entry;
 import io.parley.replica.StreamPattern;
 import io.parley.replica.WriteBatch;
-import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.stream.Patterns;
 import java.util.ArrayList;
 import java.util.List;
 

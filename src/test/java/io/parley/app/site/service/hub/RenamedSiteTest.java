@@ -9,7 +9,7 @@ import io.parley.app.site.service.hub.LinkedCluster.Member;
 import io.parley.app.statement.Manifest;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.NewEntry;
-import io.parley.replica.internal.StatementStreams;
+import io.parley.replica.internal.stream.StatementStreams;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -26,7 +26,7 @@ import io.parley.replica.EntryAttributes;
 import io.parley.replica.Identity;
 import io.parley.replica.NewEntry;
 import io.parley.replica.internal.IdWindow;
-import io.parley.replica.internal.StatementStreams;
+import io.parley.replica.internal.stream.StatementStreams;
 import io.parley.retention.internal.Originals;
 import java.time.Duration;
 import java.util.ArrayList;

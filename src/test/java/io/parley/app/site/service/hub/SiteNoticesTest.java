@@ -7,7 +7,7 @@ import io.parley.app.site.service.hub.LinkedCluster.Member;
 import io.parley.app.threshold.service.ThresholdNode;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.NewEntry;
-import io.parley.replica.internal.StatementStreams;
+import io.parley.replica.internal.stream.StatementStreams;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
