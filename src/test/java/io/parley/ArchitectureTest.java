@@ -26,6 +26,8 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.CompositeArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import io.parley.app.Applications;
 import io.parley.app.correction.service.CorrectionService;
 import io.parley.app.sink.service.Sinks;
@@ -57,6 +59,7 @@ import java.util.TimerTask;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Checks package dependencies and the Java APIs that the core uses. A package may be absent. */
@@ -147,6 +150,14 @@ class ArchitectureTest {
               "persistence.log",
               "persistence.view"),
           List.of("persistence.transaction"));
+
+  /**
+   * Matches the packages that do a part of the work of {@code gossip} or {@code replica}. The
+   * public types must stay in those two, so each of them and its parts use each other.
+   */
+  private static final Pattern PART =
+      Pattern.compile(
+          "io\\.parley\\.(gossip\\.internal\\.\\w+|replica\\.internal\\.(dedup|feed|field|fork|scan))");
 
   private static final String[] CORE =
       packages(ROWS.subList(ROWS.indexOf(List.of("export", "retention")), ROWS.size()));
@@ -313,7 +324,11 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule packagesFormNoCycles =
-      slices().matching("io.parley.(**)").should().beFreeOfCycles();
+      slices().assignedFrom(packagesWithTheirParts()).should().beFreeOfCycles();
+
+  @ArchTest
+  static final ArchRule thePartsOfAPackageFormNoCycles =
+      slices().matching("io.parley.(*).internal.(**)").should().beFreeOfCycles();
 
   @ArchTest
   static final ArchRule resourcesUseServicesAndNotTheNode =
@@ -698,6 +713,26 @@ class ArchitectureTest {
             && !type.isEquivalentTo(OrSet.class)
             && !(type.getMethods().isEmpty() && !type.getFields().isEmpty())
             && type.tryGetMethod("main", String[].class).isEmpty();
+      }
+    };
+  }
+
+  /** Makes each package a slice, except that a {@link #PART} belongs to the package it serves. */
+  private static SliceAssignment packagesWithTheirParts() {
+    return new SliceAssignment() {
+      @Override
+      public SliceIdentifier getIdentifierOf(JavaClass type) {
+        String name = type.getPackageName();
+        if (!name.startsWith("io.parley.")) {
+          return SliceIdentifier.ignore();
+        }
+        return SliceIdentifier.of(
+            PART.matcher(name).matches() ? name.substring(0, name.indexOf(".internal.")) : name);
+      }
+
+      @Override
+      public String getDescription() {
+        return "packages with their parts";
       }
     };
   }
