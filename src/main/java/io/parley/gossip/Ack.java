@@ -2,6 +2,7 @@ package io.parley.gossip;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.gossip.internal.send.VectorWeight;
 import java.util.Objects;
 
 /**
@@ -24,6 +25,6 @@ public record Ack(Origin sender, VersionVector committed, boolean whole) impleme
 
   @Override
   public long weight() {
-    return PushMessage.vectorBytes(committed);
+    return VectorWeight.of(committed);
   }
 }

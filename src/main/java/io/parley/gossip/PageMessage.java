@@ -2,6 +2,7 @@ package io.parley.gossip;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.gossip.internal.send.VectorWeight;
 import io.parley.merkle.Hash;
 import io.parley.replica.Delta;
 import io.parley.replica.PageEnd;
@@ -51,15 +52,6 @@ public record PageMessage(
 
   @Override
   public long weight() {
-    return deltas.stream().mapToLong(Delta::weight).sum() + PushMessage.vectorBytes(have);
-  }
-
-  /** An empty page that only says that the sender has more. */
-  static PageMessage offer(Origin sender) {
-    return new PageMessage(sender, VersionVector.EMPTY, List.of(), true);
-  }
-
-  boolean isOffer() {
-    return more && deltas.isEmpty();
+    return deltas.stream().mapToLong(Delta::weight).sum() + VectorWeight.of(have);
   }
 }

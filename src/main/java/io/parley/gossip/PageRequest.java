@@ -2,6 +2,7 @@ package io.parley.gossip;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.gossip.internal.send.VectorWeight;
 import java.util.Objects;
 
 /**
@@ -21,6 +22,6 @@ public record PageRequest(Origin sender, VersionVector held) implements Message 
 
   @Override
   public long weight() {
-    return PushMessage.vectorBytes(held);
+    return VectorWeight.of(held);
   }
 }

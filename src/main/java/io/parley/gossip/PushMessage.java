@@ -2,6 +2,7 @@ package io.parley.gossip;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.gossip.internal.send.VectorWeight;
 import io.parley.replica.Delta;
 import io.parley.replica.Limits;
 import java.util.Objects;
@@ -25,21 +26,9 @@ public record PushMessage(Origin sender, Delta delta, VersionVector seen) implem
     Objects.requireNonNull(seen, "seen");
   }
 
-  /** An upper bound of what one origin takes in a version vector, bytes. */
-  private static final int VECTOR_ENTRY_BYTES = 100;
-
   @Override
   public long weight() {
-    return delta.weight() + vectorBytes(seen);
-  }
-
-  /** Whether the commit continues in the next push. */
-  boolean isPiece() {
-    return delta.head() == null;
-  }
-
-  static int vectorBytes(VersionVector vector) {
-    return VECTOR_ENTRY_BYTES * vector.size();
+    return delta.weight() + VectorWeight.of(seen);
   }
 
   /**

@@ -2,6 +2,7 @@ package io.parley.gossip;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.gossip.internal.send.VectorWeight;
 import io.parley.merkle.Hash;
 import io.parley.replica.Delta;
 import io.parley.replica.Entry;
@@ -75,7 +76,7 @@ public sealed interface RepairMessage extends Message {
   record Cells(Origin sender, Delta delta, VersionVector has, Hash hash) implements RepairMessage {
     @Override
     public long weight() {
-      return delta.weight() + PushMessage.vectorBytes(has) + Hash.SIZE;
+      return delta.weight() + VectorWeight.of(has) + Hash.SIZE;
     }
   }
 }

@@ -1,6 +1,8 @@
 package io.parley.gossip;
 
 import io.parley.crdt.Origin;
+import io.parley.gossip.internal.repair.RepairRequests;
+import io.parley.gossip.internal.repair.RepairResponder;
 import io.parley.replica.Absence;
 import io.parley.replica.CellRepair;
 import io.parley.replica.Damage;
@@ -98,7 +100,7 @@ public final class Repairs {
     this.gossip = gossip;
     this.committer = committer;
     this.transport = transport;
-    this.requests = new RepairRequests(replica, gossip, transport, random);
+    this.requests = new RepairRequests(replica, gossip, gossip.cluster().trips, transport, random);
     this.passwords = new MissingPasswords(replica);
     gossip.cluster().cellDamage = this::mayLackCells;
     gossip.cluster().foundCellDamage = this::hasFoundCellDamage;

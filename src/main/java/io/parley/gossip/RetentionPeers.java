@@ -3,12 +3,14 @@ package io.parley.gossip;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.gossip.internal.Coverage;
+import io.parley.gossip.internal.cluster.ClusterView;
+import io.parley.gossip.internal.cluster.Stability;
 import io.parley.replica.LogStart;
 import io.parley.replica.OriginState;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Stamp;
 import io.parley.replica.WriteBatch;
-import io.parley.replica.internal.IdentityPolicy;
+import io.parley.replica.internal.identity.IdentityPolicy;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -171,8 +173,7 @@ public final class RetentionPeers {
         .cuts
         .entrySet()
         .removeIf(one -> state.of(one.getKey()).log().size() >= one.getValue().start().size());
-    return Collections.unmodifiableMap(
-        cluster.cutChecks == null ? cluster.cuts : cluster.cutChecks.confirmed(cluster.cuts));
+    return Collections.unmodifiableMap(cluster.confirmCuts.apply(cluster.cuts));
   }
 
   /** Reports a fork, because the log here has an entry that cannot be among the cut ones. */

@@ -1,6 +1,10 @@
 package io.parley.gossip;
 
 import io.parley.crdt.Origin;
+import io.parley.gossip.internal.clock.Clocks;
+import io.parley.gossip.internal.cluster.ClusterView;
+import io.parley.gossip.internal.send.Outgoing;
+import io.parley.gossip.internal.turn.Turn;
 import io.parley.replica.Replica;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -56,7 +60,7 @@ final class StatusReader {
     Clocks clocks = cluster.clocks;
     long written = replica.state().of(replica.state().current()).timestamp();
     boolean tooFarAhead =
-        !turns.lastReading().equals(ClockReading.NONE) && written > cluster.timestamps.get();
+        !turns.lastReading().equals(Turn.NO_READING) && written > cluster.timestamps.get();
     return new ClockStatus(
         clocks.offset(),
         clocks.outlier(),

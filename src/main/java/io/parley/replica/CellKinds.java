@@ -1,10 +1,10 @@
 package io.parley.replica;
 
-import io.parley.replica.internal.DefinitionKind;
-import io.parley.replica.internal.KindTraits;
-import io.parley.replica.internal.Policies;
-import io.parley.replica.internal.PolicyWrites;
-import io.parley.replica.internal.RecordKind;
+import io.parley.replica.internal.kind.DefinitionKind;
+import io.parley.replica.internal.kind.KindTraits;
+import io.parley.replica.internal.kind.RecordKind;
+import io.parley.replica.internal.retention.Policies;
+import io.parley.replica.internal.retention.PolicyWrites;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
@@ -37,12 +37,12 @@ public final class CellKinds {
           ArchiveCell.BEHAVIOR,
           ArchiveStartCell.BEHAVIOR,
           CopiesCell.BEHAVIOR,
-          IdWindowCell.BEHAVIOR,
-          CutIdentitiesCell.BEHAVIOR,
+          IdentityBehaviors.WINDOW,
+          IdentityBehaviors.CUT,
           OwnerCell.BEHAVIOR,
           MovedCell.BEHAVIOR,
           StartCell.BEHAVIOR,
-          SourceCell.BEHAVIOR,
+          IdentityBehaviors.SOURCE,
           DefinitionCell.BEHAVIOR,
           PatternPolicyCell.BEHAVIOR,
           PatternLockCell.BEHAVIOR,

@@ -5,7 +5,11 @@ import static io.parley.replica.CellComparison.end;
 import io.parley.crdt.Origin;
 import io.parley.crdt.PnCounter;
 import io.parley.merkle.Hash;
-import io.parley.replica.internal.MovedRange;
+import io.parley.replica.internal.fork.ForkPoint;
+import io.parley.replica.internal.fork.LogComparison;
+import io.parley.replica.internal.fork.SecondCopies;
+import io.parley.replica.internal.history.MovedRange;
+import io.parley.replica.internal.scan.PageCut;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -377,7 +381,7 @@ public final class ForkComparison {
         return new Writes(side.unshared(page), version());
       }
       List<Cell> whole =
-          page.stream().filter(cell -> !PageEnd.sameCommit(cell, next.get(0))).toList();
+          page.stream().filter(cell -> !PageCut.sameCommit(cell, next.get(0))).toList();
       page = whole.isEmpty() ? page : whole;
     }
     return new Writes(side.unshared(page), end(page, version()));

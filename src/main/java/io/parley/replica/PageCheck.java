@@ -1,6 +1,7 @@
 package io.parley.replica;
 
 import io.parley.crdt.Origin;
+import io.parley.replica.internal.scan.PageCut;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -112,7 +113,7 @@ final class PageCheck {
       for (int i = 1; i < delta.cells().size(); i++) {
         Cell cell = delta.cells().get(i - 1);
         Cell next = delta.cells().get(i);
-        if (cell.timestamp() <= limit && PageEnd.sameCommit(cell, next)) {
+        if (cell.timestamp() <= limit && PageCut.sameCommit(cell, next)) {
           continued.merge(cell.timestamp(), next.timestamp(), Math::max);
         }
       }

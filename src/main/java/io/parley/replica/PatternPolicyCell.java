@@ -3,8 +3,9 @@ package io.parley.replica;
 import static io.parley.replica.RetentionLimits.NONE;
 
 import io.parley.crdt.VersionVector;
-import io.parley.replica.internal.Patterns;
-import io.parley.replica.internal.PolicyRule;
+import io.parley.replica.internal.retention.PolicyRule;
+import io.parley.replica.internal.scan.CellMerge;
+import io.parley.replica.internal.stream.Patterns;
 
 /**
  * The limits of the streams that match a pattern. Merge: the latest write of a pattern wins.
@@ -61,8 +62,8 @@ record PatternPolicyCell(
             RetentionLimits.read(in),
             RetentionLimits.read(in),
             RetentionLimits.read(in),
-            Records.readVector(in))
-        : new PatternPolicyCell(stamp, pattern, deleted, NONE, NONE, NONE, Records.readVector(in));
+            EntryRef.readVector(in))
+        : new PatternPolicyCell(stamp, pattern, deleted, NONE, NONE, NONE, EntryRef.readVector(in));
   }
 
   /** Whether this cell's node had the other cell when it wrote this one. */
@@ -92,7 +93,7 @@ record PatternPolicyCell(
       archive.write(hardLimit.write(retention.write(to)));
     }
     if (seen.size() > 0) {
-      Records.writeVector(seen, to);
+      EntryRef.writeVector(seen, to);
     }
   }
 

@@ -1,7 +1,9 @@
 package io.parley.replica;
 
 import io.parley.crdt.VersionVector;
-import io.parley.replica.internal.RecordKind;
+import io.parley.replica.internal.field.Checks;
+import io.parley.replica.internal.kind.RecordKind;
+import io.parley.replica.internal.scan.CellMerge;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -26,7 +28,7 @@ record RecordCell(Stamp stamp, String name, VersionVector seen, byte[] value) im
               new RecordCell(
                   stamp,
                   in.name(),
-                  Records.readVector(in),
+                  EntryRef.readVector(in),
                   Objects.requireNonNullElse(in.bytes(), new byte[0])));
 
   static final KindBehavior<RecordCell> BEHAVIOR =
@@ -78,7 +80,7 @@ record RecordCell(Stamp stamp, String name, VersionVector seen, byte[] value) im
 
   @Override
   public void write(FieldWriter to) {
-    Records.writeVector(seen, to.text(name));
+    EntryRef.writeVector(seen, to.text(name));
     to.bytes(value.length == 0 ? null : value);
   }
 

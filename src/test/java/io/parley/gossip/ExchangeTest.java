@@ -9,6 +9,10 @@ import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.gossip.DigestMessage.Answer;
 import io.parley.gossip.DigestMessage.Want;
+import io.parley.gossip.internal.clock.Clocks;
+import io.parley.gossip.internal.peer.Trust;
+import io.parley.gossip.internal.recovery.LossRecovery;
+import io.parley.gossip.internal.send.PageOffers;
 import io.parley.merkle.Hash;
 import io.parley.replica.Delta;
 import io.parley.replica.Limits;
@@ -59,8 +63,7 @@ class ExchangeTest {
     a.receive(digest(b, Want.ALL, Answer.NEVER), digest(b, Want.ALL, Answer.NEVER));
 
     assertEquals(
-        List.of(true, false),
-        a.take(PageMessage.class).stream().map(PageMessage::isOffer).toList());
+        List.of(true, false), a.take(PageMessage.class).stream().map(PageOffers::isOffer).toList());
   }
 
   @Test

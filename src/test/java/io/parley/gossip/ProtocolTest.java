@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.gossip.internal.recovery.LossRecovery;
+import io.parley.gossip.internal.send.PageOffers;
 import io.parley.local.MemoryStore;
 import io.parley.replica.Delta;
 import java.util.ArrayList;
@@ -194,8 +196,8 @@ class ProtocolTest {
     for (int i = 0; i < 2; i++) {
       c.elapsed += LossRecovery.LOST_MICROS;
       c.receive(
-          PageMessage.offer(a.replica.state().current()),
-          PageMessage.offer(b.replica.state().current()));
+          PageOffers.from(a.replica.state().current()),
+          PageOffers.from(b.replica.state().current()));
       c.take().stream()
           .filter(sent -> ((DigestMessage) sent.message()).want() == DigestMessage.Want.ALL)
           .forEach(sent -> asked.add(sent.to()));
