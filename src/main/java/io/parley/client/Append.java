@@ -7,11 +7,19 @@ import java.util.Optional;
 import java.util.UUID;
 
 /** An entry to append, and its line in a batch. */
-record Append(String stream, String mediaType, byte[] bytes, AppendOptions options) {
+record Append(
+    String stream,
+    String mediaType,
+    byte[] bytes,
+    Optional<String> key,
+    Optional<EntryIdentity> identity,
+    Optional<String> idempotencyKey) {
   static final String DEFAULT_STREAM = "default";
 
-  static <T> Append of(String stream, T value, Codec<? super T> codec, AppendOptions options) {
-    return new Append(stream, codec.mediaType(), codec.encode(value), options);
+  /** An append to the default stream that consists of its payload alone. */
+  static Append plain(String mediaType, byte[] bytes) {
+    return new Append(
+        DEFAULT_STREAM, mediaType, bytes, Optional.empty(), Optional.empty(), Optional.empty());
   }
 
   static String newId() {
@@ -19,17 +27,25 @@ record Append(String stream, String mediaType, byte[] bytes, AppendOptions optio
   }
 
   boolean hasIdentity() {
-    return options.identity().isPresent();
+    return identity.isPresent();
   }
 
   /** Whether it has no stream, key or identity, and so consists of its payload alone. */
   boolean isPlain() {
-    return stream.equals(DEFAULT_STREAM) && options.key().isEmpty() && !hasIdentity();
+    return stream.equals(DEFAULT_STREAM) && key.isEmpty() && !hasIdentity();
   }
 
   /** With this id, unless it has an identity. */
   Append identified(String id) {
-    return hasIdentity() ? this : new Append(stream, mediaType, bytes, options.withId(id));
+    if (hasIdentity()) {
+      return this;
+    }
+    var given = new EntryIdentity(Optional.of(Arguments.attribute("id", id)), Optional.empty(), 0);
+    return new Append(stream, mediaType, bytes, key, Optional.of(given), idempotencyKey);
+  }
+
+  Append withIdempotencyKey(String own) {
+    return new Append(stream, mediaType, bytes, key, identity, Optional.of(own));
   }
 
   /**
@@ -37,7 +53,7 @@ record Append(String stream, String mediaType, byte[] bytes, AppendOptions optio
    * or an idempotency key, it gets a random id, which every node recognizes.
    */
   Write write() {
-    if (options.idempotencyKey().isPresent() && !hasIdentity()) {
+    if (idempotencyKey.isPresent() && !hasIdentity()) {
       // A random id would make the application's own retry a different request.
       return Write.forOneNode(json(), Line.Repetition.OWN_KEY);
     }
@@ -45,15 +61,14 @@ record Append(String stream, String mediaType, byte[] bytes, AppendOptions optio
   }
 
   String json() {
-    Optional<EntryIdentity> identity = options.identity();
     return "{\"op\":\"append\","
         + payload()
         + ",\"mediaType\":"
         + Json.quoted(mediaType)
         // In a batch line, "key" is the idempotency key, and "entryKey" is the entry's key.
-        + member("key", options.idempotencyKey())
+        + member("key", idempotencyKey)
         + member("stream", Optional.of(stream).filter(name -> !name.equals(DEFAULT_STREAM)))
-        + member("entryKey", options.key())
+        + member("entryKey", key)
         + member("id", identity.flatMap(EntryIdentity::id))
         + member("source", identity.flatMap(EntryIdentity::source))
         + identity

@@ -105,16 +105,19 @@ public final class AppendOptions {
     return this;
   }
 
-  Optional<String> key() {
-    return Optional.ofNullable(key);
+  /** The append of this payload with these options. */
+  Append append(String stream, String mediaType, byte[] bytes) {
+    return new Append(
+        stream,
+        mediaType,
+        bytes,
+        Optional.ofNullable(key),
+        identity(),
+        Optional.ofNullable(idempotencyKey));
   }
 
   Optional<EntryIdentity> identity() {
     return Optional.ofNullable(identity);
-  }
-
-  Optional<String> idempotencyKey() {
-    return Optional.ofNullable(idempotencyKey);
   }
 
   Optional<ReplicationLevel> level() {

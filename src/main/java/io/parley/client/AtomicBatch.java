@@ -84,8 +84,7 @@ public final class AtomicBatch {
     // A copy, because the caller may reuse its array before the commit.
     byte[] bytes = codec.encode(value).clone();
     Append append =
-        new Append(
-            stream.stream(), codec.mediaType(), bytes, options.requireOnlyAttributes("a batch"));
+        options.requireOnlyAttributes("a batch").append(stream.stream(), codec.mediaType(), bytes);
     writes.add(new Part(Kind.ENTRY, "", "", append));
     return this;
   }
@@ -324,7 +323,7 @@ public final class AtomicBatch {
         case ELEMENT -> {
           // Only an add or a put has a stamp. A removal has no place in the result.
           if (Json.members(body).has("stamp")) {
-            elements.add(Written.of(body));
+            elements.add(ElementLines.written(body));
           }
         }
         case COUNTER_RESET -> counters.remove(write.name());

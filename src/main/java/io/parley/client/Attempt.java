@@ -8,12 +8,13 @@ import org.jspecify.annotations.Nullable;
  * The result of one request to one node, which may be a read or a write: either a response or a
  * failure.
  *
+ * @param calls has sent the request, and reads the refusal in its response
  * @param answer the response, or null if there was none
  * @param failure why there was no response, or null if there was one
  */
-record Attempt(@Nullable HttpResponse<byte[]> answer, @Nullable Throwable failure) {
+record Attempt(Calls calls, @Nullable HttpResponse<byte[]> answer, @Nullable Throwable failure) {
   @Nullable RefusedException refusal() {
-    return answer == null ? null : Calls.refusal(answer).orElse(null);
+    return answer == null ? null : calls.refusal(answer).orElse(null);
   }
 
   /**
@@ -60,6 +61,6 @@ record Attempt(@Nullable HttpResponse<byte[]> answer, @Nullable Throwable failur
 
   /** Returns why this attempt has failed. */
   @Nullable Throwable reason() {
-    return answer == null ? failure : Calls.failure(answer);
+    return answer == null ? failure : calls.failure(answer);
   }
 }

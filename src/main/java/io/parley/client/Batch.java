@@ -13,7 +13,7 @@ import java.util.function.Consumer;
  * @param key the idempotency key of the whole batch; if empty, each line decides whether it may be
  *     retried
  */
-record Batch(List<Line> lines, Optional<String> key) {
+record Batch(List<Line> lines, Optional<String> key) implements BatchRequest {
   static Batch of(Line line) {
     return new Batch(List.of(line), Optional.empty());
   }
@@ -35,12 +35,13 @@ record Batch(List<Line> lines, Optional<String> key) {
     return lines.stream().allMatch(Line::isDone);
   }
 
-  boolean isAtomic() {
+  @Override
+  public boolean isAtomic() {
     return lines.get(0).repetition() == Line.Repetition.ATOMIC;
   }
 
-  /** The time until the first of its open writes times out. */
-  Duration timeLeft() {
+  @Override
+  public Duration timeLeft() {
     return Duration.ofNanos(
         lines.stream().filter(line -> !line.isDone()).mapToLong(Line::nanosLeft).min().orElse(0));
   }
@@ -64,7 +65,8 @@ record Batch(List<Line> lines, Optional<String> key) {
     return new Batch(sent, key);
   }
 
-  byte[] body() {
+  @Override
+  public byte[] body() {
     ByteArrayOutputStream body =
         new ByteArrayOutputStream(lines.stream().mapToInt(Line::size).sum());
     lines.forEach(line -> line.writeTo(body));

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *       until that line is alone.
  * </ul>
  */
-record BatchOutcomes(Lane lane, Health health) {
+record BatchOutcomes(Calls calls, Lane lane, Health health) {
   /** Handles the end of a request, which has either a response or a failure. */
   void ended(
       Batch batch,
@@ -32,10 +32,10 @@ record BatchOutcomes(Lane lane, Health health) {
       doubtful(batch, failure);
     } else if (answer == null) {
       failed(batch, Objects.requireNonNull(failure));
-    } else if (answer.statusCode() == 200 || NotReplicatedException.of(answer).isPresent()) {
+    } else if (answer.statusCode() == 200 || Levels.missed(answer).isPresent()) {
       List<LineResult> answers;
       try {
-        answers = LineResult.all(answer, batch);
+        answers = LineResult.all(calls, answer, batch);
       } catch (RuntimeException e) {
         failed(batch, e);
         return;
@@ -51,13 +51,13 @@ record BatchOutcomes(Lane lane, Health health) {
    * Handles the late response to a request whose writes were also sent to another node. It
    * completes the writes that have succeeded, and leaves the rest to that other attempt.
    */
-  static void endedAfterHedge(Batch batch, HttpResponse<byte[]> response) {
+  static void endedAfterHedge(Calls calls, Batch batch, HttpResponse<byte[]> response) {
     if (response.statusCode() != 200) {
       return;
     }
     List<LineResult> answers;
     try {
-      answers = LineResult.all(response, batch);
+      answers = LineResult.all(calls, response, batch);
     } catch (RuntimeException malformed) {
       return;
     }
@@ -80,16 +80,16 @@ record BatchOutcomes(Lane lane, Health health) {
 
   /** Handles a response that refuses the whole batch. */
   private void refused(Batch batch, Route.Target target, HttpResponse<byte[]> answer) {
-    RefusedException refusal = Calls.refusal(answer).orElse(null);
+    RefusedException refusal = calls.refusal(answer).orElse(null);
     List<Line> lines = batch.lines();
     if (refusal == null) {
       health.fail();
       if (Calls.isStoppedBeforeParley(answer)) {
-        notTaken(batch, Calls.failure(answer));
+        notTaken(batch, calls.failure(answer));
       } else {
-        doubtful(batch, Calls.failure(answer));
+        doubtful(batch, calls.failure(answer));
       }
-    } else if (Calls.isWrongNode(answer)) {
+    } else if (calls.isWrongNode(answer)) {
       // A load balancer may reach the right node next time, so the route allows some misses.
       if (!lane.route().missed(target, answer)) {
         health.fail();
@@ -100,7 +100,7 @@ record BatchOutcomes(Lane lane, Health health) {
       refusedTemporarily(batch, refusal);
     } else if (lines.size() == 1 || !maySucceedInPart(batch, refusal) || batch.isDoubtful()) {
       // Halves cannot help here, or are not allowed: a doubtful batch must stay unchanged.
-      lines.forEach(line -> line.refused(refusal.copy()));
+      lines.forEach(line -> line.refused(calls.failures().copy(refusal)));
     } else {
       // The node applied no line. Retry in halves to isolate the cause.
       lines.forEach(line -> line.halveBatch(lines.size(), refusal));
@@ -129,8 +129,12 @@ record BatchOutcomes(Lane lane, Health health) {
       RefusedException refusal = answers.get(i).refusal();
       if (refusal == null) {
         // Record all results first, so that a slow callback cannot time out the others.
+        String body = answers.get(i).body();
         line.recordResponse(
-            answers.get(i).body(), NotReplicatedException.of(response).orElse(null));
+            body,
+            Levels.missed(response)
+                .map(missed -> calls.failures().ofOneWrite(missed, body))
+                .orElse(null));
       } else {
         failing |= Calls.isTemporary(refusal);
       }

@@ -40,12 +40,16 @@ import javax.net.ssl.SSLHandshakeException;
 final class Calls {
   static final String UNCONFIRMED = "urn:parley:problem:unconfirmed";
   static final String BEHIND = "urn:parley:problem:behind";
+  static final String CURSOR_EXPIRED = "urn:parley:problem:cursor-expired";
   static final String UNKNOWN_NAME = "urn:parley:problem:unknown-name";
 
   static final int FORBIDDEN = 403;
   static final int CONFLICT = 409;
   static final int GONE = 410;
   static final int LIMIT_REACHED = 507;
+
+  /** The pause before the nodes are tried again, after all have failed. */
+  static final Duration PAUSE = Duration.ofMillis(100);
 
   private static final String WRONG_NODE = "urn:parley:problem:wrong-node";
   private static final String PARLEY_PROBLEM = "urn:parley:problem:";
@@ -65,12 +69,14 @@ final class Calls {
   private final Directory directory = new Directory();
   private final LocalTransport local;
   private final Supplier<String> authorization;
+  private final Failures failures;
   private final SessionCursor session = new SessionCursor();
 
-  Calls(Function<Executor, HttpClient> client, Supplier<String> authorization) {
+  Calls(Function<Executor, HttpClient> client, Supplier<String> authorization, Failures failures) {
     this.local = new LocalTransport(threads, (node, timeout) -> status(node, "", timeout));
     this.exchanges = new Exchanges(client, threads);
     this.authorization = authorization;
+    this.failures = failures;
   }
 
   static Thread daemon(Runnable work) {
@@ -82,6 +88,10 @@ final class Calls {
   /** Runs the client's own work. */
   Executor threads() {
     return threads;
+  }
+
+  Failures failures() {
+    return failures;
   }
 
   Directory directory() {
@@ -108,7 +118,7 @@ final class Calls {
    * Sends a batch of writes, through the {@link LocalTransport} if the node runs in this server.
    */
   CompletableFuture<HttpResponse<byte[]>> batch(
-      Route.Target target, Batch batch, ReplicationLevel level, Duration timeout) {
+      Route.Target target, BatchRequest batch, ReplicationLevel level, Duration timeout) {
     URI node = target.address();
     byte[] body = batch.body();
     HttpRequest.Builder request =
@@ -143,10 +153,10 @@ final class Calls {
   /** Adds the headers that make the node wait for its peers, if the level needs any. */
   private static void askFor(
       ReplicationLevel level, Supplier<Duration> left, HttpRequest.Builder request) {
-    if (level.needsPeers()) {
+    if (Levels.needsPeers(level)) {
       request
-          .header(ReplicationLevel.HEADER, level.nodes())
-          .header("Prefer", level.preference(left.get()));
+          .header(Levels.HEADER, level.nodes())
+          .header("Prefer", Levels.preference(level, left.get()));
     }
   }
 
@@ -165,8 +175,7 @@ final class Calls {
   }
 
   /** As {@link #read(URI, String, String, Duration, Duration)}, with any method and body. */
-  CompletableFuture<HttpResponse<byte[]>> read(
-      URI node, SingleCall.Request call, Duration timeout) {
+  CompletableFuture<HttpResponse<byte[]>> read(URI node, Request call, Duration timeout) {
     return inSession(request(node, call, timeout), timeout);
   }
 
@@ -182,7 +191,7 @@ final class Calls {
 
   /** Appends entries with identities at whichever node responds, even one behind this session. */
   CompletableFuture<HttpResponse<byte[]>> identified(
-      URI node, SingleCall.Request call, ReplicationLevel level, Duration timeout) {
+      URI node, Request call, ReplicationLevel level, Duration timeout) {
     HttpRequest.Builder request = request(node, call, timeout);
     askFor(level, () -> timeout, request);
     return within(timeout, send(request));
@@ -190,11 +199,7 @@ final class Calls {
 
   /** Writes to a node that has what this application has seen. */
   CompletableFuture<HttpResponse<byte[]>> call(
-      Route.Target target,
-      SingleCall.Request call,
-      String key,
-      ReplicationLevel level,
-      Duration timeout) {
+      Route.Target target, Request call, String key, ReplicationLevel level, Duration timeout) {
     HttpRequest.Builder request = request(target.address(), call, timeout);
     if (!target.name().isEmpty()) {
       request.header(Route.TARGET, target.name()).header("Idempotency-Key", key);
@@ -205,7 +210,7 @@ final class Calls {
 
   /** Sends a request that is safe to repeat to one node, even if that is behind this session. */
   CompletableFuture<HttpResponse<byte[]>> direct(
-      Route.Target target, SingleCall.Request call, Duration timeout) {
+      Route.Target target, Request call, Duration timeout) {
     return within(timeout, send(only(target.name(), request(target.address(), call, timeout))));
   }
 
@@ -259,7 +264,7 @@ final class Calls {
     session.forget();
   }
 
-  private HttpRequest.Builder request(URI node, SingleCall.Request call, Duration timeout) {
+  private HttpRequest.Builder request(URI node, Request call, Duration timeout) {
     return request(node, call.path(), timeout)
         .header("Content-Type", call.mediaType())
         .method(call.method(), call.body());
@@ -316,7 +321,7 @@ final class Calls {
   }
 
   /** Parley's refusal of a call; empty if the call succeeded or the answer is not from Parley. */
-  static Optional<RefusedException> refusal(HttpResponse<byte[]> answer) {
+  Optional<RefusedException> refusal(HttpResponse<byte[]> answer) {
     boolean isProblem =
         answer.headers().firstValue("Content-Type").filter(t -> t.startsWith(PROBLEM)).isPresent();
     if (!isProblem) {
@@ -346,7 +351,7 @@ final class Calls {
   }
 
   /** Returns the exception for an unsuccessful response, whether it is Parley's or a proxy's. */
-  static Exception failure(HttpResponse<byte[]> response) {
+  Exception failure(HttpResponse<byte[]> response) {
     return refusal(response)
         .map(Exception.class::cast)
         .orElseGet(
@@ -359,21 +364,16 @@ final class Calls {
   }
 
   /** Whether a node has refused a request that was meant for another. */
-  static boolean isWrongNode(HttpResponse<byte[]> response) {
+  boolean isWrongNode(HttpResponse<byte[]> response) {
     return refusal(response).filter(refusal -> refusal.type().equals(WRONG_NODE)).isPresent();
   }
 
-  static RefusedException refusal(int status, String problem, HttpResponse<byte[]> response) {
-    JsonObject members = Json.members(problem);
-    String why = members.has("detail") ? "detail" : "title";
-    return new RefusedException(
-            status,
-            // RFC 9457, section 3.1: each may be left out.
-            members.has("type") ? members.text("type") : "about:blank",
-            members.has(why) ? members.text(why) : "status " + status,
-            Addresses.node(response.uri()),
-            Route.servedBy(response).map(Route::nodeOf).orElse(""))
-        .typed(members);
+  RefusedException refusal(int status, String problem, HttpResponse<byte[]> response) {
+    return failures.refusal(
+        status,
+        Json.members(problem),
+        Addresses.node(response.uri()),
+        Route.servedBy(response).map(Route::nodeOf).orElse(""));
   }
 
   /**

@@ -72,7 +72,7 @@ public final class Checkpoints {
                 timeout == null ? "" : ",\"timeout\":" + Json.quoted(timeout.toString()));
     return nodes
         .call(
-            new SingleCall.Request(
+            new Request(
                 "POST", "checkpoints", "application/json", BodyPublishers.ofString(opening)))
         .thenApply(Calls::object)
         .thenApply(Checkpoint::of);
@@ -93,7 +93,7 @@ public final class Checkpoints {
       String id, String node, long logicalTime, byte[] state) {
     return nodes
         .call(
-            new SingleCall.Request(
+            new Request(
                 "PUT",
                 path(id, node) + "?logicalTime=" + logicalTime,
                 "application/octet-stream",
@@ -226,7 +226,7 @@ public final class Checkpoints {
   public CompletableFuture<Void> endAsync(String id) {
     return nodes
         .call(
-            new SingleCall.Request(
+            new Request(
                 "DELETE",
                 "checkpoints/" + Nodes.segment(id),
                 "application/json",

@@ -53,7 +53,7 @@ final class Claim {
         .send(line)
         .handle(
             (response, failure) ->
-                failure == null ? decide(Written.of(response), number) : failed(failure))
+                failure == null ? decide(ElementLines.written(response), number) : failed(failure))
         .thenCompose(result -> result);
   }
 
@@ -80,7 +80,7 @@ final class Claim {
     if (Calls.cause(failure) instanceof NotReplicatedException below) {
       // The write is stored, but it is unknown whether it has a rival. The withdrawal waits for
       // only one node, because a majority has just failed to respond.
-      return withdraw(lines.withLevel(ReplicationLevel.ONE), Written.of(below.response()))
+      return withdraw(lines.withLevel(ReplicationLevel.ONE), ElementLines.written(below.response()))
           .thenCompose(
               withdrawn ->
                   unavailable(

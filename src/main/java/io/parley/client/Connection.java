@@ -100,7 +100,10 @@ public final class Connection {
       client.sslContext(tls);
     }
     Calls calls =
-        new Calls(threads -> http != null ? http : client.executor(threads).build(), authorization);
+        new Calls(
+            threads -> http != null ? http : client.executor(threads).build(),
+            authorization,
+            new ClientFailures());
     return new Parley(new Nodes(nodes, Lanes.from(nodes, calls, level), calls, timeout, CAPACITY));
   }
 }

@@ -62,12 +62,12 @@ public final class ConsumerGroup {
   public <T> Map<String, T> read(State<T> state, int partition) {
     StoredPartition stored = fetch(state, partition);
     Restore restore = stored.restore();
-    if (!restore.isUsable()) {
+    if (!Restores.isUsable(restore)) {
       throw new ProcessorException(
           name,
           partition,
           "No checkpoint verifies: "
-              + restore.problems()
+              + Restores.problems(restore)
               + ". Try another node, or run the processor with rebuildLostState()",
           null);
     }
@@ -77,7 +77,7 @@ public final class ConsumerGroup {
           "Read an earlier checkpoint of partition {0} of group {1}: {2}",
           partition,
           name,
-          restore.problems());
+          Restores.problems(restore));
     }
     Map<String, T> values = new TreeMap<>();
     StoredPartition.Ref ref = stored.states().get(state.name());
@@ -108,7 +108,7 @@ public final class ConsumerGroup {
         failure =
             new UnavailableException(
                 "Partition %d of group \"%s\": %s"
-                    .formatted(partition, name, stored.restore().problems()),
+                    .formatted(partition, name, Restores.problems(stored.restore())),
                 null);
       } catch (UnavailableException e) {
         failure = e;
@@ -116,7 +116,7 @@ public final class ConsumerGroup {
       if (System.nanoTime() - end > 0) {
         throw failure;
       }
-      nodes.calls().after(Nodes.PAUSE).join();
+      nodes.calls().after(Calls.PAUSE).join();
     }
   }
 
@@ -191,6 +191,6 @@ public final class ConsumerGroup {
   }
 
   private HttpResponse<byte[]> call(String method, String below, String json) {
-    return Outcome.of(nodes.call(MemberCalls.request(method, path + below, json)));
+    return Outcome.of(nodes.call(Request.json(method, path + below, json)));
   }
 }

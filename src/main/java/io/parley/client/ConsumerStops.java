@@ -20,12 +20,11 @@ final class ConsumerStops {
 
   static boolean includes(@Nullable Throwable failure) {
     return failure instanceof RefusedException refusal
-        && (refusal.type().equals(CORRECTION)
-            || refusal.type().equals(CursorExpiredException.TYPE));
+        && (refusal.type().equals(CORRECTION) || refusal.type().equals(Calls.CURSOR_EXPIRED));
   }
 
   static RefusedException expired() {
-    return new RefusedException(Calls.GONE, CursorExpiredException.TYPE, EXPIRED);
+    return new RefusedException(Calls.GONE, Calls.CURSOR_EXPIRED, EXPIRED);
   }
 
   /** Stops at a correction whose old value is gone, because a sum would keep that value. */
@@ -33,7 +32,7 @@ final class ConsumerStops {
     if (item.isTrue("incomplete")) {
       throw new RefusedException(
           Calls.GONE,
-          CursorExpiredException.TYPE,
+          Calls.CURSOR_EXPIRED,
           "Entry %s/%s of stream %s replaces a value that has expired or was lost, so results would keep that value.%s"
               .formatted(
                   item.text("origin"), item.number("sequence"), item.text("stream"), SKIP_EXPIRED));
@@ -42,7 +41,7 @@ final class ConsumerStops {
 
   /** Returns any other refusal as it is. */
   static RefusedException reworded(RefusedException refusal) {
-    if (refusal.type().equals(CursorExpiredException.TYPE)) {
+    if (refusal.type().equals(Calls.CURSOR_EXPIRED)) {
       return refusal instanceof CursorExpiredException cursor
           ? new CursorExpiredException(EXPIRED, cursor.first())
           : refusal.detail().endsWith(SKIP_EXPIRED) ? refusal : expired();

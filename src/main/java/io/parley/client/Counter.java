@@ -133,11 +133,10 @@ public final class Counter {
    * writes to the counter were lost.
    */
   public Watch watch(Consumer<BigInteger> listener) {
-    return nodes
-        .watches()
-        .add(
-            Selector.name(Selector.Kind.COUNTER, name),
-            (_, event) -> listener.accept(shown(event)));
+    return new Watch(
+        nodes,
+        Selector.name(Selector.Kind.COUNTER, name),
+        (_, event) -> listener.accept(shown(event)));
   }
 
   static BigInteger shown(Optional<JsonObject> event) {

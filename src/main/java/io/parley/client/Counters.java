@@ -65,11 +65,10 @@ public final class Counters {
    * As {@link Counter#watch}, for each counter that exists or is created. Reports name and value.
    */
   public Watch watch(BiConsumer<String, BigInteger> listener) {
-    return nodes
-        .watches()
-        .add(
-            Selector.prefix(Selector.Kind.COUNTER, prefix),
-            (name, event) -> listener.accept(name, Counter.shown(event)));
+    return new Watch(
+        nodes,
+        Selector.prefix(Selector.Kind.COUNTER, prefix),
+        (name, event) -> listener.accept(name, Counter.shown(event)));
   }
 
   /**
@@ -146,6 +145,6 @@ public final class Counters {
           "An expiry needs a prefix, so that it cannot reset all counters. Name one in counters(prefix)");
     }
     String path = EXPIRIES + "/" + Nodes.segment(prefix) + (confirmed ? "?confirm=true" : "");
-    return nodes.call(MemberCalls.request(method, path, json)).thenApply(Calls::json);
+    return nodes.call(Request.json(method, path, json)).thenApply(Calls::json);
   }
 }

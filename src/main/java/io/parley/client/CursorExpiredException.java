@@ -7,14 +7,13 @@ package io.parley.client;
  * @since 1.0.0
  */
 public final class CursorExpiredException extends RefusedException {
-  static final String TYPE = "urn:parley:problem:cursor-expired";
   private static final long serialVersionUID = 1;
 
   private final String first;
 
   /** Takes a node's explanation, and the cursor to continue with. */
   public CursorExpiredException(String detail, String first) {
-    this(new RefusedException(Calls.GONE, TYPE, detail), first);
+    this(new RefusedException(Calls.GONE, Calls.CURSOR_EXPIRED, detail), first);
   }
 
   CursorExpiredException(RefusedException refusal, String first) {

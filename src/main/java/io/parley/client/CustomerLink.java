@@ -31,7 +31,7 @@ public final class CustomerLink {
                 Json.quoted(item),
                 Objects.requireNonNull(lifetime, "lifetime"),
                 options.json());
-    return RepeatableCall.issueLink(nodes, MemberCalls.request("POST", "tokens", body))
+    return RepeatableCall.issueLink(nodes, Request.json("POST", "tokens", body))
         .thenApply(CustomerLink::new);
   }
 

@@ -96,7 +96,7 @@ record ElementLines(Nodes nodes, Type type, String name, String expires) {
   }
 
   CompletableFuture<Written> write(String key, String fields) {
-    return send(writing(key, fields)).thenApply(Written::of);
+    return send(writing(key, fields)).thenApply(ElementLines::written);
   }
 
   /** The result says whether a value was removed. */
@@ -132,5 +132,14 @@ record ElementLines(Nodes nodes, Type type, String name, String expires) {
         versions.stream()
             .map(one -> remove(one.getKey(), replacing(one.getValue())))
             .toArray(CompletableFuture<?>[]::new));
+  }
+
+  /** Reads a node's response to the write of an element. */
+  static Written written(String json) {
+    JsonObject response = Json.members(json);
+    return new Written(
+        response.text("stamp"),
+        (int) response.findNumber("values").orElse(0),
+        response.isTrue("alone"));
   }
 }

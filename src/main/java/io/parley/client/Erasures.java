@@ -150,9 +150,9 @@ public final class Erasures {
   private CompletableFuture<Erasure> call(String method, String path, String json) {
     String accepted = partial ? Nodes.withParameter(path, "partial", "true") : path;
     String target = confirmed ? Nodes.withParameter(accepted, "confirm", "true") : accepted;
-    return PartialResultException.ifIncomplete(
+    return Nodes.ifIncomplete(
         nodes
-            .call(MemberCalls.request(method, target, json))
+            .call(Request.json(method, target, json))
             .thenApply(Calls::object)
             .thenApply(Erasure::of));
   }

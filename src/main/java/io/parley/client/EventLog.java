@@ -77,7 +77,7 @@ public final class EventLog extends LogView {
   /** As {@link #append(Object, Codec, AppendOptions)}, without waiting. */
   public <T> CompletableFuture<Appended> appendAsync(
       T value, Codec<? super T> codec, AppendOptions options) {
-    Write write = Append.of(stream, value, codec, options).write();
+    Write write = options.append(stream, codec.mediaType(), codec.encode(value)).write();
     Nodes to = options.level().map(nodes::withLevel).orElse(nodes);
     return (atLeastOnce || options.isAtLeastOnce() ? to.writeAtLeastOnce(write) : to.write(write))
         .thenApply(response -> Appended.of(Json.members(response), options.identity().isPresent()));
@@ -113,7 +113,7 @@ public final class EventLog extends LogView {
   private CompletableFuture<JsonObject> post(String mediaType, String events) {
     return RepeatableCall.appendEvents(
         nodes,
-        new SingleCall.Request(
+        new Request(
             "POST", "streams/" + stream + "/events", mediaType, BodyPublishers.ofString(events)));
   }
 

@@ -38,7 +38,7 @@ record FailoverRead(Nodes nodes, String path, String body, boolean large, long e
               }
               if (System.nanoTime() - end > 0) {
                 return CompletableFuture.failedFuture(
-                    UnavailableException.of(
+                    Lanes.unavailable(
                         "no node has answered in time", nodes.lanes(), read.reason()));
               }
               boolean roundEnded = (attempt + 1) % choice.size() == 0;
@@ -49,7 +49,7 @@ record FailoverRead(Nodes nodes, String path, String body, boolean large, long e
               }
               return nodes
                   .calls()
-                  .after(roundEnded ? Nodes.PAUSE : Duration.ZERO)
+                  .after(roundEnded ? Calls.PAUSE : Duration.ZERO)
                   .thenCompose(later -> until(isFinal, choice, attempt + 1));
             });
   }
@@ -80,7 +80,7 @@ record FailoverRead(Nodes nodes, String path, String body, boolean large, long e
                 // respond to the probe either. A failure to connect always counts.
                 lane.failedToAnswer();
               }
-              return new Attempt(answer, failure);
+              return new Attempt(nodes.calls(), answer, failure);
             });
   }
 

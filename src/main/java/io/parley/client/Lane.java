@@ -94,7 +94,7 @@ final class Lane {
     this.health =
         new Health(
             route,
-            level.needsPeers(),
+            Levels.needsPeers(level),
             () -> {
               handOver();
               hedge();
@@ -175,7 +175,7 @@ final class Lane {
       if (lanes.all().stream().anyMatch(Lane::isUp)) {
         underWay.values().forEach(OpenRequest::hedgeIfOverdue);
       }
-      var _ = calls.after(Nodes.PAUSE).thenRun(this::hedge);
+      var _ = calls.after(Calls.PAUSE).thenRun(this::hedge);
     }
   }
 
@@ -204,7 +204,7 @@ final class Lane {
     Throwable why = Calls.cause(failure);
     List<Line> waiting = takeFree();
     if (why instanceof RefusedException refusal && !Calls.isTemporary(refusal)) {
-      waiting.forEach(line -> line.refused(refusal.copy()));
+      waiting.forEach(line -> line.refused(calls.failures().copy(refusal)));
     } else {
       health.fail();
       waiting.forEach(line -> line.notTaken(why));
@@ -304,9 +304,9 @@ final class Lane {
               }
               // If a hedge has taken over the writes, this response may only complete them.
               if (open.release()) {
-                new BatchOutcomes(this, health).ended(batch, target, answer, failure);
+                new BatchOutcomes(calls, this, health).ended(batch, target, answer, failure);
               } else if (answer != null) {
-                BatchOutcomes.endedAfterHedge(batch, answer);
+                BatchOutcomes.endedAfterHedge(calls, batch, answer);
               }
               sendNext();
             });

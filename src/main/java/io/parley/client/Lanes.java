@@ -1,10 +1,13 @@
 package io.parley.client;
 
+import io.parley.client.internal.HostServer;
 import java.net.URI;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The {@link Lane}s of one replication level: one for each given address, then one for each other
@@ -114,5 +117,18 @@ final class Lanes {
   synchronized void close() {
     closed = true;
     lanes.forEach(Lane::close);
+  }
+
+  /** The failure of a call that none of these nodes has taken. */
+  static UnavailableException unavailable(String what, List<Lane> tried, @Nullable Throwable last) {
+    String nodes =
+        tried.stream().map(lane -> lane.route().description()).collect(Collectors.joining(", "));
+    return new UnavailableException(
+        what
+            + "; tried "
+            + nodes
+            + (last == null ? "" : "; last error: " + Calls.cause(last))
+            + HostServer.bootHint(),
+        last);
   }
 }

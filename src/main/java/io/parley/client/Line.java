@@ -137,7 +137,7 @@ final class Line {
     if (body == null) {
       ended.completeExceptionally(late());
     } else if (belowLevel != null) {
-      ended.completeExceptionally(belowLevel.of(body));
+      ended.completeExceptionally(belowLevel);
     } else {
       ended.complete(body);
     }
@@ -150,7 +150,7 @@ final class Line {
   private ParleyException late() {
     Route.Target taker = node;
     return taker == null
-        ? UnavailableException.of("no node has taken the write in time", lanes.all(), lastFailure)
+        ? Lanes.unavailable("no node has taken the write in time", lanes.all(), lastFailure)
         : new UnconfirmedException(taker.address(), lastFailure);
   }
 

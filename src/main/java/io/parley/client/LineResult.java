@@ -14,25 +14,26 @@ record LineResult(String body, @Nullable RefusedException refusal) {
   private static final int FIRST_REFUSAL = 300;
 
   /** Parses a batch's answer. Throws an unchecked exception unless it has one item per line. */
-  static List<LineResult> all(HttpResponse<byte[]> response, Batch batch) {
+  static List<LineResult> all(Calls calls, HttpResponse<byte[]> response, Batch batch) {
     String items = Calls.object(response).json("items");
     // An atomic batch is one Line, whose result is the whole array. It cannot fail in part.
     if (batch.isAtomic()) {
       return List.of(new LineResult(items, null));
     }
     int lines = batch.lines().size();
-    List<LineResult> all = Json.items(items).stream().map(item -> of(item, response)).toList();
+    List<LineResult> all =
+        Json.items(items).stream().map(item -> of(calls, item, response)).toList();
     if (all.size() != lines) {
       throw new IllegalStateException("answer: got %d items, want %d".formatted(all.size(), lines));
     }
     return all;
   }
 
-  static LineResult of(String item, HttpResponse<byte[]> response) {
+  static LineResult of(Calls calls, String item, HttpResponse<byte[]> response) {
     JsonObject members = Json.members(item);
     int status = Integer.parseInt(members.json("status"));
     String body = members.json("body");
     return new LineResult(
-        body, status < FIRST_REFUSAL ? null : Calls.refusal(status, body, response));
+        body, status < FIRST_REFUSAL ? null : calls.refusal(status, body, response));
   }
 }

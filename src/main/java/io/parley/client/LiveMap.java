@@ -33,7 +33,7 @@ public sealed class LiveMap<V> extends AbstractMap<String, V> implements AutoClo
     permits RegisterMap {
   private final LiveValues<V> values;
   private final Watches stream;
-  private final Watch watch;
+  private final Subscription watch;
 
   LiveMap(Nodes nodes, Selector selector, Function<JsonObject, @Nullable V> decode) {
     values = new LiveValues<>(decode);

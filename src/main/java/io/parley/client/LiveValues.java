@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * may find the old or the new value. If it finds the new one, the tree was replaced before, so its
  * next read finds new values too.
  */
-final class LiveValues<V> implements Watch.Listener {
+final class LiveValues<V> implements Subscription.Listener {
   private final Function<JsonObject, @Nullable V> decode;
   private final Map<String, V> table = new ConcurrentHashMap<>();
   private volatile NameTree<V> tree = new NameTree<>();

@@ -49,7 +49,7 @@ final class LocalTransport {
           "target",
           Route.TARGET,
           "nodes",
-          ReplicationLevel.HEADER,
+          Levels.HEADER,
           "prefer",
           "Prefer");
 
@@ -60,7 +60,7 @@ final class LocalTransport {
           "cursor",
           SessionCursor.HEADER,
           "nodes",
-          ReplicationLevel.HEADER,
+          Levels.HEADER,
           "servedBy",
           Route.SERVED_BY);
 

@@ -106,7 +106,7 @@ public final class LoggedEvent {
 
   private CompletableFuture<Corrected> post(Map<String, String> request) {
     return nodes
-        .call(MemberCalls.request("POST", path(), Json.object(request)))
+        .call(Request.json("POST", path(), Json.object(request)))
         .thenApply(Calls::object)
         .thenApply(Corrected::new);
   }

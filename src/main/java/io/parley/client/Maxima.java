@@ -45,10 +45,9 @@ public final class Maxima {
    * As {@link Maximum#watch}, for each maximum that exists or is created. Reports name and value.
    */
   public Watch watch(BiConsumer<String, OptionalLong> listener) {
-    return nodes
-        .watches()
-        .add(
-            Selector.prefix(Selector.Kind.MAXIMUM, prefix),
-            (name, event) -> listener.accept(name, Maximum.shown(event)));
+    return new Watch(
+        nodes,
+        Selector.prefix(Selector.Kind.MAXIMUM, prefix),
+        (name, event) -> listener.accept(name, Maximum.shown(event)));
   }
 }

@@ -81,11 +81,10 @@ public final class Maximum {
 
   /** As {@link Counter#watch}. A maximum that was never raised is reported as empty. */
   public Watch watch(Consumer<OptionalLong> listener) {
-    return nodes
-        .watches()
-        .add(
-            Selector.name(Selector.Kind.MAXIMUM, name),
-            (_, event) -> listener.accept(shown(event)));
+    return new Watch(
+        nodes,
+        Selector.name(Selector.Kind.MAXIMUM, name),
+        (_, event) -> listener.accept(shown(event)));
   }
 
   static OptionalLong shown(Optional<JsonObject> event) {

@@ -12,9 +12,8 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -42,13 +41,9 @@ final class MemberCalls {
    * and {@code replay} says that it comes from that list.
    */
   record Item(int partition, String ref, boolean replay, Entry entry, JsonObject json) {
-    static Item of(JsonObject json) {
+    static Item of(JsonObject json, Entry entry) {
       return new Item(
-          (int) json.number("partition"),
-          json.text("ref"),
-          json.isTrue("replay"),
-          Entry.from(json),
-          json);
+          (int) json.number("partition"), json.text("ref"), json.isTrue("replay"), entry, json);
     }
   }
 
@@ -66,9 +61,10 @@ final class MemberCalls {
       Set<String> replayed,
       boolean more,
       boolean overrun) {
-    static Page of(JsonObject json) {
+    static Page of(JsonObject json, Function<JsonObject, Entry> readEntry) {
       return new Page(
-          json.objects("items", Item::of).stream().collect(Collectors.groupingBy(Item::partition)),
+          json.objects("items", item -> Item.of(item, readEntry.apply(item))).stream()
+              .collect(Collectors.groupingBy(Item::partition)),
           json.object("cursors"),
           json.items("replayed").stream().map(Json::text).collect(Collectors.toSet()),
           json.isTrue("more"),
@@ -79,6 +75,7 @@ final class MemberCalls {
   private final Nodes nodes;
   private final StickyNode node;
   private final ProcessorOptions options;
+  private final Function<JsonObject, Entry> readEntry;
   private final String group;
   private final String member;
 
@@ -91,10 +88,11 @@ final class MemberCalls {
    */
   private final Set<String> knowGroup = ConcurrentHashMap.newKeySet();
 
-  MemberCalls(Nodes nodes, ProcessorOptions options) {
+  MemberCalls(Nodes nodes, ProcessorOptions options, Function<JsonObject, Entry> readEntry) {
     this.nodes = nodes;
     this.node = new StickyNode(nodes);
     this.options = options;
+    this.readEntry = readEntry;
     this.asked = Json.members(options.definition());
     this.group = "groups/" + options.group();
     this.member = group + "/members/" + options.member();
@@ -122,31 +120,13 @@ final class MemberCalls {
     return is(failure, STALE_EPOCH) || is(failure, NOT_OWNER) || is(failure, Calls.UNKNOWN_NAME);
   }
 
-  static SingleCall.Request request(String method, String path, String json) {
-    return new SingleCall.Request(
-        method,
-        path,
-        "application/json",
-        json.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(json));
-  }
-
-  /** Unlike {@link Outcome#of}, it ends when the thread is interrupted. */
-  static <T> T await(CompletableFuture<T> future) throws InterruptedException {
-    try {
-      return future.get();
-    } catch (ExecutionException e) {
-      throw e.getCause() instanceof RuntimeException cause
-          ? cause
-          : new CompletionException(e.getCause());
-    }
-  }
-
   void create(Duration timeout) throws InterruptedException {
     Lane lane = node.current();
     try {
       nodes
           .calls()
-          .recordCursor(await(node.send(request("PUT", group, options.definition()), timeout)));
+          .recordCursor(
+              Outcome.await(node.send(Request.json("PUT", group, options.definition()), timeout)));
     } catch (RefusedException e) {
       throw Calls.isTemporary(e) ? node.failOver(lane, e) : e;
     }
@@ -162,7 +142,8 @@ final class MemberCalls {
     Lane lane = node.current();
     String body = Json.object(Map.of("holding", Json.array(holding, Object::toString)));
     try {
-      HttpResponse<byte[]> response = await(node.send(request("PUT", member, body), timeout));
+      HttpResponse<byte[]> response =
+          Outcome.await(node.send(Request.json("PUT", member, body), timeout));
       Route.servedBy(response).ifPresent(knowGroup::add);
       JsonObject lease = Calls.object(response);
       requireOwnGroup(lease);
@@ -207,7 +188,9 @@ final class MemberCalls {
   }
 
   void leave(Duration timeout) throws InterruptedException {
-    nodes.calls().recordCursor(await(node.send(request("DELETE", member, ""), timeout)));
+    nodes
+        .calls()
+        .recordCursor(Outcome.await(node.send(Request.json("DELETE", member, ""), timeout)));
   }
 
   CompletableFuture<Page> poll(
@@ -236,9 +219,9 @@ final class MemberCalls {
                 ? "&changes=true"
                 : options.skipsCorrections() ? "&corrections=false" : "")
             + (options.skipsExpired() || options.includesAbsent() ? "&partial=true" : "");
-    return node.send(request("POST", path, body), nodes.timeout().plus(POLL_WAIT))
+    return node.send(Request.json("POST", path, body), nodes.timeout().plus(POLL_WAIT))
         .thenApply(Calls::object)
-        .thenApply(Page::of);
+        .thenApply(page -> Page.of(page, readEntry));
   }
 
   /** Makes the group's status show that a partition waits at an entry. */
@@ -255,7 +238,8 @@ final class MemberCalls {
     nodes
         .calls()
         .recordCursor(
-            await(node.send(request("POST", member + "/failures", body), nodes.timeout())));
+            Outcome.await(
+                node.send(Request.json("POST", member + "/failures", body), nodes.timeout())));
   }
 
   CompletableFuture<StoredPartition> restore(int partition) {
@@ -266,7 +250,7 @@ final class MemberCalls {
             StoredPartition.fetch(
                 partition,
                 options.states()::containsKey,
-                path -> Outcome.of(node.send(request("GET", group + path, ""), timeout))),
+                path -> Outcome.of(node.send(Request.json("GET", group + path, ""), timeout))),
         nodes.calls().threads());
   }
 
@@ -288,9 +272,9 @@ final class MemberCalls {
           "?base=" + base + "&size=" + bytes.size() + (ranges.isEmpty() ? "" : "&chunks=" + ranges);
     }
     // The checkpoint names the root computed here, so a damaged upload makes it fail as missing.
-    await(
+    Outcome.await(
         node.send(
-            new SingleCall.Request(
+            new Request(
                 "POST",
                 path,
                 "application/octet-stream",
@@ -336,9 +320,9 @@ final class MemberCalls {
                 "durationMillis",
                 millis));
     HttpResponse<byte[]> response =
-        await(
+        Outcome.await(
             node.send(
-                request("POST", group + "/partitions/" + partition + "/checkpoints", body),
+                Request.json("POST", group + "/partitions/" + partition + "/checkpoints", body),
                 nodes.timeout()));
     nodes.calls().recordCursor(response);
     return Calls.object(response).text("id");

@@ -85,7 +85,7 @@ final class Membership implements Runnable {
         if (!MemberCalls.isTemporary(e) || nodes.isClosed() || System.nanoTime() - end > 0) {
           throw e;
         }
-        wakeup.await(Nodes.PAUSE);
+        wakeup.await(Calls.PAUSE);
       }
     }
   }
@@ -124,7 +124,7 @@ final class Membership implements Runnable {
     }
     return last.isSettled()
         ? Collections.min(List.of(INTERVAL, last.duration().dividedBy(6)))
-        : Nodes.PAUSE;
+        : Calls.PAUSE;
   }
 
   @Override
@@ -154,7 +154,7 @@ final class Membership implements Runnable {
           throw e;
         }
         events.retrying(e);
-        wakeup.await(Duration.ofNanos(Retries.backoffNanos(Nodes.PAUSE, ++failures, INTERVAL)));
+        wakeup.await(Duration.ofNanos(Retries.backoffNanos(Calls.PAUSE, ++failures, INTERVAL)));
       }
     }
   }

@@ -40,9 +40,6 @@ final class Nodes {
   /** How often the read timeout may double in later rounds. */
   static final int MAX_DOUBLINGS = 10;
 
-  /** The pause before the nodes are tried again, after all have failed. */
-  static final Duration PAUSE = Duration.ofMillis(100);
-
   /**
    * A call's time is divided among this many nodes, or among the given addresses if those are more.
    */
@@ -227,7 +224,7 @@ final class Nodes {
   }
 
   /** Makes a call that only one node may take. */
-  CompletableFuture<HttpResponse<byte[]>> call(SingleCall.Request request) {
+  CompletableFuture<HttpResponse<byte[]>> call(Request request) {
     return isClosed()
         ? CompletableFuture.failedFuture(
             new UnavailableException(
@@ -355,5 +352,20 @@ final class Nodes {
     pinned.values().forEach(Lanes::close);
     watches.close();
     liveMaps.close();
+  }
+
+  /** Turns the node's refusal of an incomplete result into a {@link PartialResultException}. */
+  static <T> CompletableFuture<T> ifIncomplete(CompletableFuture<T> call) {
+    return call.exceptionallyCompose(
+        failure ->
+            CompletableFuture.failedFuture(
+                Calls.cause(failure) instanceof RefusedException refusal
+                        && refusal.type().equals("urn:parley:problem:incomplete")
+                    ? new PartialResultException(
+                        refusal
+                            .detail()
+                            .replace(
+                                "repeat the request with ?partial=true", "call allowPartial()"))
+                    : failure));
   }
 }

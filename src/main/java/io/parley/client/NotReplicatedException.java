@@ -1,8 +1,6 @@
 package io.parley.client;
 
-import java.net.http.HttpResponse;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * A write is stored, but did not reach its {@link ReplicationLevel} in time. It keeps replicating,
@@ -12,7 +10,6 @@ import java.util.Optional;
  */
 public final class NotReplicatedException extends ParleyException {
   private static final long serialVersionUID = 1;
-  private static final int ACCEPTED = 202;
 
   private final String nodes;
 
@@ -35,22 +32,12 @@ public final class NotReplicatedException extends ParleyException {
   }
 
   /** The same exception for one write of the request. */
-  NotReplicatedException of(String body) {
+  NotReplicatedException withResponse(String body) {
     return new NotReplicatedException(nodes, body);
   }
 
   String response() {
     return response;
-  }
-
-  /** The exception for a response that says that too few nodes have the write. */
-  static Optional<NotReplicatedException> of(HttpResponse<byte[]> response) {
-    return response.statusCode() == ACCEPTED
-        ? response
-            .headers()
-            .firstValue(ReplicationLevel.HEADER)
-            .map(nodes -> new NotReplicatedException(nodes, ""))
-        : Optional.empty();
   }
 
   /** The ids of the nodes that are known to have the write. */

@@ -126,7 +126,7 @@ final class OrderedSender {
     resumeAt =
         System.nanoTime()
             + Retries.backoffNanos(PAUSE, Math.max(1, resumptions), Duration.ofSeconds(30))
-            + Nodes.PAUSE.toNanos() * postponed.size();
+            + Calls.PAUSE.toNanos() * postponed.size();
     for (String text : postponed) {
       table.reclaim(text, OrderedClaim.NONE);
     }
@@ -290,7 +290,7 @@ final class OrderedSender {
             && refusal.status() == Calls.CONFLICT
             && refusal.detail().contains(claim.key()))) {
       Optional<NotReplicatedException> belowLevel =
-          NotReplicatedException.of(Objects.requireNonNull(result.answer()));
+          Levels.missed(Objects.requireNonNull(result.answer()));
       belowLevel.ifPresent(
           stored -> problems.report("Rows wait for replication: " + stored.getMessage()));
       // The rows are stored but short of their level. A repeat under the same key waits again.

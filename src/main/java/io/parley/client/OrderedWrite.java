@@ -87,8 +87,8 @@ record OrderedWrite(String path, ReplicationLevel level, String event, String bo
     return rows.size() == 1 ? first : batch(first.level, rows.stream().map(row -> of(row).body));
   }
 
-  SingleCall.Request request() {
-    return new SingleCall.Request(
+  Request request() {
+    return new Request(
         "POST",
         path,
         isCorrection() ? "application/json" : "application/x-ndjson",

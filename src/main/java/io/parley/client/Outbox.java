@@ -122,7 +122,10 @@ public final class Outbox implements Runnable, AutoCloseable {
    */
   public <T> void append(
       Connection connection, T value, Codec<? super T> codec, AppendOptions options) {
-    Append append = Append.of(stream, value, codec, options.requireOnlyAttributes("an outbox"));
+    Append append =
+        options
+            .requireOnlyAttributes("an outbox")
+            .append(stream, codec.mediaType(), codec.encode(value));
     if (ordered) {
       insert(
           connection,

@@ -63,7 +63,7 @@ final class OutboxRoutes {
     }
     // A success within the last 100 ms stands in for one probe.
     Long last = succeeded.remove(route);
-    if (last != null && start - last < Nodes.PAUSE.toNanos()) {
+    if (last != null && start - last < Calls.PAUSE.toNanos()) {
       return true;
     }
     try {
@@ -91,15 +91,15 @@ final class OutboxRoutes {
       throws InterruptedException {
     Route.Target target = new Route.Target(route.address(), origin);
     Attempt result =
-        MemberCalls.await(
+        Outcome.await(
             nodes
                 .calls()
                 .call(target, write.request(), key, write.level(), nodes.timeout())
-                .handle(Attempt::new));
+                .handle((answer, failure) -> new Attempt(nodes.calls(), answer, failure)));
     HttpResponse<byte[]> response = result.answer();
     if (response != null) {
       nodes.calls().recordCursor(response);
-      if (Calls.isWrongNode(response)
+      if (nodes.calls().isWrongNode(response)
           && route.missed(Objects.requireNonNull(route.target()), response)) {
         // A load balancer may choose the right node next time.
         return send(route, origin, write, key);

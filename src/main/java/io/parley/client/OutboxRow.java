@@ -52,10 +52,8 @@ record OutboxRow(String id, long written, String mediaType, byte[] payload) {
       return Write.identified(
           new String(payload, StandardCharsets.UTF_8), Line.Repetition.IDENTITY);
     }
-    AppendOptions options =
-        node.startsWith(IDENTIFIED)
-            ? AppendOptions.DEFAULT.withId(id)
-            : AppendOptions.DEFAULT.withIdempotencyKey(id);
-    return new Append(Append.DEFAULT_STREAM, mediaType, payload, options).write();
+    Append append = Append.plain(mediaType, payload);
+    return (node.startsWith(IDENTIFIED) ? append.identified(id) : append.withIdempotencyKey(id))
+        .write();
   }
 }

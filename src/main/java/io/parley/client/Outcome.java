@@ -2,6 +2,7 @@ package io.parley.client;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
 
 /** Waits for futures that have their own deadline. */
 final class Outcome {
@@ -18,6 +19,17 @@ final class Outcome {
         throw cause;
       }
       throw e;
+    }
+  }
+
+  /** Unlike {@link #of}, it ends when the thread is interrupted. */
+  static <T> T await(CompletableFuture<T> future) throws InterruptedException {
+    try {
+      return future.get();
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof RuntimeException cause
+          ? cause
+          : new CompletionException(e.getCause());
     }
   }
 }

@@ -138,7 +138,7 @@ final class OwnedPartition {
     if (download != null && download.isDone()) {
       restoring = null;
       try {
-        open(MemberCalls.await(download));
+        open(Outcome.await(download));
       } catch (RuntimeException e) {
         retryOrStop(e);
       }
@@ -148,7 +148,7 @@ final class OwnedPartition {
   private void open(StoredPartition stored) {
     Restore restore = stored.restore();
     // With rebuildLostState(), a partition without a usable checkpoint just starts afresh.
-    boolean lost = !restore.isUsable() && !context.options().rebuild();
+    boolean lost = !Restores.isUsable(restore) && !context.options().rebuild();
     // The bytes may still reach the node, so this throws a failure that is retried.
     if (lost && restore.result() == Restore.Result.UNAVAILABLE) {
       if (!reportedUnavailable) {
@@ -156,7 +156,7 @@ final class OwnedPartition {
         context.events().restored(restore);
       }
       throw new UnavailableException(
-          "Partition " + number + " waits for its state: " + restore.problems(), null);
+          "Partition " + number + " waits for its state: " + Restores.problems(restore), null);
     }
     // A partition that is about to stop records these too. It then stays stopped until isOutdated()
     // sees a rewind or another checkpoint, and is restored again.
@@ -166,7 +166,7 @@ final class OwnedPartition {
       context.events().restored(restore);
       throw new IllegalStateException(
           "No checkpoint verifies: "
-              + restore.problems()
+              + Restores.problems(restore)
               + ". Use rebuildLostState() or rewind the group");
     }
     unit = new PartitionUnit(stored, context.options(), context.events());

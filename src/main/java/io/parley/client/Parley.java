@@ -121,7 +121,7 @@ public final class Parley implements AutoCloseable {
       throw new IllegalArgumentException("id: want a token's id, and not the token or its URL");
     }
     return nodes
-        .call(MemberCalls.request("DELETE", "tokens/" + id, ""))
+        .call(Request.json("DELETE", "tokens/" + id, ""))
         .thenApply(Calls::json)
         .thenAccept(body -> {});
   }

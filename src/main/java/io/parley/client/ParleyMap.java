@@ -304,10 +304,10 @@ public final class ParleyMap<V> {
    * once a reported key is gone.
    */
   public Watch watch(BiConsumer<String, Optional<Versioned<V>>> listener) {
-    return lines
-        .nodes()
-        .watches()
-        .add(selector(), (key, event) -> listener.accept(key, event.map(this::versioned)));
+    return new Watch(
+        lines.nodes(),
+        selector(),
+        (key, event) -> listener.accept(key, event.map(this::versioned)));
   }
 
   private Selector selector() {

@@ -155,10 +155,10 @@ public final class ParleySet {
    * once a reported member is gone.
    */
   public Watch watch(BiConsumer<String, Optional<SetMember>> listener) {
-    return lines
-        .nodes()
-        .watches()
-        .add(selector(), (member, event) -> listener.accept(member, event.map(SetMember::of)));
+    return new Watch(
+        lines.nodes(),
+        selector(),
+        (member, event) -> listener.accept(member, event.map(SetMember::of)));
   }
 
   private Selector selector() {

@@ -54,7 +54,7 @@ final class Poller {
 
   /**
    * The last poll, if it found nothing. An equal poll is then sent no sooner than {@link
-   * Nodes#PAUSE} after it, so that a node which responds at once is not asked in a tight loop.
+   * Calls#PAUSE} after it, so that a node which responds at once is not asked in a tight loop.
    */
   private @Nullable Poll lastEmptyPoll;
 
@@ -102,7 +102,7 @@ final class Poller {
         || units.isEmpty()
         || !context.wakeup().isDue(retries.next())
         || (lastEmptyPoll != null
-            && !context.wakeup().isDue(lastEmptyPoll.sentAt() + Nodes.PAUSE.toNanos()))) {
+            && !context.wakeup().isDue(lastEmptyPoll.sentAt() + Calls.PAUSE.toNanos()))) {
       return;
     }
     adaptLimit();
@@ -142,7 +142,7 @@ final class Poller {
     }
     open = null;
     try {
-      MemberCalls.Page page = MemberCalls.await(poll.response());
+      MemberCalls.Page page = Outcome.await(poll.response());
       retries.reset();
       archiveFailures = 0;
       if (page.overrun()) {

@@ -195,7 +195,7 @@ public final class Processor implements AutoCloseable {
    */
   public void await() throws InterruptedException {
     requireOtherThread();
-    MemberCalls.await(ended());
+    Outcome.await(ended());
   }
 
   /**

@@ -262,6 +262,7 @@ public final class ProcessorBuilder {
             : "java-" + HexFormat.of().toHexDigits(UUID.randomUUID().getLeastSignificantBits(), 12);
     return ProcessorContext.of(
         nodes,
+        Entry::from,
         new ProcessorOptions(
             group,
             name,

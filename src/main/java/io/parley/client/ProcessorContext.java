@@ -1,6 +1,7 @@
 package io.parley.client;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /**
  * What the parts of one processor share.
@@ -14,8 +15,9 @@ record ProcessorContext(
     ProcessorEvents events,
     Membership membership,
     Wakeup wakeup) {
-  static ProcessorContext of(Nodes nodes, ProcessorOptions options) {
-    MemberCalls calls = new MemberCalls(nodes, options);
+  static ProcessorContext of(
+      Nodes nodes, Function<JsonObject, Entry> readEntry, ProcessorOptions options) {
+    MemberCalls calls = new MemberCalls(nodes, options, readEntry);
     ProcessorEvents events = new ProcessorEvents(options);
     Wakeup wakeup = new Wakeup();
     return new ProcessorContext(

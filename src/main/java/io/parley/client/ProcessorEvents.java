@@ -22,7 +22,7 @@ final class ProcessorEvents {
   void restored(Restore restore) {
     if (!restore.skipped().isEmpty()) {
       String from = restore.number() > 0 ? "; restored checkpoint " + restore.number() : "";
-      warn("partition " + restore.partition() + ": " + restore.problems() + from, null);
+      warn("partition " + restore.partition() + ": " + Restores.problems(restore) + from, null);
     }
     tell(listener -> listener.restored(restore));
   }

@@ -49,7 +49,7 @@ final class ProofRead<T> {
               ParleyException why = read.whyPending == null ? read.whyUnable : read.whyPending;
               throw new CompletionException(
                   Calls.cause(failure) instanceof UnavailableException && why != null
-                      ? UnavailableException.of("no node could serve it in time", choice, why)
+                      ? Lanes.unavailable("no node could serve it in time", choice, why)
                       : Calls.cause(failure));
             });
   }

@@ -47,7 +47,7 @@ public class RefusedException extends ParleyException {
   RefusedException typed(JsonObject problem) {
     return switch (type) {
       // A group's poll is refused with this type too, but has no cursor to continue with.
-      case CursorExpiredException.TYPE ->
+      case Calls.CURSOR_EXPIRED ->
           problem.has("first") ? new CursorExpiredException(this, problem.text("first")) : this;
       case BelowFloorException.TYPE -> new BelowFloorException(this);
       case ConfirmationRequiredException.TYPE ->

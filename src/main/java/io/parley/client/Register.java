@@ -167,11 +167,10 @@ public final class Register<T> {
    * lost.
    */
   public Watch watch(Consumer<Optional<Stored<T>>> listener) {
-    return nodes
-        .watches()
-        .add(
-            Selector.name(Selector.Kind.REGISTER, name),
-            (_, event) -> listener.accept(event.map(this::shown)));
+    return new Watch(
+        nodes,
+        Selector.name(Selector.Kind.REGISTER, name),
+        (_, event) -> listener.accept(event.map(this::shown)));
   }
 
   Stored<T> shown(JsonObject event) {

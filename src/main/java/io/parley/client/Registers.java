@@ -65,11 +65,10 @@ public final class Registers<T> {
    * which is empty once a reported register is deleted.
    */
   public Watch watch(BiConsumer<String, Optional<Stored<T>>> listener) {
-    return nodes
-        .watches()
-        .add(
-            Selector.prefix(Selector.Kind.REGISTER, prefix),
-            (name, event) -> listener.accept(name, event.map(register(name)::shown)));
+    return new Watch(
+        nodes,
+        Selector.prefix(Selector.Kind.REGISTER, prefix),
+        (name, event) -> listener.accept(name, event.map(register(name)::shown)));
   }
 
   private Stored<T> shown(String item) {

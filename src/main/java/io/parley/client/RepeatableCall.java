@@ -78,7 +78,7 @@ final class RepeatableCall {
   }
 
   /** As {@link #read(Nodes, String)}, by a request with a body that changes nothing. */
-  static CompletableFuture<JsonObject> read(Nodes nodes, SingleCall.Request request) {
+  static CompletableFuture<JsonObject> read(Nodes nodes, Request request) {
     return ofView(nodes, (lane, time) -> nodes.calls().read(lane.node(), request, time))
         .thenApply(Calls::object);
   }
@@ -90,7 +90,7 @@ final class RepeatableCall {
   }
 
   /** Issues a link at a node that has the application's views. A repeat stores nothing more. */
-  static CompletableFuture<JsonObject> issueLink(Nodes nodes, SingleCall.Request request) {
+  static CompletableFuture<JsonObject> issueLink(Nodes nodes, Request request) {
     return new RepeatableCall(
             nodes,
             Kind.READ,
@@ -101,7 +101,7 @@ final class RepeatableCall {
   }
 
   /** Closes a period at a node that has the application's entries. A repeat bills none twice. */
-  static CompletableFuture<JsonObject> closePeriod(Nodes nodes, SingleCall.Request request) {
+  static CompletableFuture<JsonObject> closePeriod(Nodes nodes, Request request) {
     return new RepeatableCall(
             nodes,
             Kind.CLOSING,
@@ -112,12 +112,12 @@ final class RepeatableCall {
   }
 
   /** Appends CloudEvents, whose identities let any node recognize a retry. */
-  static CompletableFuture<JsonObject> appendEvents(Nodes nodes, SingleCall.Request request) {
+  static CompletableFuture<JsonObject> appendEvents(Nodes nodes, Request request) {
     ReplicationLevel level = nodes.level();
     return new RepeatableCall(
             nodes,
             Kind.APPEND,
-            level.needsPeers() ? level.timeout() : Duration.ZERO,
+            Levels.needsPeers(level) ? level.timeout() : Duration.ZERO,
             (lane, time) -> nodes.calls().identified(lane.node(), request, level, time))
         .start()
         .thenApply(Calls::object);
@@ -177,8 +177,8 @@ final class RepeatableCall {
             .firstValue("Retry-After")
             .filter(seconds -> seconds.matches("[1-9]\\d{0,5}"))
             .map(seconds -> Duration.ofSeconds(Long.parseLong(seconds)))
-            .orElse(Nodes.PAUSE);
-    return end - System.nanoTime() < pause.plus(Nodes.PAUSE).toNanos()
+            .orElse(Calls.PAUSE);
+    return end - System.nanoTime() < pause.plus(Calls.PAUSE).toNanos()
         ? CompletableFuture.failedFuture(unfinished)
         : nodes.calls().after(pause).thenCompose(later -> attempt(lanes, round, false));
   }
@@ -194,7 +194,7 @@ final class RepeatableCall {
     }
     return nodes
         .calls()
-        .after(Nodes.PAUSE)
+        .after(Calls.PAUSE)
         .thenCompose(later -> attempt(nodes.choice(), round + 1, false));
   }
 
@@ -214,7 +214,7 @@ final class RepeatableCall {
             // A request that merely ran into the call's deadline is not held against the node.
             lane.failedToAnswer();
           }
-          return new Attempt(response, failure);
+          return new Attempt(nodes.calls(), response, failure);
         });
   }
 
@@ -269,7 +269,7 @@ final class RepeatableCall {
   }
 
   private UnavailableException late(Attempt last) {
-    return UnavailableException.of(
+    return Lanes.unavailable(
         kind != Kind.READ
             ? "no node has taken the write in time"
             : "no node has had the view ready in time",
@@ -279,6 +279,6 @@ final class RepeatableCall {
 
   /** Whether there is time for a pause, and as much again for another attempt. */
   private boolean hasTime() {
-    return end - System.nanoTime() >= 2 * Nodes.PAUSE.toNanos();
+    return end - System.nanoTime() >= 2 * Calls.PAUSE.toNanos();
   }
 }

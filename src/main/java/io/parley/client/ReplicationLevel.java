@@ -13,7 +13,6 @@ import java.util.Locale;
  * @since 1.0.0
  */
 public record ReplicationLevel(String nodes, Duration timeout) {
-  static final String HEADER = "Parley-Nodes";
 
   private static final int DEFAULT_SECONDS = 10;
   private static final int MAX_SECONDS = 25;
@@ -54,14 +53,5 @@ public record ReplicationLevel(String nodes, Duration timeout) {
   /** The same nodes with another timeout. */
   public ReplicationLevel within(Duration timeout) {
     return new ReplicationLevel(nodes, timeout);
-  }
-
-  boolean needsPeers() {
-    return !nodes.equals("1");
-  }
-
-  /** The {@code Prefer} header for a caller with this much time, less some for the response. */
-  String preference(Duration left) {
-    return "wait=" + Math.max(1, Math.min(timeout.toSeconds(), left.minusMillis(500).toSeconds()));
   }
 }

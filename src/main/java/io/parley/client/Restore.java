@@ -1,8 +1,6 @@
 package io.parley.client;
 
 import java.util.List;
-import java.util.Locale;
-import java.util.stream.Collectors;
 
 /**
  * What a {@link Processor} found when it took over a partition and looked for its latest usable
@@ -38,39 +36,4 @@ public record Restore(
    * @since 1.0.0
    */
   public record Skipped(long number, Result reason, String detail) {}
-
-  static Restore of(int partition, JsonObject json) {
-    JsonObject checkpoint = json.object("checkpoint");
-    boolean found = json.has("checkpoint");
-    return new Restore(
-        partition,
-        result(json.text("result")),
-        found ? checkpoint.number("number") : 0,
-        found ? checkpoint.number("bytes") : 0,
-        json.objects(
-            "skipped",
-            one ->
-                new Skipped(
-                    one.number("number"),
-                    result(one.text("reason")),
-                    one.find("detail").orElse(""))));
-  }
-
-  private static Result result(String text) {
-    return Result.valueOf(text.toUpperCase(Locale.ROOT));
-  }
-
-  boolean isUsable() {
-    return result == Result.RESTORED || result == Result.NONE;
-  }
-
-  String problems() {
-    return skipped.stream()
-        .map(
-            one ->
-                "checkpoint %d is %s (%s)"
-                    .formatted(
-                        one.number(), one.reason().name().toLowerCase(Locale.ROOT), one.detail()))
-        .collect(Collectors.joining(", "));
-  }
 }

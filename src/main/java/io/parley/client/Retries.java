@@ -31,7 +31,7 @@ final class Retries {
   }
 
   void failed(Throwable cause) {
-    next = System.nanoTime() + backoffNanos(Nodes.PAUSE, ++failures, MAX_PAUSE);
+    next = System.nanoTime() + backoffNanos(Calls.PAUSE, ++failures, MAX_PAUSE);
     if (!behind) {
       behindSince = System.nanoTime();
     }

@@ -138,10 +138,10 @@ final class Route {
                 if (adopt(address, status)) {
                   return CompletableFuture.completedFuture(status.json("ready").equals("true"));
                 }
-              } else if (Calls.isWrongNode(response)) {
+              } else if (calls.isWrongNode(response)) {
                 servedBy(response).ifPresent(origin -> directory.found(nodeOf(origin), address));
               } else {
-                return CompletableFuture.failedFuture(Calls.failure(response));
+                return CompletableFuture.failedFuture(calls.failure(response));
               }
               return attempt < directory.attempts(node, address)
                   ? ask(address, attempt + 1)

@@ -207,7 +207,7 @@ final class SharedReads {
     var _ =
         nodes
             .attempt(choice.get(0), "reads", body(reads), end)
-            .exceptionally(failure -> new Attempt(null, failure))
+            .exceptionally(failure -> new Attempt(nodes.calls(), null, failure))
             .thenAccept(
                 read -> {
                   ended(reads.size());
@@ -268,10 +268,10 @@ final class SharedReads {
     }
   }
 
-  private static void settle(List<Wanted> reads, HttpResponse<byte[]> response) {
+  private void settle(List<Wanted> reads, HttpResponse<byte[]> response) {
     List<String> items = Calls.object(response).items("items");
     for (int i = 0; items.size() == reads.size() && i < items.size(); i++) {
-      LineResult item = LineResult.of(items.get(i), response);
+      LineResult item = LineResult.of(nodes.calls(), items.get(i), response);
       if (item.refusal() == null) {
         reads.get(i).result().complete(Optional.of(new Found(null, item.body())));
       } else if (item.refusal().type().equals(Calls.UNKNOWN_NAME)) {

@@ -1,6 +1,5 @@
 package io.parley.client;
 
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
@@ -16,8 +15,6 @@ import java.util.concurrent.CompletableFuture;
  * @param end the deadline, by {@link System#nanoTime}
  */
 record SingleCall(Calls calls, Request request, String key, Lanes nodes, long end) {
-  /** What is sent; the path is relative to the API. */
-  record Request(String method, String path, String mediaType, HttpRequest.BodyPublisher body) {}
 
   /** Tries the nodes in rounds, until one takes or refuses it, or the time is over. */
   CompletableFuture<HttpResponse<byte[]>> make() {
@@ -65,11 +62,11 @@ record SingleCall(Calls calls, Request request, String key, Lanes nodes, long en
               } else {
                 calls.recordCursor(response);
                 lane.route().refresh();
-                if (!Calls.isWrongNode(response)) {
+                if (!calls.isWrongNode(response)) {
                   lane.route().hit();
                 }
               }
-              return new Attempt(response, failure);
+              return new Attempt(calls, response, failure);
             });
   }
 
@@ -87,7 +84,7 @@ record SingleCall(Calls calls, Request request, String key, Lanes nodes, long en
           new UnconfirmedException(target.address(), last.reason()));
     }
     return calls
-        .after(Nodes.PAUSE)
+        .after(Calls.PAUSE)
         .thenCompose(later -> send(lane, new Route.Target(lane.node(), target.name())))
         .thenCompose(result -> result.isSuccess() ? outcome(result) : retry(lane, target, result));
   }
@@ -98,13 +95,13 @@ record SingleCall(Calls calls, Request request, String key, Lanes nodes, long en
    */
   static CompletableFuture<HttpResponse<byte[]>> outcome(Attempt result) {
     return Optional.ofNullable(result.answer())
-        .flatMap(NotReplicatedException::of)
+        .flatMap(Levels::missed)
         .map(CompletableFuture::<HttpResponse<byte[]>>failedFuture)
         .orElseGet(result::outcome);
   }
 
-  private static boolean isWrongNode(Attempt result) {
-    return result.answer() != null && Calls.isWrongNode(result.answer());
+  private boolean isWrongNode(Attempt result) {
+    return result.answer() != null && calls.isWrongNode(result.answer());
   }
 
   /** Whether a failed attempt may have taken effect at the node nevertheless. */
@@ -112,22 +109,21 @@ record SingleCall(Calls calls, Request request, String key, Lanes nodes, long en
     HttpResponse<byte[]> response = result.answer();
     return response == null
         ? !Calls.neverArrived(Objects.requireNonNull(result.failure()))
-        : Calls.refusal(response)
+        : Optional.ofNullable(result.refusal())
             .map(Calls::isDoubtful)
             .orElse(!Calls.isStoppedBeforeParley(response));
   }
 
   /** An attempt without time for its response could only end unconfirmed. */
   private boolean hasTime() {
-    return end - System.nanoTime() >= 2 * Nodes.PAUSE.toNanos();
+    return end - System.nanoTime() >= 2 * Calls.PAUSE.toNanos();
   }
 
   private CompletableFuture<HttpResponse<byte[]>> next(
       List<Lane> rest, Attempt last, boolean behind) {
     if (!hasTime()) {
       return CompletableFuture.failedFuture(
-          UnavailableException.of(
-              "no node has taken the call in time", nodes.all(), last.reason()));
+          Lanes.unavailable("no node has taken the call in time", nodes.all(), last.reason()));
     }
     if (!rest.isEmpty()) {
       return to(rest, behind);
@@ -137,6 +133,6 @@ record SingleCall(Calls calls, Request request, String key, Lanes nodes, long en
     if (behind) {
       calls.resetSession();
     }
-    return calls.after(Nodes.PAUSE).thenCompose(later -> make());
+    return calls.after(Calls.PAUSE).thenCompose(later -> make());
   }
 }

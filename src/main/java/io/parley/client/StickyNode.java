@@ -37,7 +37,7 @@ final class StickyNode {
    * UnavailableException} after which the next attempt may go to another node. The first may still
    * have taken effect.
    */
-  CompletableFuture<HttpResponse<byte[]>> send(SingleCall.Request request, Duration timeout) {
+  CompletableFuture<HttpResponse<byte[]>> send(Request request, Duration timeout) {
     CompletableFuture<HttpResponse<byte[]>> result = new CompletableFuture<>();
     if (nodes.isClosed()) {
       return CompletableFuture.failedFuture(new UnavailableException("The client is closed", null));
@@ -50,7 +50,7 @@ final class StickyNode {
             .whenComplete(
                 (response, failure) -> {
                   open.remove(key);
-                  Attempt attempt = new Attempt(response, failure);
+                  Attempt attempt = new Attempt(nodes.calls(), response, failure);
                   if (attempt.isSuccess()) {
                     used.hasRead();
                     used.route().hit();
@@ -63,7 +63,7 @@ final class StickyNode {
   }
 
   private CompletableFuture<HttpResponse<byte[]>> sendTo(
-      Route route, SingleCall.Request request, Duration timeout) {
+      Route route, Request request, Duration timeout) {
     Route.Target target = route.target();
     if (target == null) {
       return route.probe().thenCompose(ready -> sendTo(route, request, timeout));
@@ -73,7 +73,7 @@ final class StickyNode {
         .direct(target, request, timeout)
         .thenCompose(
             response ->
-                Calls.isWrongNode(response) && route.missed(target, response)
+                nodes.calls().isWrongNode(response) && route.missed(target, response)
                     ? sendTo(route, request, timeout)
                     : CompletableFuture.completedFuture(response));
   }
@@ -86,7 +86,7 @@ final class StickyNode {
     Throwable cause = Calls.cause(Objects.requireNonNull(attempt.reason()));
     HttpResponse<byte[]> response = attempt.answer();
     if (cause instanceof RefusedException refusal
-        && (response == null || !Calls.isWrongNode(response))) {
+        && (response == null || !nodes.calls().isWrongNode(response))) {
       // A node that is busy, behind or still fetching a state has not failed.
       if (refusal.status() != INTERNAL) {
         return refusal;
@@ -100,7 +100,7 @@ final class StickyNode {
   /** Gives up a node, and returns the failure of the request that was meant for it. */
   UnavailableException failOver(Lane used, Throwable cause) {
     leave(used, cause);
-    return UnavailableException.of("The request failed", List.of(used), cause);
+    return Lanes.unavailable("The request failed", List.of(used), cause);
   }
 
   /**
@@ -122,6 +122,6 @@ final class StickyNode {
     abandoned.forEach(
         request ->
             request.completeExceptionally(
-                UnavailableException.of("Another request failed", List.of(failed), cause)));
+                Lanes.unavailable("Another request failed", List.of(failed), cause)));
   }
 }

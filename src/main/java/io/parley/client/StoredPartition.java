@@ -94,7 +94,7 @@ record StoredPartition(
       }
     }
     return new StoredPartition(
-        Restore.of(partition, json),
+        Restores.of(partition, json),
         json.text("epoch"),
         json.find("latest").orElse(""),
         json.text("cursor"),

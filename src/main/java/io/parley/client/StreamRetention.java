@@ -103,7 +103,7 @@ public final class StreamRetention {
   private CompletableFuture<StreamPolicy> patch(String field, String json) {
     String path = "streams/" + stream + (confirmed ? "?confirm=true" : "");
     return nodes
-        .call(MemberCalls.request("PATCH", path, Json.object(Map.of(field, json))))
+        .call(Request.json("PATCH", path, Json.object(Map.of(field, json))))
         .thenApply(Calls::object)
         .thenApply(StreamPolicy::of);
   }

@@ -69,7 +69,7 @@ public final class Thresholds {
 
   private void change(String method, String name, String json) {
     String path = viewPath + "/thresholds/" + Arguments.name("threshold", name);
-    Outcome.of(nodes.call(MemberCalls.request(method, path, json)));
+    Outcome.of(nodes.call(Request.json(method, path, json)));
   }
 
   /** All of them, by name. */

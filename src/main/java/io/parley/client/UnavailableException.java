@@ -1,8 +1,5 @@
 package io.parley.client;
 
-import io.parley.client.internal.HostServer;
-import java.util.List;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,17 +13,5 @@ public final class UnavailableException extends ParleyException {
   /** Takes a message and the last failure, if any. */
   public UnavailableException(String message, @Nullable Throwable cause) {
     super(message, cause);
-  }
-
-  static UnavailableException of(String what, List<Lane> tried, @Nullable Throwable last) {
-    String nodes =
-        tried.stream().map(lane -> lane.route().description()).collect(Collectors.joining(", "));
-    return new UnavailableException(
-        what
-            + "; tried "
-            + nodes
-            + (last == null ? "" : "; last error: " + Calls.cause(last))
-            + HostServer.bootHint(),
-        last);
   }
 }

@@ -157,8 +157,7 @@ public final class View extends ViewQuery {
   }
 
   private CompletableFuture<JsonObject> trial(String definition) {
-    return RepeatableCall.read(
-        nodes, MemberCalls.request("PUT", path + "?dryRun=true", definition));
+    return RepeatableCall.read(nodes, Request.json("PUT", path + "?dryRun=true", definition));
   }
 
   /** Its definition and progress at the responding node; empty if that has no such view. */
@@ -254,8 +253,8 @@ public final class View extends ViewQuery {
 
   private CompletableFuture<ViewStatement> close(String query) {
 
-    return PartialResultException.ifIncomplete(
-            RepeatableCall.closePeriod(nodes, MemberCalls.request("POST", accepting(query), "")))
+    return Nodes.ifIncomplete(
+            RepeatableCall.closePeriod(nodes, Request.json("POST", accepting(query), "")))
         .thenApply(statement -> new ViewStatement(nodes, statement));
   }
 
@@ -360,6 +359,6 @@ public final class View extends ViewQuery {
 
   private CompletableFuture<String> change(String method, String query, String json) {
     String target = confirmed ? Nodes.withParameter(query, "confirm", "true") : query;
-    return nodes.call(MemberCalls.request(method, target, json)).thenApply(Calls::json);
+    return nodes.call(Request.json(method, target, json)).thenApply(Calls::json);
   }
 }

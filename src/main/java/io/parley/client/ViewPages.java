@@ -55,7 +55,7 @@ record ViewPages(Nodes nodes, String query, boolean allowsPartial, Consumer<Json
    */
   static JsonObject read(Nodes nodes, String path, boolean allowsPartial) {
     try {
-      return Outcome.of(PartialResultException.ifIncomplete(RepeatableCall.read(nodes, path)));
+      return Outcome.of(Nodes.ifIncomplete(RepeatableCall.read(nodes, path)));
     } catch (PartialResultException e) {
       if (!allowsPartial) {
         throw e;

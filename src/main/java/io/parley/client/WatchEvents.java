@@ -1,6 +1,6 @@
 package io.parley.client;
 
-import io.parley.client.Watch.Signal;
+import io.parley.client.Subscription.Signal;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;

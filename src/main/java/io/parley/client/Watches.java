@@ -1,6 +1,6 @@
 package io.parley.client;
 
-import io.parley.client.Watch.Signal;
+import io.parley.client.Subscription.Signal;
 import io.parley.client.internal.HostServer;
 import java.net.URI;
 import java.net.http.HttpResponse;
@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves any number of {@link Watch}es from one stream of server-sent events. If the stream ends or
- * goes silent, it starts over at another node. Unchanged values are not reported again.
+ * Serves any number of {@link Subscription}s from one stream of server-sent events. If the stream
+ * ends or goes silent, it starts over at another node. Unchanged values are not reported again.
  * Thread-safe.
  *
  * <p>A stream's query is fixed, so a new watch needs a new stream. The old one stays open until the
@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  * itself.
  */
 final class Watches {
-  private static final System.Logger LOG = System.getLogger(Watches.class.getName());
+  /** Applications configure this name, so it does not follow the package. */
+  static final System.Logger LOG = System.getLogger("io.parley.client.Watches");
 
   /**
    * New watches may replace the stream {@link #REOPEN_BURST} times at once, and then once in this
@@ -62,7 +63,7 @@ final class Watches {
   private final Calls calls;
   private final IntFunction<URI> node;
   private final @Nullable Backlog backlog;
-  private final Map<Selector, List<Watch>> watches = new LinkedHashMap<>();
+  private final Map<Selector, List<Subscription>> watches = new LinkedHashMap<>();
   private final Set<Selector> prefixes = new LinkedHashSet<>();
 
   /** Held while listeners run, because an old and a new stream may overlap. */
@@ -107,14 +108,14 @@ final class Watches {
     return new Watches(calls, node, null);
   }
 
-  /** Adds a {@link Watch} that reports the selected values to {@code listener}. */
-  synchronized Watch add(Selector selector, Watch.Listener listener) {
+  /** Adds a {@link Subscription} that reports the selected values to {@code listener}. */
+  synchronized Subscription add(Selector selector, Subscription.Listener listener) {
     selector.requireValid();
     if (closed) {
       throw new IllegalStateException(
           "watch: this client is closed. Create a new client with Parley.at(...)");
     }
-    Watch watch = new Watch(this, selector, streamNumber + 1, listener);
+    Subscription watch = new Subscription(this, selector, streamNumber + 1, listener);
     watches.computeIfAbsent(selector, first -> new ArrayList<>()).add(watch);
     if (selector.isPrefix()) {
       prefixes.add(selector);
@@ -144,10 +145,10 @@ final class Watches {
     return closed;
   }
 
-  void remove(Watch watch) {
+  void remove(Subscription watch) {
     List<EventLines> last;
     synchronized (this) {
-      List<Watch> same = watches.get(watch.selector());
+      List<Subscription> same = watches.get(watch.selector());
       if (same != null && same.remove(watch) && same.isEmpty()) {
         watches.remove(watch.selector());
         prefixes.remove(watch.selector());
@@ -251,7 +252,7 @@ final class Watches {
   }
 
   private void tell(long number, Signal signal, JsonObject event) {
-    List<Watch> told = new ArrayList<>();
+    List<Subscription> told = new ArrayList<>();
     synchronized (this) {
       boolean forAll = signal == Signal.SYNCED || signal == Signal.RESET;
       for (Selector selector : forAll ? watches.keySet() : selecting(event)) {
@@ -304,7 +305,7 @@ final class Watches {
       onlyPrefixes |=
           answer != null
               && answer.statusCode() == Calls.FORBIDDEN
-              && Calls.refusal(answer).isPresent();
+              && calls.refusal(answer).isPresent();
       pause = SHORTEST_PAUSE << Math.min(failures++, DOUBLINGS);
     }
     if (answer != null && answer.statusCode() != 200 && HostServer.expectsNode()) {
@@ -312,7 +313,8 @@ final class Watches {
           System.Logger.Level.WARNING,
           "{0} shows no changes, and is asked again: {1}",
           asked,
-          Calls.refusal(answer)
+          calls
+              .refusal(answer)
               .map(RefusedException::detail)
               .orElse("status " + answer.statusCode()));
     }

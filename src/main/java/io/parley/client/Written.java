@@ -11,12 +11,4 @@ package io.parley.client;
  *     writes with such a level, at most one is alone
  * @since 1.2.0
  */
-public record Written(String version, int values, boolean alone) {
-  static Written of(String json) {
-    JsonObject response = Json.members(json);
-    return new Written(
-        response.text("stamp"),
-        (int) response.findNumber("values").orElse(0),
-        response.isTrue("alone"));
-  }
-}
+public record Written(String version, int values, boolean alone) {}

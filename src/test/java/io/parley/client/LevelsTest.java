@@ -84,7 +84,7 @@ class LevelsTest {
 
   @Test
   void theNodeStopsWaitingBeforeTheCallerDoes() {
-    assertEquals("wait=2", ReplicationLevel.ALL.preference(Duration.ofSeconds(3)));
+    assertEquals("wait=2", Levels.preference(ReplicationLevel.ALL, Duration.ofSeconds(3)));
   }
 
   @Test

@@ -43,7 +43,8 @@ class OrderedOutboxTest {
   private final Calls calls =
       new Calls(
           threads -> HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build(),
-          () -> "Bearer test");
+          () -> "Bearer test",
+          new ClientFailures());
   private final Nodes nodes =
       new Nodes(
           addresses,
