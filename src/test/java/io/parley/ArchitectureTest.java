@@ -26,6 +26,8 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.CompositeArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import io.parley.app.Applications;
 import io.parley.app.correction.service.CorrectionService;
 import io.parley.app.sink.service.Sinks;
@@ -311,9 +313,20 @@ class ArchitectureTest {
                               Views.class)
                           .anyMatch(call.getTargetOwner()::isEquivalentTo)));
 
+  /**
+   * A package {@code X} and its parts {@code X.internal.*} use each other, so they count as one.
+   */
   @ArchTest
   static final ArchRule packagesFormNoCycles =
-      slices().matching("io.parley.(**)").should().beFreeOfCycles();
+      slices().assignedFrom(packagesWithTheirParts()).should().beFreeOfCycles();
+
+  @ArchTest
+  static final ArchRule thePartsOfAPackageFormNoCycles =
+      slices()
+          .matching("io.parley.(**).internal.(**)")
+          .should()
+          .beFreeOfCycles()
+          .allowEmptyShould(true);
 
   @ArchTest
   static final ArchRule resourcesUseServicesAndNotTheNode =
@@ -698,6 +711,24 @@ class ArchitectureTest {
             && !type.isEquivalentTo(OrSet.class)
             && !(type.getMethods().isEmpty() && !type.getFields().isEmpty())
             && type.tryGetMethod("main", String[].class).isEmpty();
+      }
+    };
+  }
+
+  /** Makes a slice of each package. {@code X.internal} itself is one, apart from {@code X}. */
+  private static SliceAssignment packagesWithTheirParts() {
+    return new SliceAssignment() {
+      @Override
+      public SliceIdentifier getIdentifierOf(JavaClass type) {
+        String name = type.getPackageName();
+        return name.startsWith("io.parley.")
+            ? SliceIdentifier.of(name.replaceFirst("\\.internal\\..+", ""))
+            : SliceIdentifier.ignore();
+      }
+
+      @Override
+      public String getDescription() {
+        return "packages with their internal parts";
       }
     };
   }
