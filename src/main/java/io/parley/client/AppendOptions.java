@@ -1,5 +1,7 @@
 package io.parley.client;
 
+import io.parley.client.internal.Arguments;
+import io.parley.client.internal.write.Append;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

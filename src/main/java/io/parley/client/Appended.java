@@ -1,5 +1,6 @@
 package io.parley.client;
 
+import io.parley.client.internal.json.JsonObject;
 import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,13 @@
 package io.parley.client;
 
+import io.parley.client.internal.call.ElementLines;
+import io.parley.client.internal.call.Nodes;
+import io.parley.client.internal.call.Outcome;
+import io.parley.client.internal.json.Json;
+import io.parley.client.internal.outbox.OrderedWrite;
+import io.parley.client.internal.write.Append;
+import io.parley.client.internal.write.Line;
+import io.parley.client.internal.write.Write;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;

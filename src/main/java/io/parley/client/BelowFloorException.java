@@ -1,5 +1,7 @@
 package io.parley.client;
 
+import io.parley.client.internal.http.Calls;
+
 /**
  * A batch was refused, because it would have taken a counter below its {@link Floor}.
  *

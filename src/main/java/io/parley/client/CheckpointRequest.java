@@ -1,5 +1,6 @@
 package io.parley.client;
 
+import io.parley.client.internal.group.Lease;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Objects;

@@ -1,5 +1,7 @@
 package io.parley.client;
 
+import io.parley.client.internal.call.ElementLines;
+import io.parley.client.internal.http.Calls;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -1,5 +1,7 @@
 package io.parley.client;
 
+import io.parley.client.internal.http.Failures;
+import io.parley.client.internal.json.JsonObject;
 import java.net.URI;
 
 /** The exceptions that the client's calls fail with. */

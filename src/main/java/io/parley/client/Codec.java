@@ -1,5 +1,6 @@
 package io.parley.client;
 
+import io.parley.client.internal.json.JsonbCodec;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Function;
 

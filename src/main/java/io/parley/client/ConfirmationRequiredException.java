@@ -1,5 +1,7 @@
 package io.parley.client;
 
+import io.parley.client.internal.http.Calls;
+
 /**
  * A change would lose or reveal data, and was not made. The message says what.
  *

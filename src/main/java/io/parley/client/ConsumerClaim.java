@@ -1,5 +1,8 @@
 package io.parley.client;
 
+import io.parley.client.internal.call.ElementLines;
+import io.parley.client.internal.call.LogFilter;
+import io.parley.client.internal.http.Calls;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;

@@ -1,5 +1,14 @@
 package io.parley.client;
 
+import io.parley.client.internal.Arguments;
+import io.parley.client.internal.call.Listing;
+import io.parley.client.internal.call.Nodes;
+import io.parley.client.internal.call.Outcome;
+import io.parley.client.internal.group.Restores;
+import io.parley.client.internal.group.StoredPartition;
+import io.parley.client.internal.http.Calls;
+import io.parley.client.internal.http.Request;
+import io.parley.client.internal.json.Json;
 import java.net.http.HttpResponse;
 import java.time.Instant;
 import java.util.Collections;

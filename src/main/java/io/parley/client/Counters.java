@@ -1,5 +1,13 @@
 package io.parley.client;
 
+import io.parley.client.internal.call.Listing;
+import io.parley.client.internal.call.Nodes;
+import io.parley.client.internal.call.Outcome;
+import io.parley.client.internal.call.RepeatableCall;
+import io.parley.client.internal.http.Calls;
+import io.parley.client.internal.http.Request;
+import io.parley.client.internal.json.Json;
+import io.parley.client.internal.watch.Selector;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.Map;

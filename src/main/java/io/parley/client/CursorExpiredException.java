@@ -1,5 +1,7 @@
 package io.parley.client;
 
+import io.parley.client.internal.http.Calls;
+
 /**
  * Entries that a cursor had not reached have expired, or were lost.
  *

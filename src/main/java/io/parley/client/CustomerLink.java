@@ -1,5 +1,10 @@
 package io.parley.client;
 
+import io.parley.client.internal.call.Nodes;
+import io.parley.client.internal.call.RepeatableCall;
+import io.parley.client.internal.http.Request;
+import io.parley.client.internal.json.Json;
+import io.parley.client.internal.json.JsonObject;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;

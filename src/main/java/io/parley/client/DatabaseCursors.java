@@ -1,5 +1,6 @@
 package io.parley.client;
 
+import io.parley.client.internal.database.ApplicationTable;
 import jakarta.transaction.HeuristicMixedException;
 import jakarta.transaction.HeuristicRollbackException;
 import jakarta.transaction.NotSupportedException;

@@ -1,5 +1,6 @@
 package io.parley.client;
 
+import io.parley.client.internal.json.JsonObject;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;

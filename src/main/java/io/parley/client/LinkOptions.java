@@ -1,5 +1,6 @@
 package io.parley.client;
 
+import io.parley.client.internal.json.Json;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

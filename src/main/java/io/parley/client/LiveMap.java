@@ -1,5 +1,11 @@
 package io.parley.client;
 
+import io.parley.client.internal.call.Nodes;
+import io.parley.client.internal.json.JsonObject;
+import io.parley.client.internal.watch.LiveValues;
+import io.parley.client.internal.watch.Selector;
+import io.parley.client.internal.watch.Subscription;
+import io.parley.client.internal.watch.Watches;
 import java.time.Duration;
 import java.util.AbstractCollection;
 import java.util.AbstractMap;

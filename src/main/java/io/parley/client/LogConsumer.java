@@ -1,6 +1,10 @@
 package io.parley.client;
 
 import io.parley.client.internal.HostServer;
+import io.parley.client.internal.call.LogFilter;
+import io.parley.client.internal.call.Outcome;
+import io.parley.client.internal.group.ConsumerStops;
+import io.parley.client.internal.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

@@ -1,6 +1,14 @@
 package io.parley.client;
 
 import io.parley.client.EventLog.Page;
+import io.parley.client.internal.Arguments;
+import io.parley.client.internal.call.LogFilter;
+import io.parley.client.internal.call.Nodes;
+import io.parley.client.internal.call.Outcome;
+import io.parley.client.internal.group.ConsumerStops;
+import io.parley.client.internal.http.Calls;
+import io.parley.client.internal.json.Json;
+import io.parley.client.internal.json.JsonObject;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;

@@ -1,5 +1,14 @@
 package io.parley.client;
 
+import io.parley.client.internal.call.Nodes;
+import io.parley.client.internal.database.ApplicationTable;
+import io.parley.client.internal.outbox.OrderedSender;
+import io.parley.client.internal.outbox.OrderedWrite;
+import io.parley.client.internal.outbox.OutboxProblems;
+import io.parley.client.internal.outbox.OutboxRow;
+import io.parley.client.internal.outbox.OutboxSender;
+import io.parley.client.internal.outbox.OutboxTable;
+import io.parley.client.internal.write.Append;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

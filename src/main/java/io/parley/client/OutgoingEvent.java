@@ -2,6 +2,9 @@ package io.parley.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.parley.client.internal.Arguments;
+import io.parley.client.internal.json.Json;
+import io.parley.client.internal.json.JsonObject;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;

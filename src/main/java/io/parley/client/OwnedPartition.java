@@ -1,5 +1,13 @@
 package io.parley.client;
 
+import io.parley.client.internal.call.Outcome;
+import io.parley.client.internal.group.Lease;
+import io.parley.client.internal.group.ProcessorContext;
+import io.parley.client.internal.group.Restores;
+import io.parley.client.internal.group.Retries;
+import io.parley.client.internal.group.StoredPartition;
+import io.parley.client.internal.group.Wakeup;
+import io.parley.client.internal.http.Calls;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.OptionalLong;

@@ -1,5 +1,7 @@
 package io.parley.client;
 
+import io.parley.client.internal.json.Json;
+import io.parley.client.internal.json.JsonObject;
 import java.util.Optional;
 
 /**

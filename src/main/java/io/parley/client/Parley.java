@@ -1,5 +1,15 @@
 package io.parley.client;
 
+import io.parley.client.internal.Arguments;
+import io.parley.client.internal.call.Listing;
+import io.parley.client.internal.call.LogFilter;
+import io.parley.client.internal.call.Nodes;
+import io.parley.client.internal.call.Outcome;
+import io.parley.client.internal.call.RepeatableCall;
+import io.parley.client.internal.http.Calls;
+import io.parley.client.internal.http.Request;
+import io.parley.client.internal.write.Append;
+import io.parley.client.internal.write.Lane;
 import java.net.URI;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

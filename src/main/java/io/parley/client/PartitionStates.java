@@ -1,5 +1,10 @@
 package io.parley.client;
 
+import io.parley.client.internal.group.MemberCalls;
+import io.parley.client.internal.group.ProcessorOptions;
+import io.parley.client.internal.group.StoredPartition;
+import io.parley.client.internal.state.StateBytes;
+import io.parley.client.internal.state.StateTable;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

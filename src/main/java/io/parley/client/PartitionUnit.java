@@ -1,7 +1,13 @@
 package io.parley.client;
 
-import io.parley.client.MemberCalls.Item;
-import io.parley.client.StoredPartition.Parked;
+import io.parley.client.internal.group.Lease;
+import io.parley.client.internal.group.MemberCalls;
+import io.parley.client.internal.group.MemberCalls.Item;
+import io.parley.client.internal.group.ProcessorEvents;
+import io.parley.client.internal.group.ProcessorOptions;
+import io.parley.client.internal.group.Retries;
+import io.parley.client.internal.group.StoredPartition;
+import io.parley.client.internal.group.StoredPartition.Parked;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

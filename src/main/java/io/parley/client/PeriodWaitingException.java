@@ -1,5 +1,6 @@
 package io.parley.client;
 
+import io.parley.client.internal.http.Calls;
 import java.util.List;
 
 /**

@@ -1,5 +1,12 @@
 package io.parley.client;
 
+import io.parley.client.internal.call.Outcome;
+import io.parley.client.internal.group.ConsumerStops;
+import io.parley.client.internal.group.Lease;
+import io.parley.client.internal.group.MemberCalls;
+import io.parley.client.internal.group.ProcessorContext;
+import io.parley.client.internal.group.Retries;
+import io.parley.client.internal.http.Calls;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

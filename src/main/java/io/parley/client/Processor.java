@@ -1,6 +1,9 @@
 package io.parley.client;
 
 import io.parley.client.internal.HostServer;
+import io.parley.client.internal.call.Outcome;
+import io.parley.client.internal.group.Lease;
+import io.parley.client.internal.group.ProcessorContext;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

@@ -1,5 +1,11 @@
 package io.parley.client;
 
+import io.parley.client.internal.Arguments;
+import io.parley.client.internal.call.LogFilter;
+import io.parley.client.internal.call.Nodes;
+import io.parley.client.internal.group.ProcessorContext;
+import io.parley.client.internal.group.ProcessorOptions;
+import io.parley.client.internal.json.Json;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

@@ -1,5 +1,10 @@
 package io.parley.client;
 
+import io.parley.client.internal.group.ConsumerStops;
+import io.parley.client.internal.group.Lease;
+import io.parley.client.internal.group.ProcessorContext;
+import io.parley.client.internal.group.Wakeup;
+import io.parley.client.internal.http.Calls;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

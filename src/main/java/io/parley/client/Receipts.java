@@ -2,6 +2,11 @@ package io.parley.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.parley.client.internal.Arguments;
+import io.parley.client.internal.call.Nodes;
+import io.parley.client.internal.call.Outcome;
+import io.parley.client.internal.call.ProofRead;
+import io.parley.client.internal.http.Addresses;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;

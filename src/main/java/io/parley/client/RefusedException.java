@@ -1,5 +1,7 @@
 package io.parley.client;
 
+import io.parley.client.internal.http.Calls;
+import io.parley.client.internal.json.JsonObject;
 import java.net.URI;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,13 @@
 package io.parley.client;
 
+import io.parley.client.internal.Arguments;
+import io.parley.client.internal.call.Nodes;
+import io.parley.client.internal.call.Outcome;
+import io.parley.client.internal.call.SharedReads;
+import io.parley.client.internal.json.Json;
+import io.parley.client.internal.json.JsonObject;
+import io.parley.client.internal.watch.Selector;
+import io.parley.client.internal.write.Write;
 import io.parley.text.internal.UsualTime;
 import java.net.http.HttpResponse;
 import java.time.Duration;

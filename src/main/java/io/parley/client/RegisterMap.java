@@ -1,5 +1,8 @@
 package io.parley.client;
 
+import io.parley.client.internal.call.Nodes;
+import io.parley.client.internal.watch.Selector;
+
 /**
  * The {@link LiveMap} of the registers of a prefix. If the codec cannot read a value, the name
  * keeps its previous one and the map is stale.

@@ -1,5 +1,11 @@
 package io.parley.client;
 
+import io.parley.client.internal.call.Listing;
+import io.parley.client.internal.call.Nodes;
+import io.parley.client.internal.call.Outcome;
+import io.parley.client.internal.json.Json;
+import io.parley.client.internal.json.JsonObject;
+import io.parley.client.internal.watch.Selector;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

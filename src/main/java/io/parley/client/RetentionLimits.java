@@ -1,5 +1,7 @@
 package io.parley.client;
 
+import io.parley.client.internal.json.Json;
+import io.parley.client.internal.json.JsonObject;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;

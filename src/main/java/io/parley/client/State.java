@@ -1,5 +1,6 @@
 package io.parley.client;
 
+import io.parley.client.internal.Arguments;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;

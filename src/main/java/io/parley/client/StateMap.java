@@ -1,5 +1,6 @@
 package io.parley.client;
 
+import io.parley.client.internal.state.StateTable;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.ConcurrentModificationException;

@@ -1,5 +1,8 @@
 package io.parley.client;
 
+import io.parley.client.internal.Arguments;
+import io.parley.client.internal.call.Download;
+import io.parley.client.internal.call.Nodes;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

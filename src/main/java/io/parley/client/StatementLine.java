@@ -1,5 +1,9 @@
 package io.parley.client;
 
+import io.parley.client.internal.Arguments;
+import io.parley.client.internal.call.Nodes;
+import io.parley.client.internal.json.JsonObject;
+import io.parley.client.internal.view.ViewValues;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package io.parley.client;
 
+import io.parley.client.internal.json.JsonObject;
 import java.time.OffsetDateTime;
 import java.util.Collections;
 import java.util.LinkedHashMap;

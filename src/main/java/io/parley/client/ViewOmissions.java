@@ -1,5 +1,7 @@
 package io.parley.client;
 
+import io.parley.client.internal.json.JsonObject;
+
 /**
  * How the totals of a query differ from the entries that were sent. Immutable.
  *

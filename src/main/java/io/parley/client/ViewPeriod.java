@@ -1,5 +1,8 @@
 package io.parley.client;
 
+import io.parley.client.internal.call.Nodes;
+import io.parley.client.internal.json.JsonObject;
+import io.parley.client.internal.view.ViewValues;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;

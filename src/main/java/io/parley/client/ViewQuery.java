@@ -1,5 +1,14 @@
 package io.parley.client;
 
+import io.parley.client.internal.Arguments;
+import io.parley.client.internal.call.LogFilter;
+import io.parley.client.internal.call.Nodes;
+import io.parley.client.internal.call.Outcome;
+import io.parley.client.internal.call.RepeatableCall;
+import io.parley.client.internal.json.JsonObject;
+import io.parley.client.internal.view.Formulas;
+import io.parley.client.internal.view.ViewPages;
+import io.parley.client.internal.view.ViewSelection;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;

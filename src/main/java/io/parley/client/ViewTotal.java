@@ -1,5 +1,8 @@
 package io.parley.client;
 
+import io.parley.client.internal.json.JsonObject;
+import io.parley.client.internal.view.ViewSelection;
+import io.parley.client.internal.view.ViewValues;
 import java.math.BigDecimal;
 import java.time.OffsetDateTime;
 import java.util.List;

@@ -1,5 +1,9 @@
 package io.parley.client;
 
+import io.parley.client.internal.call.Nodes;
+import io.parley.client.internal.watch.Selector;
+import io.parley.client.internal.watch.Subscription;
+
 /**
  * Watches a name or a prefix until closed. Closing returns at once. A running callback finishes,
  * and no new one starts.

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.client.internal.json.JsonObject;
 import io.parley.client.testing.InMemoryCluster;
 import io.parley.it.support.Eventually;
 import java.time.Duration;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.parley.client.UnreliableNode.Fault;
+import io.parley.client.internal.http.Levels;
 import io.parley.it.Tier;
 import io.parley.it.support.Eventually;
 import java.io.IOException;

@@ -1,11 +1,13 @@
 package io.parley.client;
 
-import static io.parley.client.Selector.Kind.COUNTER;
-import static io.parley.client.Selector.Kind.REGISTER;
+import static io.parley.client.internal.watch.Selector.Kind.COUNTER;
+import static io.parley.client.internal.watch.Selector.Kind.REGISTER;
 import static io.parley.it.support.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.client.internal.watch.Selector;
+import io.parley.client.internal.watch.StreamQuery;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

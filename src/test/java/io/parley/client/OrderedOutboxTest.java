@@ -7,6 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpHandler;
 import io.parley.access.Logged;
+import io.parley.client.internal.call.Nodes;
+import io.parley.client.internal.http.Calls;
+import io.parley.client.internal.outbox.OrderedClaim;
+import io.parley.client.internal.outbox.OrderedSender;
+import io.parley.client.internal.outbox.OutboxProblems;
+import io.parley.client.internal.outbox.OutboxTable;
+import io.parley.client.internal.write.Lanes;
 import io.parley.client.testing.LoopbackCluster;
 import io.parley.it.support.Eventually;
 import java.io.IOException;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.client.internal.http.Calls;
 import io.parley.it.Tier;
 import io.parley.it.support.Eventually;
 import java.io.IOException;

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.parley.client.UnreliableNode.Fault;
+import io.parley.client.internal.http.Directory;
+import io.parley.client.internal.json.Json;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;

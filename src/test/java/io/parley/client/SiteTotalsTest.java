@@ -3,6 +3,7 @@ package io.parley.client;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import io.parley.client.internal.json.Json;
 import io.parley.client.testing.InMemoryCluster;
 import java.util.Optional;
 import java.util.OptionalLong;

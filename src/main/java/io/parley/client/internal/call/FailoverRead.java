@@ -1,0 +1,110 @@
+package io.parley.client.internal.call;
+
+import io.parley.client.internal.http.Attempt;
+import io.parley.client.internal.http.Calls;
+import io.parley.client.internal.write.Lane;
+import io.parley.client.internal.write.Lanes;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+
+/**
+ * One read, which asks the nodes in turn until a result is final or the deadline has passed. A
+ * <b>round</b> asks each node once. Each node gets only a {@linkplain Nodes#turn share} of the
+ * time, so that a frozen node leaves time for the others.
+ *
+ * @param body empty for a GET
+ * @param large whether the body may take all the remaining time, once the headers have come within
+ *     the node's turn
+ * @param end the deadline, by {@link System#nanoTime}
+ */
+record FailoverRead(Nodes nodes, String path, String body, boolean large, long end) {
+  /**
+   * Asks the nodes until {@code isFinal} accepts a result.
+   *
+   * @param isFinal whether a result ends the read, so that no other node is asked
+   * @param choice the nodes to ask in turn
+   * @param attempt how many attempts came before
+   */
+  CompletableFuture<HttpResponse<byte[]>> until(
+      Predicate<Attempt> isFinal, List<Lane> choice, int attempt) {
+    // A node's turn doubles with each round. The limit keeps that shift from overflowing.
+    int round = Math.min(attempt / choice.size(), Nodes.MAX_DOUBLINGS);
+    return ask(choice.get(attempt % choice.size()), round)
+        .thenCompose(
+            read -> {
+              if (isFinal.test(read)) {
+                return read.outcome();
+              }
+              if (System.nanoTime() - end > 0) {
+                return CompletableFuture.failedFuture(
+                    Lanes.unavailable(
+                        "no node has answered in time", nodes.lanes(), read.reason()));
+              }
+              boolean roundEnded = (attempt + 1) % choice.size() == 0;
+              // No node has served the read, and the last one lacks writes that this client has
+              // seen. Those may be lost or out of reach, so the client stops demanding them.
+              if (roundEnded && read.isBehind()) {
+                nodes.calls().resetSession();
+              }
+              return nodes
+                  .calls()
+                  .after(roundEnded ? Calls.PAUSE : Duration.ZERO)
+                  .thenCompose(later -> until(isFinal, choice, attempt + 1));
+            });
+  }
+
+  /**
+   * Asks one node once, and marks the node as down if it is unreachable or stays silent for its
+   * whole turn.
+   */
+  CompletableFuture<Attempt> ask(Lane lane, int round) {
+    long turn = nodes.turn(round).toNanos();
+    long left = end - System.nanoTime();
+    // At least 1 ms, because the deadline may have passed and HttpRequest needs a positive timeout.
+    Duration timeout = Duration.ofNanos(Math.max(1_000_000, Math.min(turn, left)));
+    AtomicBoolean ended = new AtomicBoolean();
+    BooleanSupplier ready =
+        path.startsWith("log/") ? probeIfSlow(lane, timeout, ended) : () -> false;
+    return nodes
+        .calls()
+        .read(lane.node(), path, body, timeout, large ? Duration.ofNanos(left) : timeout)
+        .handle(
+            (answer, failure) -> {
+              ended.set(true);
+              if (answer != null) {
+                nodes.calls().recordCursor(answer);
+                lane.hasRead();
+              } else if ((left >= turn && !ready.getAsBoolean()) || Calls.neverArrived(failure)) {
+                // A timeout counts against the node only if it had its whole turn, and did not
+                // respond to the probe either. A failure to connect always counts.
+                lane.failedToAnswer();
+              }
+              return new Attempt(nodes.calls(), answer, failure);
+            });
+  }
+
+  /**
+   * Probes the node if the read is still open after half its time. The returned supplier tells
+   * whether that probe has found the node ready so far. A read of the log may be slow because it
+   * waits for the archive. Such a node still takes writes, so it must not be marked as down.
+   */
+  private BooleanSupplier probeIfSlow(Lane lane, Duration limit, AtomicBoolean ended) {
+    AtomicBoolean ready = new AtomicBoolean();
+    var _ =
+        nodes
+            .calls()
+            .after(limit.dividedBy(2))
+            .thenCompose(
+                later ->
+                    ended.get() || nodes.isClosed()
+                        ? CompletableFuture.completedFuture(false)
+                        : lane.route().probe())
+            .thenAccept(ready::set);
+    return ready::get;
+  }
+}

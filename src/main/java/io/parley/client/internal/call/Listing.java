@@ -1,0 +1,43 @@
+package io.parley.client.internal.call;
+
+import io.parley.client.internal.http.Calls;
+import io.parley.client.internal.json.Json;
+import io.parley.text.internal.PathNames;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/** Reads all pages of a list of named items. */
+public record Listing(Nodes nodes, String path) {
+  public Listing(Nodes nodes, String path, String prefix) {
+    this(nodes, Nodes.withParameter(path, "prefix", prefix));
+  }
+
+  /** The items by name, in the node's order. The function gets each item's JSON. */
+  public <T> CompletableFuture<Map<String, T>> read(Function<String, T> value) {
+    return readBy("name", value);
+  }
+
+  /** As {@link #read}, for items that another field identifies. */
+  public <T> CompletableFuture<Map<String, T>> readBy(String field, Function<String, T> value) {
+    return readFrom(field, "", value, new LinkedHashMap<>());
+  }
+
+  private <T> CompletableFuture<Map<String, T>> readFrom(
+      String field, String position, Function<String, T> value, Map<String, T> items) {
+    return nodes
+        .read(Nodes.withParameter(path, "limit", "1000") + position)
+        .thenApply(Calls::object)
+        .thenCompose(
+            page -> {
+              for (String item : Json.items(page.json("items"))) {
+                items.put(Json.members(item).text(field), value.apply(item));
+              }
+              return page.has("next")
+                  ? readFrom(field, "&after=" + PathNames.encoded(page.text("next")), value, items)
+                  : CompletableFuture.completedFuture(Collections.unmodifiableMap(items));
+            });
+  }
+}

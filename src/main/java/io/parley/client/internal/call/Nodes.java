@@ -1,0 +1,387 @@
+package io.parley.client.internal.call;
+
+import io.parley.client.Parley;
+import io.parley.client.PartialResultException;
+import io.parley.client.RefusedException;
+import io.parley.client.ReplicationLevel;
+import io.parley.client.UnavailableException;
+import io.parley.client.internal.http.Attempt;
+import io.parley.client.internal.http.Calls;
+import io.parley.client.internal.http.Request;
+import io.parley.client.internal.http.Route;
+import io.parley.client.internal.watch.Watches;
+import io.parley.client.internal.write.AtLeastOnce;
+import io.parley.client.internal.write.Lane;
+import io.parley.client.internal.write.Lanes;
+import io.parley.client.internal.write.Line;
+import io.parley.client.internal.write.SendQueue;
+import io.parley.client.internal.write.Write;
+import io.parley.text.internal.PathNames;
+import java.net.URI;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The internal side of a {@link Parley} client, through which every public class sends its calls.
+ * It chooses the node for each call: the first one that is up, in the order in which they were
+ * named. Thread-safe.
+ *
+ * <p>A call takes one of three paths. A {@linkplain #write(Write) write} is queued in a {@link
+ * Lane}, and shares a batch request with concurrent writes. Any other change is a {@link
+ * SingleCall}, with a request of its own. A read is a {@link FailoverRead}.
+ *
+ * <p>{@link #withLevel} and {@link #at} return copies that differ only in their lanes, and share
+ * everything else.
+ */
+public final class Nodes {
+  /** A longer cursor travels in a body, because servers limit the size of headers. */
+  private static final int MAX_URL_CURSOR = 2000;
+
+  /** The memory that a write takes in addition to its bytes. */
+  private static final int OVERHEAD = 512;
+
+  /** How long one node may take for a read, before the next one is asked. */
+  private static final Duration READ = Duration.ofSeconds(5);
+
+  /** How often the read timeout may double in later rounds. */
+  static final int MAX_DOUBLINGS = 10;
+
+  /**
+   * A call's time is divided among this many nodes, or among the given addresses if those are more.
+   */
+  private static final int TURNS = 3;
+
+  private final List<URI> addresses;
+  private final Calls calls;
+  private final Lanes lanes;
+  private final Duration timeout;
+
+  /** Has a permit for each further byte that may wait to be written. */
+  private final Semaphore room;
+
+  private final int capacity;
+  private final Watches watches;
+  private final SharedReads sharedReads;
+  private final Watches liveMaps;
+  private final AtomicBoolean closed;
+  public final LossWarnings losses;
+  final NodeWarnings warnings;
+
+  /** Each level has its own lanes, so that writes that wait for peers hold up no others. */
+  private final Map<ReplicationLevel, Lanes> levels;
+
+  /** The key of the lanes that {@link #at} creates for one node and level. */
+  private record Pin(String node, ReplicationLevel level) {}
+
+  /** The lanes of the writes that only one node may get. */
+  private final Map<Pin, Lanes> pinned;
+
+  /**
+   * @param timeout the longest that a call may take
+   * @param capacity bytes that may wait
+   */
+  public Nodes(List<URI> addresses, Lanes lanes, Calls calls, Duration timeout, int capacity) {
+    this.addresses = addresses;
+    this.calls = calls;
+    this.lanes = lanes;
+    this.timeout = timeout;
+    this.capacity = capacity;
+    this.room = new Semaphore(capacity);
+    this.watches = Watches.forCallbacks(calls, this::choose);
+    this.liveMaps = Watches.forLiveMaps(calls, this::choose);
+    this.closed = new AtomicBoolean();
+    this.losses = new LossWarnings();
+    this.warnings = new NodeWarnings();
+    this.levels = new ConcurrentHashMap<>(Map.of(lanes.level(), lanes));
+    this.pinned = new ConcurrentHashMap<>();
+    this.sharedReads = new SharedReads(this);
+  }
+
+  private Nodes(Nodes client, Lanes lanes) {
+    this.addresses = client.addresses;
+    this.calls = client.calls;
+    this.lanes = lanes;
+    this.timeout = client.timeout;
+    this.capacity = client.capacity;
+    this.room = client.room;
+    this.watches = client.watches;
+    this.liveMaps = client.liveMaps;
+    this.closed = client.closed;
+    this.losses = client.losses;
+    this.warnings = client.warnings;
+    this.levels = client.levels;
+    this.pinned = client.pinned;
+    this.sharedReads = client.sharedReads;
+  }
+
+  /** The same client with another level for its writes. */
+  public Nodes withLevel(ReplicationLevel level) {
+    Lanes ofLevel = levels.computeIfAbsent(level, added -> Lanes.from(addresses, calls, added));
+    // Lanes that were added during or after close() would otherwise go on probing.
+    if (isClosed()) {
+      ofLevel.close();
+    }
+    return new Nodes(this, ofLevel);
+  }
+
+  /** The same client, whose writes go only to the node with this id. */
+  public Nodes at(String node) {
+    Lanes only =
+        pinned.computeIfAbsent(
+            new Pin(node, level()), pin -> Lanes.only(node, addresses, calls, pin.level()));
+    if (isClosed()) {
+      only.close();
+    } else if (only.all().get(0).route().target() == null) {
+      // The other nodes tell where it is, if its address was not given.
+      lanes().forEach(lane -> lane.route().refresh());
+    }
+    return new Nodes(this, only);
+  }
+
+  public Calls calls() {
+    return calls;
+  }
+
+  public ReplicationLevel level() {
+    return lanes.level();
+  }
+
+  public Duration timeout() {
+    return timeout;
+  }
+
+  /** Returns the stream that serves the application's callbacks. */
+  public Watches watches() {
+    return watches;
+  }
+
+  /** Reads counters, maxima and registers. */
+  public SharedReads sharedReads() {
+    return sharedReads;
+  }
+
+  /** Returns the stream that serves the live maps, which no callback can hold up. */
+  public Watches liveMaps() {
+    return liveMaps;
+  }
+
+  /**
+   * Returns the address for a stream of {@link Watches}. That is the first node that is up, and one
+   * node further for each failure of the stream.
+   */
+  private URI choose(int failures) {
+    List<Lane> choice = choice();
+    Route route = choice.get(failures % choice.size()).route();
+    route.refresh();
+    return route.address();
+  }
+
+  /** All nodes, the nearest first. */
+  public List<Lane> lanes() {
+    return lanes.all();
+  }
+
+  /**
+   * A client for only one node, for writes that no other node may get.
+   *
+   * @param node its id; empty for whichever responds at the address
+   * @param address where it was last seen, perhaps from another machine
+   */
+  public Nodes only(String node, URI address) {
+    List<URI> search =
+        node.isEmpty()
+            ? List.of(address)
+            : Stream.concat(Stream.of(address), addresses.stream()).toList();
+    return new Nodes(
+        search, Lanes.only(node, search, calls, lanes.level()), calls, timeout, capacity);
+  }
+
+  /** Returns the nodes that are up, or all nodes if none is. */
+  public List<Lane> choice() {
+    return lanes.choice();
+  }
+
+  /** Returns the number of nodes among which a call's time is divided. */
+  private int turns() {
+    return Math.min(lanes().size(), Math.max(TURNS, addresses.size()));
+  }
+
+  /** Writes a line; fails at once if the queue is full. */
+  public CompletableFuture<String> write(Write write) {
+    return write(write, timeout);
+  }
+
+  /** Like {@link #write}, but each node gets only a part of the time to confirm it. */
+  public CompletableFuture<String> writeAtLeastOnce(Write write) {
+    if (turns() == 1) {
+      return write(write);
+    }
+    long turn = Math.min(READ.toNanos(), timeout.toNanos() / turns());
+    return new AtLeastOnce(
+            timeLimit -> write(write, timeLimit),
+            this::avoid,
+            turn,
+            System.nanoTime() + timeout.toNanos())
+        .write();
+  }
+
+  private void avoid(URI node) {
+    lanes().stream().filter(lane -> lane.node().equals(node)).forEach(Lane::failedToAnswer);
+  }
+
+  /** Makes a call that only one node may take. */
+  public CompletableFuture<HttpResponse<byte[]>> call(Request request) {
+    return isClosed()
+        ? CompletableFuture.failedFuture(
+            new UnavailableException(
+                "this client is closed. Create a new client with Parley.at(...)", null))
+        : new SingleCall(
+                calls, request, SendQueue.newKey(), lanes, System.nanoTime() + timeout.toNanos())
+            .make()
+            .thenApply(warnings::logged);
+  }
+
+  private CompletableFuture<String> write(Write write, Duration timeLimit) {
+    // A write that is larger than the whole capacity takes all of it, or it could never be sent.
+    int size = Math.min(write.json().length + OVERHEAD, capacity);
+    if (isClosed()) {
+      return CompletableFuture.failedFuture(
+          new UnavailableException(
+              "this client is closed. Create a new client with Parley.at(...)", null));
+    }
+    if (!room.tryAcquire(size)) {
+      return CompletableFuture.failedFuture(
+          new UnavailableException(
+              "more than "
+                  + capacity
+                  + " bytes wait to be written already. Wait for earlier asynchronous writes to complete, and check that a node is reachable",
+              null));
+    }
+    Line line = new Line(write, timeLimit, lanes);
+    CompletableFuture<String> answer = line.answer();
+    var _ = answer.whenComplete((body, failure) -> room.release(size));
+    lanes.dispatch(line);
+    return answer;
+  }
+
+  /** Encodes a name as a path segment. */
+  public static String segment(String name) {
+    return PathNames.segment(name);
+  }
+
+  /** Adds a query parameter, unless its value is empty. */
+  public static String withParameter(String path, String name, String value) {
+    return value.isEmpty()
+        ? path
+        : path + (path.contains("?") ? "&" : "?") + name + "=" + PathNames.encoded(value);
+  }
+
+  /** As {@link #read}; empty if there is nothing of this name. */
+  public CompletableFuture<Optional<HttpResponse<byte[]>>> find(String path) {
+    return ifKnown(read(path));
+  }
+
+  /** Empty if the read fails because there is nothing of its name. */
+  public static <T> CompletableFuture<Optional<T>> ifKnown(CompletableFuture<T> read) {
+    return read.handle(
+        (answer, failure) -> {
+          if (failure == null) {
+            return Optional.of(answer);
+          }
+          if (Calls.cause(failure) instanceof RefusedException refusal
+              && refusal.type().equals(Calls.UNKNOWN_NAME)) {
+            return Optional.<T>empty();
+          }
+          throw new CompletionException(Calls.cause(failure));
+        });
+  }
+
+  /** Reads from the first node that answers. */
+  public CompletableFuture<HttpResponse<byte[]>> read(String path) {
+    return newRead(path, "", false).until(Attempt::isFinal, choice(), 0);
+  }
+
+  /**
+   * Like {@link #read(String)}, for a read that has begun.
+   *
+   * @param attempts how many of the chosen nodes were asked already
+   */
+  CompletableFuture<HttpResponse<byte[]>> read(
+      String path, List<Lane> choice, int attempts, long end) {
+    return new FailoverRead(this, path, "", false, end).until(Attempt::isFinal, choice, attempts);
+  }
+
+  /** Asks one node once. */
+  CompletableFuture<Attempt> attempt(Lane lane, String path, String body, long end) {
+    return new FailoverRead(this, path, body, false, end).ask(lane, 0);
+  }
+
+  /** Like {@link #read(String)}, after a cursor of the feed. An empty one is the beginning. */
+  public CompletableFuture<HttpResponse<byte[]>> readAfter(String path, String cursor) {
+    if (cursor.length() > MAX_URL_CURSOR) {
+      return newRead(path, cursor, false).until(Attempt::isFinal, choice(), 0);
+    }
+    return read(withParameter(path, "after", cursor));
+  }
+
+  /** Like {@link #read(String)}, but an answer that has begun may take the rest of the time. */
+  public CompletableFuture<HttpResponse<byte[]>> download(String path) {
+    return newRead(path, "", true).until(Attempt::isFinal, choice(), 0);
+  }
+
+  /** Like {@link #read(String)}, but the caller decides which result is final. */
+  CompletableFuture<HttpResponse<byte[]>> readUntil(
+      String path, List<Lane> choice, Predicate<Attempt> isFinal) {
+    return newRead(path, "", false).until(isFinal, choice, 0);
+  }
+
+  /**
+   * Returns how long one node may take for a read, which leaves time for the others. Later rounds
+   * allow more, for slow links.
+   */
+  public Duration turn(int round) {
+    return Duration.ofNanos(Math.min(READ.toNanos() << round, timeout.toNanos() / turns()));
+  }
+
+  private FailoverRead newRead(String path, String body, boolean large) {
+    return new FailoverRead(this, path, body, large, System.nanoTime() + timeout.toNanos());
+  }
+
+  public boolean isClosed() {
+    return closed.get();
+  }
+
+  /** Stops accepting writes. */
+  public void close() {
+    closed.set(true);
+    levels.values().forEach(Lanes::close);
+    pinned.values().forEach(Lanes::close);
+    watches.close();
+    liveMaps.close();
+  }
+
+  /** Turns the node's refusal of an incomplete result into a {@link PartialResultException}. */
+  public static <T> CompletableFuture<T> ifIncomplete(CompletableFuture<T> call) {
+    return call.exceptionallyCompose(
+        failure ->
+            CompletableFuture.failedFuture(
+                Calls.cause(failure) instanceof RefusedException refusal
+                        && refusal.type().equals("urn:parley:problem:incomplete")
+                    ? new PartialResultException(
+                        refusal
+                            .detail()
+                            .replace(
+                                "repeat the request with ?partial=true", "call allowPartial()"))
+                    : failure));
+  }
+}

@@ -1,0 +1,35 @@
+package io.parley.client.internal.call;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+
+/** Waits for futures that have their own deadline. */
+public final class Outcome {
+  private Outcome() {}
+
+  /** The result; throws what a {@link CompletableFuture} would wrap. */
+  public static <T> T of(CompletableFuture<T> future) {
+    try {
+      return future.join();
+    } catch (CompletionException e) {
+      if (e.getCause() instanceof RuntimeException cause) {
+        // Add the waiting caller's stack trace.
+        cause.addSuppressed(new IllegalStateException("waited for here"));
+        throw cause;
+      }
+      throw e;
+    }
+  }
+
+  /** Unlike {@link #of}, it ends when the thread is interrupted. */
+  public static <T> T await(CompletableFuture<T> future) throws InterruptedException {
+    try {
+      return future.get();
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof RuntimeException cause
+          ? cause
+          : new CompletionException(e.getCause());
+    }
+  }
+}

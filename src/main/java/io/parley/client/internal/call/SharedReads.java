@@ -1,0 +1,288 @@
+package io.parley.client.internal.call;
+
+import io.parley.client.internal.http.Attempt;
+import io.parley.client.internal.http.Calls;
+import io.parley.client.internal.json.Json;
+import io.parley.client.internal.json.JsonObject;
+import io.parley.client.internal.write.Lane;
+import io.parley.client.internal.write.LineResult;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets concurrent reads of counters, maxima, registers and elements share a request. Thread-safe.
+ *
+ * <p>A read is sent at once while few others are open. Otherwise it waits until they have ended, or
+ * for {@link #LONGEST_WAIT}, and then goes with all that have gathered. It never joins a request
+ * that has begun, and the request has the session's latest cursor, so a caller reads its own
+ * writes.
+ *
+ * <p>A shared request gets one attempt, and settles only values and unknown names. Every other read
+ * is repeated alone, so that each caller has its own errors, retries and timeout.
+ */
+public final class SharedReads {
+  /** Up to this many callers read in parallel, and none of them waits. */
+  private static final int FEW = 4;
+
+  /** Keeps a slow response or link from delaying the other reads by more. */
+  private static final Duration LONGEST_WAIT = Duration.ofMillis(10);
+
+  /**
+   * The longest names of this many reads fit in the 64 KiB that a node takes. Elements may not, and
+   * are then read alone.
+   */
+  private static final int MAX_NAMES = 64;
+
+  /** The types of items, in the order in which a node responds. */
+  public enum Type {
+    COUNTER("counters"),
+    MAXIMUM("maxima"),
+    REGISTER("registers"),
+    SET("sets"),
+    MAP("maps");
+
+    private final String path;
+
+    Type(String path) {
+      this.path = path;
+    }
+  }
+
+  /**
+   * What to read.
+   *
+   * @param key the member or key of an element; otherwise empty
+   */
+  private record Item(Type type, String name, String key) {
+    String path() {
+      String named = type.path + "/" + Nodes.segment(name);
+      return switch (type) {
+        case SET -> named + "/members/" + Nodes.segment(key);
+        case MAP -> named + "/entries/" + Nodes.segment(key) + "/values";
+        default -> named;
+      };
+    }
+
+    String json() {
+      return switch (type) {
+        case SET -> "{\"name\":" + Json.quoted(name) + ",\"member\":" + Json.quoted(key) + "}";
+        case MAP -> "{\"name\":" + Json.quoted(name) + ",\"key\":" + Json.quoted(key) + "}";
+        default -> Json.quoted(name);
+      };
+    }
+  }
+
+  /**
+   * How to read an item of one type.
+   *
+   * @param alone converts the response to its own request
+   * @param shared converts its part of a shared response
+   */
+  public record Reader<T>(
+      Type type, Function<HttpResponse<byte[]>, T> alone, Function<JsonObject, T> shared) {}
+
+  /**
+   * What a node has sent: the response to a read of its own, or else the read's JSON item in a
+   * shared response. It is converted later, outside the HTTP client's thread, because that may run
+   * the application's codec.
+   */
+  private record Found(@Nullable HttpResponse<byte[]> response, String item) {
+    <T> T by(Reader<T> reader) {
+      return response == null
+          ? reader.shared().apply(Json.members(item))
+          : reader.alone().apply(response);
+    }
+  }
+
+  /**
+   * A read that a caller waits for.
+   *
+   * @param end the deadline, by {@link System#nanoTime}
+   */
+  private record Wanted(Item item, long end, CompletableFuture<Optional<Found>> result) {
+    Type type() {
+      return item.type();
+    }
+  }
+
+  private final Nodes nodes;
+  private final Deque<Wanted> waiting = new ArrayDeque<>();
+
+  /** How many reads have been sent and not ended. A shared request counts with all its reads. */
+  private int openReads;
+
+  private boolean timerSet;
+
+  SharedReads(Nodes nodes) {
+    this.nodes = nodes;
+  }
+
+  /** The item; empty if there is none of this name. */
+  public <T> Optional<T> read(Reader<T> reader, String name) {
+    return read(reader, name, "");
+  }
+
+  /** The same for an element of a set or map. */
+  public <T> Optional<T> read(Reader<T> reader, String name, String key) {
+    return Outcome.of(add(reader.type(), name, key)).map(found -> found.by(reader));
+  }
+
+  /** As {@link #read}. Each result gets its own thread, because a callback may block. */
+  public <T> CompletableFuture<Optional<T>> readAsync(Reader<T> reader, String name) {
+    return readAsync(reader, name, "");
+  }
+
+  public <T> CompletableFuture<Optional<T>> readAsync(Reader<T> reader, String name, String key) {
+    return add(reader.type(), name, key)
+        .thenApplyAsync(item -> item.map(found -> found.by(reader)), nodes.calls().threads());
+  }
+
+  private CompletableFuture<Optional<Found>> add(Type type, String name, String key) {
+    long end = System.nanoTime() + nodes.timeout().toNanos();
+    Wanted wanted =
+        new Wanted(
+            new Item(type, Objects.requireNonNull(name, "name"), key),
+            end,
+            new CompletableFuture<>());
+    List<Wanted> due;
+    synchronized (this) {
+      waiting.add(wanted);
+      due = take(false);
+    }
+    send(due);
+    return wanted.result();
+  }
+
+  /**
+   * Removes the reads to send now, which count as open until {@link #ended}. If they have to wait,
+   * it makes sure that the timer is set.
+   *
+   * @param overdue whether the timer is calling, so that the reads go out in any case
+   */
+  private synchronized List<Wanted> take(boolean overdue) {
+    timerSet &= !overdue;
+    if (waiting.isEmpty()) {
+      return List.of();
+    }
+    if (openReads < FEW || overdue || waiting.size() >= MAX_NAMES) {
+      List<Wanted> due = new ArrayList<>(waiting);
+      waiting.clear();
+      openReads += due.size();
+      return Collections.unmodifiableList(due);
+    }
+    if (!timerSet) {
+      timerSet = true;
+      var _ = nodes.calls().after(LONGEST_WAIT).thenRun(() -> send(take(true)));
+    }
+    return List.of();
+  }
+
+  private void ended(int reads) {
+    List<Wanted> due;
+    synchronized (this) {
+      openReads -= reads;
+      due = take(false);
+    }
+    send(due);
+  }
+
+  private void send(List<Wanted> due) {
+    if (due.isEmpty()) {
+      return;
+    }
+    List<Lane> choice = nodes.choice();
+    if (due.size() == 1) {
+      sendAlone(due.getFirst(), choice, 0, () -> ended(1));
+      return;
+    }
+    // The first read is the oldest, so it has the earliest deadline. The sort puts the reads in the
+    // order of the response, whose items are matched by position.
+    long end = due.getFirst().end();
+    List<Wanted> reads = due.stream().sorted(Comparator.comparing(Wanted::type)).toList();
+    var _ =
+        nodes
+            .attempt(choice.get(0), "reads", body(reads), end)
+            .exceptionally(failure -> new Attempt(nodes.calls(), null, failure))
+            .thenAccept(
+                read -> {
+                  ended(reads.size());
+                  settle(reads, choice, read);
+                });
+  }
+
+  /**
+   * Sends one read in a request of its own, with the usual retries.
+   *
+   * @param attempts how many of the chosen nodes were asked already
+   * @param ended runs before the caller gets the result
+   */
+  private void sendAlone(Wanted one, List<Lane> choice, int attempts, Runnable ended) {
+    var _ =
+        Nodes.ifKnown(nodes.read(one.item().path(), choice, attempts, one.end()))
+            .whenComplete(
+                (response, failure) -> {
+                  ended.run();
+                  if (failure == null) {
+                    one.result().complete(response.map(found -> new Found(found, "")));
+                  } else {
+                    one.result().completeExceptionally(failure);
+                  }
+                });
+  }
+
+  /** Builds JSON such as <code>{"counters":["a","b"],"maxima":["c"]}</code> from sorted reads. */
+  private static String body(List<Wanted> reads) {
+    StringBuilder body = new StringBuilder();
+    Type type = null;
+    for (Wanted one : reads) {
+      if (one.type() == type) {
+        body.append(',');
+      } else {
+        body.append(type == null ? "{\"" : "],\"").append(one.type().path).append("\":[");
+        type = one.type();
+      }
+      body.append(one.item().json());
+    }
+    return body.append("]}").toString();
+  }
+
+  private void settle(List<Wanted> reads, List<Lane> choice, Attempt read) {
+    HttpResponse<byte[]> response = read.answer();
+    if (response != null && read.isSuccess()) {
+      try {
+        settle(reads, response);
+      } catch (RuntimeException malformed) {
+        // The reads that are left are repeated below.
+      }
+    }
+    for (Wanted one : reads) {
+      if (!one.result().isDone()) {
+        // A node that has failed or is behind is not asked again before the others.
+        sendAlone(one, choice, read.isFinal() ? 0 : 1, () -> {});
+      }
+    }
+  }
+
+  private void settle(List<Wanted> reads, HttpResponse<byte[]> response) {
+    List<String> items = Calls.object(response).items("items");
+    for (int i = 0; items.size() == reads.size() && i < items.size(); i++) {
+      LineResult item = LineResult.of(nodes.calls(), items.get(i), response);
+      if (item.refusal() == null) {
+        reads.get(i).result().complete(Optional.of(new Found(null, item.body())));
+      } else if (item.refusal().type().equals(Calls.UNKNOWN_NAME)) {
+        reads.get(i).result().complete(Optional.empty());
+      }
+    }
+  }
+}

@@ -1,0 +1,19 @@
+package io.parley.client.internal.http;
+
+import java.time.Duration;
+import java.util.Optional;
+
+/** What {@link Calls} needs in order to send a batch of writes. */
+public interface BatchRequest {
+
+  /** The lines of the batch. */
+  byte[] body();
+
+  boolean isAtomic();
+
+  /** The idempotency key of the whole batch, if it has one. */
+  Optional<String> key();
+
+  /** The time until the first of its open writes times out. */
+  Duration timeLeft();
+}

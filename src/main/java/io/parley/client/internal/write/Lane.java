@@ -1,0 +1,336 @@
+package io.parley.client.internal.write;
+
+import io.parley.client.RefusedException;
+import io.parley.client.ReplicationLevel;
+import io.parley.client.internal.http.Calls;
+import io.parley.client.internal.http.Levels;
+import io.parley.client.internal.http.Route;
+import java.net.URI;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The queue of writes for one node at one replication level. Writes that arrive while requests are
+ * open go together in the next request. Thread-safe.
+ *
+ * <p>A lane has a {@link Route}, which finds the node, and a {@link Health}, which says whether the
+ * node is up. {@link BatchOutcomes} decides about each write when its request ends. When the node
+ * fails, the writes divide:
+ *
+ * <ul>
+ *   <li>A write that the node cannot have taken is <b>handed over</b> to another lane. So is an
+ *       append with an identity, because every node recognizes its repeat.
+ *   <li>Such an append is <b>hedged</b> if its request is still open: another node gets it too, and
+ *       the first success counts.
+ *   <li>Any other write that the node may have taken is <b>pinned</b>. It waits here, because only
+ *       this node knows its idempotency key.
+ * </ul>
+ *
+ * <p>After a response, the lane <b>lingers</b> for up to 5 ms, so that the callers that it has just
+ * released can join the next request.
+ */
+public final class Lane {
+  /**
+   * The timeout of a request. It exceeds the 30 s after which a node gives up on its database and
+   * responds with an error.
+   */
+  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(35);
+
+  /**
+   * How long requests from before a failure stay open after the recovery. A node that has only
+   * paused responds within this time.
+   */
+  private static final Duration GRACE = Duration.ofSeconds(5);
+
+  /**
+   * The longest wait for more writes. It suffices for hundreds of callers to get their results and
+   * write again.
+   */
+  private static final Duration LINGER = Duration.ofMillis(5);
+
+  private final Route route;
+  private final ReplicationLevel level;
+  private final Calls calls;
+  private final Lanes lanes;
+  private final Health health;
+
+  /** Whether the first probe, which finds out which node this is, is under way. */
+  private final AtomicBoolean identifying = new AtomicBoolean();
+
+  private final SendQueue queue = new SendQueue();
+  private final AtomicLong requests = new AtomicLong();
+
+  /** When the last response came, by {@link System#nanoTime}. */
+  private long lastResponseAt = System.nanoTime();
+
+  /**
+   * How many writes were open at the last response, which is about the number of calling threads.
+   */
+  private int callers;
+
+  private int linesUnderWay;
+
+  /** The number of requests begun. */
+  private int begun;
+
+  /**
+   * The value of {@link #begun} for which a timer will end the lingering, or -1 if no timer is set.
+   */
+  private int lingerTimerFor = -1;
+
+  /** Open requests by number. */
+  private final Map<Long, OpenRequest> underWay = new ConcurrentHashMap<>();
+
+  Lane(Route route, Calls calls, Lanes lanes) {
+    this.route = route;
+    this.level = lanes.level();
+    this.calls = calls;
+    this.lanes = lanes;
+    this.health =
+        new Health(
+            route,
+            Levels.needsPeers(level),
+            () -> {
+              handOver();
+              hedge();
+            },
+            this::recovered);
+  }
+
+  private void recovered(Optional<Throwable> refusal) {
+    // The waiting writes get the probe's refusal, such as of a wrong password. Setting the flag
+    // keeps sendNext from probing again, which would not help: a node that throttles logins would
+    // not repeat that refusal so soon.
+    boolean refused = refusal.isPresent() && identifying.compareAndSet(false, true);
+    giveUpLater(List.copyOf(underWay.values()));
+    sendNext();
+    lanes.unpark();
+    if (refused) {
+      identified(refusal.orElseThrow());
+    }
+  }
+
+  /** Cancels requests from before a failure after a grace period. They may never be answered. */
+  private static void giveUpLater(List<OpenRequest> requests) {
+    CompletableFuture.delayedExecutor(GRACE.toMillis(), TimeUnit.MILLISECONDS)
+        .execute(() -> requests.forEach(OpenRequest::cancel));
+  }
+
+  public URI node() {
+    return route.address();
+  }
+
+  public Route route() {
+    return route;
+  }
+
+  /** Whether new calls may go to the node. */
+  public boolean isUp() {
+    return health.isUp();
+  }
+
+  /** Marks the node as down after an unanswered read. Writes may not have noticed the failure. */
+  public void failedToAnswer() {
+    health.fail();
+  }
+
+  /** Records that the node has responded to a request outside this lane's queue. */
+  public void hasRead() {
+    health.succeeded();
+    route.refresh();
+  }
+
+  /** Takes a write, unless the node is down. */
+  boolean offer(Line line) {
+    if (!health.isUp()) {
+      return false;
+    }
+    synchronized (this) {
+      queue.add(line);
+    }
+    sendNext();
+    // The node may have gone down between the checks, and its handover missed this write.
+    handOverIfDown();
+    return true;
+  }
+
+  void handOverIfDown() {
+    if (!health.isUp()) {
+      handOver();
+    }
+  }
+
+  private void handOver() {
+    takeFree().forEach(lanes::dispatch);
+  }
+
+  /** Moves appends out of open requests while this node is down and another is up. */
+  private void hedge() {
+    if (!health.isUp() && underWay.values().stream().anyMatch(OpenRequest::mayHedge)) {
+      if (lanes.all().stream().anyMatch(Lane::isUp)) {
+        underWay.values().forEach(OpenRequest::hedgeIfOverdue);
+      }
+      var _ = calls.after(Calls.PAUSE).thenRun(this::hedge);
+    }
+  }
+
+  /** Removes and returns the queued writes that are not pinned to this node. */
+  private synchronized List<Line> takeFree() {
+    return queue.takeFree();
+  }
+
+  /** Finds the node before the first write, because a retry must name it. */
+  private void identify() {
+    if (health.isUp() && identifying.compareAndSet(false, true)) {
+      var _ = route.probe().whenComplete((ready, failure) -> identified(failure));
+    }
+  }
+
+  /**
+   * Sends the waiting writes after the first probe. If that has failed, they get its final refusal,
+   * or else go to other nodes.
+   */
+  private void identified(@Nullable Throwable failure) {
+    identifying.set(false);
+    if (failure == null) {
+      sendNext();
+      return;
+    }
+    Throwable why = Calls.cause(failure);
+    List<Line> waiting = takeFree();
+    if (why instanceof RefusedException refusal && !Calls.isTemporary(refusal)) {
+      waiting.forEach(line -> line.refused(calls.failures().copy(refusal)));
+    } else {
+      health.fail();
+      waiting.forEach(line -> line.notTaken(why));
+      waiting.forEach(lanes::dispatch);
+    }
+  }
+
+  private void sendNext() {
+    if (route.target() == null) {
+      identify();
+      return;
+    }
+    for (Sending one = next(); one != null; one = next()) {
+      send(one.batch(), one.target(), one.generation());
+    }
+  }
+
+  /** A batch to send, with the node's current generation. */
+  private record Sending(Batch batch, Route.Target target, int generation) {}
+
+  /** The next batch; null if none may be sent now. */
+  private synchronized @Nullable Sending next() {
+    while (!queue.isEmpty() && !lingers()) {
+      int generation = health.begin();
+      if (generation == Health.NOT_NOW) {
+        break;
+      }
+      Route.Target target = Objects.requireNonNull(route.target());
+      // On another thread, because the application's callbacks must not run under this lock.
+      Batch batch = queue.next().sentTo(target, lost -> calls.threads().execute(lost::giveUp));
+      if (!batch.isEmpty()) {
+        begun++;
+        linesUnderWay += batch.lines().size();
+        return new Sending(batch, target, generation);
+      }
+      health.end(generation);
+    }
+    return null;
+  }
+
+  /**
+   * Whether to wait for more writes from callers that have just got their results, because one
+   * request costs the node as much as many writes within it. The wait ends when half of the callers
+   * have written again, or {@link #LINGER} after the last response. A batch that must be repeated
+   * never waits. If it returns true, a timer is set to end the wait.
+   */
+  private boolean lingers() {
+    if (queue.repeats()
+        || queue.size() >= Math.min(callers / 2, SendQueue.MAX_LINES)
+        || System.nanoTime() - lastResponseAt > LINGER.toNanos()) {
+      return false;
+    }
+    if (lingerTimerFor != begun) {
+      lingerTimerFor = begun;
+      int now = begun;
+      CompletableFuture.delayedExecutor(LINGER.toNanos(), TimeUnit.NANOSECONDS, calls.threads())
+          .execute(() -> lingerNoMore(now));
+    }
+    return true;
+  }
+
+  private void lingerNoMore(int since) {
+    synchronized (this) {
+      // A request has begun since the timer was set, so that wait is over already.
+      if (since != begun) {
+        return;
+      }
+      // Another response may have arrived meanwhile, and would prolong the wait. Backdating it
+      // makes lingers() return false. The next wait gets its own timer.
+      lastResponseAt -= LINGER.toNanos();
+      lingerTimerFor = -1;
+    }
+    sendNext();
+  }
+
+  private synchronized void hasAnswered(int lines) {
+    lastResponseAt = System.nanoTime();
+    callers = linesUnderWay + queue.size();
+    linesUnderWay -= lines;
+  }
+
+  private void send(Batch batch, Route.Target target, int generation) {
+    route.refresh();
+    CompletableFuture<HttpResponse<byte[]>> request =
+        calls.batch(target, batch, level, REQUEST_TIMEOUT);
+    long number = requests.incrementAndGet();
+    OpenRequest open = new OpenRequest(batch, request);
+    underWay.put(number, open);
+    var _ =
+        request.whenComplete(
+            (answer, failure) -> {
+              underWay.remove(number);
+              hasAnswered(batch.lines().size());
+              health.end(generation);
+              if (answer != null) {
+                calls.recordCursor(answer);
+              }
+              // If a hedge has taken over the writes, this response may only complete them.
+              if (open.release()) {
+                new BatchOutcomes(calls, this, health).ended(batch, target, answer, failure);
+              } else if (answer != null) {
+                BatchOutcomes.endedAfterHedge(calls, batch, answer);
+              }
+              sendNext();
+            });
+  }
+
+  /**
+   * Queues a batch that the node may have taken, to be sent again unchanged and with the same key.
+   */
+  synchronized void repeat(Batch batch) {
+    queue.repeat(batch);
+  }
+
+  /** Puts writes back at the front of the queue. */
+  synchronized void keep(List<Line> lines) {
+    queue.addFirst(lines);
+  }
+
+  /** Stops probing the node. */
+  void close() {
+    health.close();
+  }
+}

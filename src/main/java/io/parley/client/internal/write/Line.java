@@ -1,0 +1,254 @@
+package io.parley.client.internal.write;
+
+import io.parley.client.NotReplicatedException;
+import io.parley.client.ParleyException;
+import io.parley.client.RefusedException;
+import io.parley.client.UnconfirmedException;
+import io.parley.client.internal.http.Route;
+import java.io.ByteArrayOutputStream;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A pending write, named after the line that it takes in the body of a batch request. It tracks the
+ * attempts to send a {@link Write}, and completes once, with the node's response or a failure.
+ * Thread-safe.
+ *
+ * <p>A write is <b>doubtful</b> once a node may have taken it without confirming that. It may then
+ * be repeated only in a way that a node recognizes (see {@link Repetition}), and at its timeout it
+ * fails as unconfirmed instead of unavailable.
+ */
+public final class Line {
+  /** How a node recognizes a retried write. */
+  public enum Repetition {
+    /** A counter or register: by the key of its request. */
+    UPDATE,
+    /** By a key of its own. */
+    OWN_KEY,
+    /** By its identity, at any node. */
+    IDENTITY,
+    /** All lines of an atomic batch: in a request of their own, by its key or their identities. */
+    ATOMIC
+  }
+
+  private final Write write;
+  private final long deadline;
+  private final Lanes lanes;
+
+  /** Ends with the result or at the timeout. Callers get another future; see {@link #answer()}. */
+  private final CompletableFuture<String> answer = new CompletableFuture<>();
+
+  /** The node that has or may have the write. */
+  private volatile Route.@Nullable Target node;
+
+  private volatile boolean doubtful;
+
+  private final AtomicInteger hedges = new AtomicInteger();
+
+  /** The most lines that a request with this line may have. */
+  private volatile int maxBatchLines = Integer.MAX_VALUE;
+
+  /** Why the latest attempt has failed. */
+  private volatile @Nullable Throwable lastFailure;
+
+  /** The node's answer, recorded before the application gets it. */
+  private volatile @Nullable String responseBody;
+
+  /** Set if the node has stored the write, but too few of its peers have confirmed it. */
+  private volatile @Nullable NotReplicatedException belowLevel;
+
+  /**
+   * @param lanes the nodes that may get it
+   */
+  public Line(Write write, Duration timeout, Lanes lanes) {
+    this.lanes = lanes;
+    this.deadline = System.nanoTime() + timeout.toNanos();
+    this.write = write;
+  }
+
+  Repetition repetition() {
+    return write.repetition();
+  }
+
+  /** Whether every node recognizes its repeat. */
+  boolean hasIdentity() {
+    return write.hasIdentity();
+  }
+
+  /**
+   * Whether the write must wait for the node that may have taken it, because no other node would
+   * recognize the repeat.
+   */
+  boolean isPinned() {
+    return doubtful && !hasIdentity();
+  }
+
+  /**
+   * Whether another node may get it while its request is open. The limit keeps a slow link from
+   * filling with copies.
+   */
+  boolean mayHedge() {
+    return hasIdentity() && !isDone() && hedges.get() < lanes.all().size() - 1;
+  }
+
+  /** Sends it to another node, although its request is still open. */
+  void hedge() {
+    doubtful = true;
+    hedges.incrementAndGet();
+    lanes.dispatch(this);
+  }
+
+  long nanosLeft() {
+    return deadline - System.nanoTime();
+  }
+
+  int size() {
+    return write.json().length;
+  }
+
+  void writeTo(ByteArrayOutputStream body) {
+    body.writeBytes(write.json());
+  }
+
+  /**
+   * Starts the timeout, and returns the body of the response or a {@link ParleyException}. A
+   * response that was recorded before the timeout still counts. Call it once.
+   */
+  public CompletableFuture<String> answer() {
+    CompletableFuture<String> ended = new CompletableFuture<>();
+    var _ =
+        answer
+            .orTimeout(nanosLeft(), TimeUnit.NANOSECONDS)
+            .whenComplete(
+                (body, failure) -> {
+                  if (failure == null) {
+                    ended.complete(body);
+                  } else if (failure instanceof TimeoutException) {
+                    // Application callbacks must not block the single timeout thread.
+                    var unusedLater = CompletableFuture.runAsync(() -> complete(ended));
+                  } else {
+                    ended.completeExceptionally(failure);
+                  }
+                });
+    return ended;
+  }
+
+  private void complete(CompletableFuture<String> ended) {
+    String body = responseBody;
+    if (body == null) {
+      ended.completeExceptionally(late());
+    } else if (belowLevel != null) {
+      ended.completeExceptionally(belowLevel);
+    } else {
+      ended.complete(body);
+    }
+  }
+
+  /**
+   * Returns the failure of a write that ends without a result, which depends on whether a node may
+   * have it.
+   */
+  private ParleyException late() {
+    Route.Target taker = node;
+    return taker == null
+        ? Lanes.unavailable("no node has taken the write in time", lanes.all(), lastFailure)
+        : new UnconfirmedException(taker.address(), lastFailure);
+  }
+
+  boolean isDone() {
+    return answer.isDone();
+  }
+
+  int maxBatchLines() {
+    return repetition() == Repetition.ATOMIC ? 1 : maxBatchLines;
+  }
+
+  /** Halves this line's batch size after one line made the whole batch fail. */
+  void halveBatch(int together, Throwable why) {
+    maxBatchLines = (together + 1) / 2;
+    notTaken(why);
+  }
+
+  /**
+   * Assigns the write to a node. Returns false if it has ended: a write reported as not taken must
+   * never be sent.
+   */
+  boolean sentTo(Route.Target target) {
+    // Set the node before checking for the end. A timeout in between then reports the write as
+    // unconfirmed, and never as not taken.
+    node = target;
+    return !answer.isDone();
+  }
+
+  /**
+   * Whether the write may be sent to this target. A pinned write may go only to the incarnation
+   * that may have taken it, because a new one may have lost the key while its peers have the write.
+   */
+  boolean mayGoTo(Route.Target target) {
+    Route.Target taker = node;
+    return !isPinned() || taker == null || taker.name().equals(target.name());
+  }
+
+  /** Ends a write whose outcome will stay unknown. */
+  void giveUp() {
+    answer.completeExceptionally(late());
+  }
+
+  /** Records the node's answer. {@link #done} follows, perhaps after other work. */
+  void recordResponse(String body, @Nullable NotReplicatedException belowLevel) {
+    this.belowLevel = belowLevel;
+    responseBody = body;
+  }
+
+  /** Completes the write with the recorded answer. */
+  void done() {
+    complete(answer);
+  }
+
+  /** Records that no earlier attempt has taken effect. */
+  void clearDoubt() {
+    doubtful = false;
+  }
+
+  /**
+   * Ends the write with a refusal. If an earlier attempt may have taken effect, it ends as
+   * unconfirmed instead.
+   */
+  void refused(RefusedException why) {
+    lastFailure = why;
+    answer.completeExceptionally(doubtful ? late() : why);
+  }
+
+  /** Whether a node may have taken the write. */
+  boolean isDoubtful() {
+    return doubtful;
+  }
+
+  /** Records that the node did not take the write this time. */
+  void notTaken(Throwable why) {
+    lastFailure = why;
+    if (!doubtful) {
+      node = null;
+    }
+  }
+
+  /**
+   * Records that the node may have taken the write.
+   *
+   * @param keyed whether its request had a key
+   * @return whether it can be sent again; if not, it has ended
+   */
+  boolean doubt(Throwable why, boolean keyed) {
+    lastFailure = why;
+    doubtful = true;
+    boolean again = keyed || hasIdentity() || repetition() == Repetition.OWN_KEY;
+    if (!again) {
+      giveUp();
+    }
+    return again;
+  }
+}

@@ -1,0 +1,46 @@
+package io.parley.client.internal.write;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * A batch request whose response is outstanding. If the node is slow, its appends can be
+ * <b>hedged</b>, which sends them to another node too. Thread-safe.
+ */
+final class OpenRequest {
+  private final Batch batch;
+  private final CompletableFuture<?> response;
+  private final long start = System.nanoTime();
+  private final AtomicBoolean released = new AtomicBoolean();
+
+  OpenRequest(Batch batch, CompletableFuture<?> response) {
+    this.batch = batch;
+    this.response = response;
+  }
+
+  void cancel() {
+    response.cancel(true);
+  }
+
+  /**
+   * Claims the right to decide about the batch's writes, and returns whether the caller has got it.
+   * The response and the hedge compete for it, and only the first wins.
+   */
+  boolean release() {
+    return released.compareAndSet(false, true);
+  }
+
+  boolean mayHedge() {
+    return !released.get() && batch.lines().stream().anyMatch(Line::mayHedge);
+  }
+
+  /**
+   * Sends overdue appends to another node too. The request stays open, because its node may only be
+   * slow.
+   */
+  void hedgeIfOverdue() {
+    if (System.nanoTime() - start >= Health.SILENT.toNanos() && mayHedge() && release()) {
+      batch.lines().forEach(Line::hedge);
+    }
+  }
+}
