@@ -4,7 +4,7 @@ import io.parley.client.ParleyException;
 import io.parley.client.Processor;
 import io.parley.client.internal.call.Nodes;
 import io.parley.client.internal.http.Calls;
-import io.parley.client.internal.write.Health;
+import io.parley.client.internal.http.Route;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -113,7 +113,7 @@ public final class Membership implements Runnable {
     Duration share =
         last == null
             ? nodes.timeout()
-            : Collections.max(List.of(Health.SILENT, last.duration().dividedBy(4)));
+            : Collections.max(List.of(Route.SILENT, last.duration().dividedBy(4)));
     return Collections.min(List.of(MAX_TIMEOUT, share));
   }
 

@@ -1,7 +1,6 @@
 package io.parley.client.internal.http;
 
 import io.parley.client.internal.json.JsonObject;
-import io.parley.client.internal.write.Health;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpResponse;
@@ -23,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 public final class Route {
   static final String TARGET = "Parley-Target";
   static final String SERVED_BY = "Parley-Served-By";
+
+  /** A node counts as silent after this long without an answer. */
+  public static final Duration SILENT = Duration.ofSeconds(2);
 
   /** The first request also pays for a handshake, and for the node's check of the password. */
   private static final Duration FIRST_CONTACT = Duration.ofSeconds(5);
@@ -132,7 +134,7 @@ public final class Route {
    */
   private CompletableFuture<Boolean> ask(URI address, int attempt) {
     return calls
-        .status(address, node, target == null ? FIRST_CONTACT : Health.SILENT)
+        .status(address, node, target == null ? FIRST_CONTACT : SILENT)
         .thenCompose(
             response -> {
               if (response.statusCode() == 200) {

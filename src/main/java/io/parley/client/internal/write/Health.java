@@ -3,7 +3,6 @@ package io.parley.client.internal.write;
 import io.parley.client.RefusedException;
 import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.http.Route;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
@@ -26,9 +25,6 @@ public final class Health {
    * The limit of open requests. With two, the node can commit one batch while it reads the next.
    */
   private static final int AT_ONCE = 2;
-
-  /** A node counts as silent after this long without an answer. */
-  public static final Duration SILENT = Duration.ofSeconds(2);
 
   /**
    * The first pause between probes. It doubles up to 3.2 s, and is shortened at random by up to
@@ -96,7 +92,7 @@ public final class Health {
   }
 
   private synchronized boolean isSilent() {
-    return underWay > 0 && System.nanoTime() - heard > SILENT.toNanos();
+    return underWay > 0 && System.nanoTime() - heard > Route.SILENT.toNanos();
   }
 
   /**
@@ -127,7 +123,7 @@ public final class Health {
 
   /** Schedules a check, because all callers may be blocked on a silent node. */
   private void watchLater() {
-    CompletableFuture.delayedExecutor(SILENT.toMillis(), TimeUnit.MILLISECONDS)
+    CompletableFuture.delayedExecutor(Route.SILENT.toMillis(), TimeUnit.MILLISECONDS)
         .execute(this::watch);
   }
 

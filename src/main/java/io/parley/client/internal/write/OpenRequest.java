@@ -1,5 +1,6 @@
 package io.parley.client.internal.write;
 
+import io.parley.client.internal.http.Route;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -39,7 +40,7 @@ final class OpenRequest {
    * slow.
    */
   void hedgeIfOverdue() {
-    if (System.nanoTime() - start >= Health.SILENT.toNanos() && mayHedge() && release()) {
+    if (System.nanoTime() - start >= Route.SILENT.toNanos() && mayHedge() && release()) {
       batch.lines().forEach(Line::hedge);
     }
   }
