@@ -169,10 +169,13 @@ class ArchitectureTest {
   private static final String CLIENT = "io.parley.client..";
 
   /** Needs JSON-B. An application that uses this codec provides it. */
-  private static final String OBJECTS_AS_JSON = "io.parley.client.JsonbCodec";
+  private static final String OBJECTS_AS_JSON = "io.parley.client.internal.json.JsonbCodec";
 
   /** Needs server transactions, for applications that run on a server. */
   private static final String WITHIN_TRANSACTIONS = "io.parley.client.DatabaseCursors";
+
+  /** Learns from JMX whether WildFly has started. */
+  private static final String ON_WILDFLY = "io.parley.client.internal.WildFlyHost";
 
   /** Runs the core in one process, for developers who build on it. */
   private static final String LOCAL = "io.parley.local..";
@@ -400,11 +403,13 @@ class ArchitectureTest {
   static final ArchRule whatApplicationsUseNeedsJavaAlone =
       classes()
           .that()
-          .resideInAPackage("io.parley.client")
+          .resideInAnyPackage("io.parley.client", "io.parley.client.internal..")
           .and()
           .doNotHaveFullyQualifiedName(OBJECTS_AS_JSON)
           .and()
           .doNotHaveFullyQualifiedName(WITHIN_TRANSACTIONS)
+          .and()
+          .doNotHaveFullyQualifiedName(ON_WILDFLY)
           .should()
           .onlyDependOnClassesThat()
           .resideInAnyPackage(

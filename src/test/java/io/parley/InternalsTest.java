@@ -31,7 +31,7 @@ class InternalsTest {
               "api.server",
               "client.cdi",
               "client.internal.PayaraHost",
-              "client.LocalTransport",
+              "client.internal.http.LocalTransport",
               "hazelcast.tls",
               "persistence.h2",
               "run",

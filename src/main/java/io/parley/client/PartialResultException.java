@@ -1,6 +1,5 @@
 package io.parley.client;
 
-
 /**
  * Totals or a statement leave something out, such as entries that are rejected, in conflict or
  * expired, or lines that were erased. A retry does not help.

@@ -78,6 +78,8 @@ public record ElementLines(Nodes nodes, Type type, String name, String expires) 
   }
 
   /**
+   * The batch line that writes an element.
+   *
    * @param fields the value and the conditions, each after a comma
    */
   public String writing(String key, String fields) {

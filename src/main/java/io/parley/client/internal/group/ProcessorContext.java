@@ -10,7 +10,7 @@ import java.util.function.Function;
 /**
  * What the parts of one processor share.
  *
- * @param wakeup wakes the {@link ProcessorLoop}
+ * @param wakeup wakes the processor's loop
  */
 public record ProcessorContext(
     Nodes nodes,

@@ -31,6 +31,8 @@ public record ViewPages(
   }
 
   /**
+   * The items of all pages.
+   *
    * @param first the size of the first page
    */
   public <T> Stream<T> items(int first, Function<JsonObject, T> item) {

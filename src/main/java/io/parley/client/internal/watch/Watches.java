@@ -102,6 +102,8 @@ public final class Watches {
   }
 
   /**
+   * Serves the application's callbacks, through a backlog.
+   *
    * @param node chooses a node, given the number of failures
    */
   public static Watches forCallbacks(Calls calls, IntFunction<URI> node) {
