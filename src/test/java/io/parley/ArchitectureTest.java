@@ -181,10 +181,13 @@ class ArchitectureTest {
   private static final String CLIENT = "io.parley.client..";
 
   /** Needs JSON-B. An application that uses this codec provides it. */
-  private static final String OBJECTS_AS_JSON = "io.parley.client.JsonbCodec";
+  private static final String OBJECTS_AS_JSON = "io.parley.client.internal.json.JsonbCodec";
 
   /** Needs server transactions, for applications that run on a server. */
   private static final String WITHIN_TRANSACTIONS = "io.parley.client.DatabaseCursors";
+
+  /** Learns from JMX whether WildFly has started. */
+  private static final String ON_WILDFLY = "io.parley.client.internal.WildFlyHost";
 
   /** Runs the core in one process, for developers who build on it. */
   private static final String LOCAL = "io.parley.local..";
@@ -325,6 +328,9 @@ class ArchitectureTest {
                               Views.class)
                           .anyMatch(call.getTargetOwner()::isEquivalentTo)));
 
+  /**
+   * A package {@code X} and its parts {@code X.internal.*} use each other, so they count as one.
+   */
   @ArchTest
   static final ArchRule packagesFormNoCycles =
       slices().assignedFrom(packagesWithTheirParts()).should().beFreeOfCycles();
@@ -405,11 +411,13 @@ class ArchitectureTest {
   static final ArchRule whatApplicationsUseNeedsJavaAlone =
       classes()
           .that()
-          .resideInAPackage("io.parley.client")
+          .resideInAnyPackage("io.parley.client", "io.parley.client.internal..")
           .and()
           .doNotHaveFullyQualifiedName(OBJECTS_AS_JSON)
           .and()
           .doNotHaveFullyQualifiedName(WITHIN_TRANSACTIONS)
+          .and()
+          .doNotHaveFullyQualifiedName(ON_WILDFLY)
           .should()
           .onlyDependOnClassesThat()
           .resideInAnyPackage(

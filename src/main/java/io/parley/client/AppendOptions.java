@@ -1,5 +1,7 @@
 package io.parley.client;
 
+import io.parley.client.internal.Arguments;
+import io.parley.client.internal.write.Append;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -105,16 +107,19 @@ public final class AppendOptions {
     return this;
   }
 
-  Optional<String> key() {
-    return Optional.ofNullable(key);
+  /** The append of this payload with these options. */
+  Append append(String stream, String mediaType, byte[] bytes) {
+    return new Append(
+        stream,
+        mediaType,
+        bytes,
+        Optional.ofNullable(key),
+        identity(),
+        Optional.ofNullable(idempotencyKey));
   }
 
   Optional<EntryIdentity> identity() {
     return Optional.ofNullable(identity);
-  }
-
-  Optional<String> idempotencyKey() {
-    return Optional.ofNullable(idempotencyKey);
   }
 
   Optional<ReplicationLevel> level() {

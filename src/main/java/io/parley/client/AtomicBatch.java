@@ -1,5 +1,13 @@
 package io.parley.client;
 
+import io.parley.client.internal.call.ElementLines;
+import io.parley.client.internal.call.Nodes;
+import io.parley.client.internal.call.Outcome;
+import io.parley.client.internal.json.Json;
+import io.parley.client.internal.outbox.OrderedWrite;
+import io.parley.client.internal.write.Append;
+import io.parley.client.internal.write.Line;
+import io.parley.client.internal.write.Write;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -84,8 +92,7 @@ public final class AtomicBatch {
     // A copy, because the caller may reuse its array before the commit.
     byte[] bytes = codec.encode(value).clone();
     Append append =
-        new Append(
-            stream.stream(), codec.mediaType(), bytes, options.requireOnlyAttributes("a batch"));
+        options.requireOnlyAttributes("a batch").append(stream.stream(), codec.mediaType(), bytes);
     writes.add(new Part(Kind.ENTRY, "", "", append));
     return this;
   }
@@ -324,7 +331,7 @@ public final class AtomicBatch {
         case ELEMENT -> {
           // Only an add or a put has a stamp. A removal has no place in the result.
           if (Json.members(body).has("stamp")) {
-            elements.add(Written.of(body));
+            elements.add(ElementLines.written(body));
           }
         }
         case COUNTER_RESET -> counters.remove(write.name());

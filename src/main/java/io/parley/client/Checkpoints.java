@@ -1,5 +1,11 @@
 package io.parley.client;
 
+import io.parley.client.internal.Arguments;
+import io.parley.client.internal.call.Nodes;
+import io.parley.client.internal.call.Outcome;
+import io.parley.client.internal.http.Calls;
+import io.parley.client.internal.http.Request;
+import io.parley.client.internal.json.Json;
 import io.parley.text.internal.PathNames;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -72,7 +78,7 @@ public final class Checkpoints {
                 timeout == null ? "" : ",\"timeout\":" + Json.quoted(timeout.toString()));
     return nodes
         .call(
-            new SingleCall.Request(
+            new Request(
                 "POST", "checkpoints", "application/json", BodyPublishers.ofString(opening)))
         .thenApply(Calls::object)
         .thenApply(Checkpoint::of);
@@ -93,7 +99,7 @@ public final class Checkpoints {
       String id, String node, long logicalTime, byte[] state) {
     return nodes
         .call(
-            new SingleCall.Request(
+            new Request(
                 "PUT",
                 path(id, node) + "?logicalTime=" + logicalTime,
                 "application/octet-stream",
@@ -226,7 +232,7 @@ public final class Checkpoints {
   public CompletableFuture<Void> endAsync(String id) {
     return nodes
         .call(
-            new SingleCall.Request(
+            new Request(
                 "DELETE",
                 "checkpoints/" + Nodes.segment(id),
                 "application/json",

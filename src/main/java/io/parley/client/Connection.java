@@ -1,5 +1,8 @@
 package io.parley.client;
 
+import io.parley.client.internal.call.Nodes;
+import io.parley.client.internal.http.Calls;
+import io.parley.client.internal.write.Lanes;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
@@ -100,7 +103,10 @@ public final class Connection {
       client.sslContext(tls);
     }
     Calls calls =
-        new Calls(threads -> http != null ? http : client.executor(threads).build(), authorization);
+        new Calls(
+            threads -> http != null ? http : client.executor(threads).build(),
+            authorization,
+            new ClientFailures());
     return new Parley(new Nodes(nodes, Lanes.from(nodes, calls, level), calls, timeout, CAPACITY));
   }
 }

@@ -1,5 +1,13 @@
 package io.parley.client;
 
+import io.parley.client.internal.call.Listing;
+import io.parley.client.internal.call.Nodes;
+import io.parley.client.internal.call.Outcome;
+import io.parley.client.internal.call.RepeatableCall;
+import io.parley.client.internal.http.Calls;
+import io.parley.client.internal.http.Request;
+import io.parley.client.internal.json.Json;
+import io.parley.client.internal.watch.Selector;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.Map;
@@ -65,11 +73,10 @@ public final class Counters {
    * As {@link Counter#watch}, for each counter that exists or is created. Reports name and value.
    */
   public Watch watch(BiConsumer<String, BigInteger> listener) {
-    return nodes
-        .watches()
-        .add(
-            Selector.prefix(Selector.Kind.COUNTER, prefix),
-            (name, event) -> listener.accept(name, Counter.shown(event)));
+    return new Watch(
+        nodes,
+        Selector.prefix(Selector.Kind.COUNTER, prefix),
+        (name, event) -> listener.accept(name, Counter.shown(event)));
   }
 
   /**
@@ -146,6 +153,6 @@ public final class Counters {
           "An expiry needs a prefix, so that it cannot reset all counters. Name one in counters(prefix)");
     }
     String path = EXPIRIES + "/" + Nodes.segment(prefix) + (confirmed ? "?confirm=true" : "");
-    return nodes.call(MemberCalls.request(method, path, json)).thenApply(Calls::json);
+    return nodes.call(Request.json(method, path, json)).thenApply(Calls::json);
   }
 }

@@ -1,5 +1,11 @@
 package io.parley.client;
 
+import io.parley.client.internal.Arguments;
+import io.parley.client.internal.call.Nodes;
+import io.parley.client.internal.call.Outcome;
+import io.parley.client.internal.http.Calls;
+import io.parley.client.internal.http.Request;
+import io.parley.client.internal.json.Json;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -150,9 +156,9 @@ public final class Erasures {
   private CompletableFuture<Erasure> call(String method, String path, String json) {
     String accepted = partial ? Nodes.withParameter(path, "partial", "true") : path;
     String target = confirmed ? Nodes.withParameter(accepted, "confirm", "true") : accepted;
-    return PartialResultException.ifIncomplete(
+    return Nodes.ifIncomplete(
         nodes
-            .call(MemberCalls.request(method, target, json))
+            .call(Request.json(method, target, json))
             .thenApply(Calls::object)
             .thenApply(Erasure::of));
   }

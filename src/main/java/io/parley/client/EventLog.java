@@ -1,5 +1,17 @@
 package io.parley.client;
 
+import io.parley.client.internal.Arguments;
+import io.parley.client.internal.call.LogFilter;
+import io.parley.client.internal.call.Nodes;
+import io.parley.client.internal.call.Outcome;
+import io.parley.client.internal.call.RepeatableCall;
+import io.parley.client.internal.http.Calls;
+import io.parley.client.internal.http.Request;
+import io.parley.client.internal.json.Json;
+import io.parley.client.internal.json.JsonObject;
+import io.parley.client.internal.view.ViewPages;
+import io.parley.client.internal.write.Append;
+import io.parley.client.internal.write.Write;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;
 import java.util.Map;
@@ -77,7 +89,7 @@ public final class EventLog extends LogView {
   /** As {@link #append(Object, Codec, AppendOptions)}, without waiting. */
   public <T> CompletableFuture<Appended> appendAsync(
       T value, Codec<? super T> codec, AppendOptions options) {
-    Write write = Append.of(stream, value, codec, options).write();
+    Write write = options.append(stream, codec.mediaType(), codec.encode(value)).write();
     Nodes to = options.level().map(nodes::withLevel).orElse(nodes);
     return (atLeastOnce || options.isAtLeastOnce() ? to.writeAtLeastOnce(write) : to.write(write))
         .thenApply(response -> Appended.of(Json.members(response), options.identity().isPresent()));
@@ -113,7 +125,7 @@ public final class EventLog extends LogView {
   private CompletableFuture<JsonObject> post(String mediaType, String events) {
     return RepeatableCall.appendEvents(
         nodes,
-        new SingleCall.Request(
+        new Request(
             "POST", "streams/" + stream + "/events", mediaType, BodyPublishers.ofString(events)));
   }
 

@@ -1,5 +1,12 @@
 package io.parley.client;
 
+import io.parley.client.internal.Arguments;
+import io.parley.client.internal.call.Nodes;
+import io.parley.client.internal.call.Outcome;
+import io.parley.client.internal.http.Calls;
+import io.parley.client.internal.http.Request;
+import io.parley.client.internal.json.Json;
+import io.parley.client.internal.outbox.OrderedWrite;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -106,7 +113,7 @@ public final class LoggedEvent {
 
   private CompletableFuture<Corrected> post(Map<String, String> request) {
     return nodes
-        .call(MemberCalls.request("POST", path(), Json.object(request)))
+        .call(Request.json("POST", path(), Json.object(request)))
         .thenApply(Calls::object)
         .thenApply(Corrected::new);
   }

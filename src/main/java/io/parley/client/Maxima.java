@@ -1,5 +1,9 @@
 package io.parley.client;
 
+import io.parley.client.internal.call.Listing;
+import io.parley.client.internal.call.Nodes;
+import io.parley.client.internal.call.Outcome;
+import io.parley.client.internal.watch.Selector;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -45,10 +49,9 @@ public final class Maxima {
    * As {@link Maximum#watch}, for each maximum that exists or is created. Reports name and value.
    */
   public Watch watch(BiConsumer<String, OptionalLong> listener) {
-    return nodes
-        .watches()
-        .add(
-            Selector.prefix(Selector.Kind.MAXIMUM, prefix),
-            (name, event) -> listener.accept(name, Maximum.shown(event)));
+    return new Watch(
+        nodes,
+        Selector.prefix(Selector.Kind.MAXIMUM, prefix),
+        (name, event) -> listener.accept(name, Maximum.shown(event)));
   }
 }

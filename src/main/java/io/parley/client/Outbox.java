@@ -1,5 +1,14 @@
 package io.parley.client;
 
+import io.parley.client.internal.call.Nodes;
+import io.parley.client.internal.database.ApplicationTable;
+import io.parley.client.internal.outbox.OrderedSender;
+import io.parley.client.internal.outbox.OrderedWrite;
+import io.parley.client.internal.outbox.OutboxProblems;
+import io.parley.client.internal.outbox.OutboxRow;
+import io.parley.client.internal.outbox.OutboxSender;
+import io.parley.client.internal.outbox.OutboxTable;
+import io.parley.client.internal.write.Append;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -122,7 +131,10 @@ public final class Outbox implements Runnable, AutoCloseable {
    */
   public <T> void append(
       Connection connection, T value, Codec<? super T> codec, AppendOptions options) {
-    Append append = Append.of(stream, value, codec, options.requireOnlyAttributes("an outbox"));
+    Append append =
+        options
+            .requireOnlyAttributes("an outbox")
+            .append(stream, codec.mediaType(), codec.encode(value));
     if (ordered) {
       insert(
           connection,

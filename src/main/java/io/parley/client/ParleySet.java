@@ -1,5 +1,12 @@
 package io.parley.client;
 
+import io.parley.client.internal.Arguments;
+import io.parley.client.internal.call.ElementLines;
+import io.parley.client.internal.call.Nodes;
+import io.parley.client.internal.call.Outcome;
+import io.parley.client.internal.call.SharedReads;
+import io.parley.client.internal.http.Calls;
+import io.parley.client.internal.watch.Selector;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -155,10 +162,10 @@ public final class ParleySet {
    * once a reported member is gone.
    */
   public Watch watch(BiConsumer<String, Optional<SetMember>> listener) {
-    return lines
-        .nodes()
-        .watches()
-        .add(selector(), (member, event) -> listener.accept(member, event.map(SetMember::of)));
+    return new Watch(
+        lines.nodes(),
+        selector(),
+        (member, event) -> listener.accept(member, event.map(SetMember::of)));
   }
 
   private Selector selector() {

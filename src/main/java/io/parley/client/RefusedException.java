@@ -1,5 +1,7 @@
 package io.parley.client;
 
+import io.parley.client.internal.http.Calls;
+import io.parley.client.internal.json.JsonObject;
 import java.net.URI;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +49,7 @@ public class RefusedException extends ParleyException {
   RefusedException typed(JsonObject problem) {
     return switch (type) {
       // A group's poll is refused with this type too, but has no cursor to continue with.
-      case CursorExpiredException.TYPE ->
+      case Calls.CURSOR_EXPIRED ->
           problem.has("first") ? new CursorExpiredException(this, problem.text("first")) : this;
       case BelowFloorException.TYPE -> new BelowFloorException(this);
       case ConfirmationRequiredException.TYPE ->

@@ -1,5 +1,13 @@
 package io.parley.client;
 
+import io.parley.client.internal.Arguments;
+import io.parley.client.internal.call.Nodes;
+import io.parley.client.internal.call.Outcome;
+import io.parley.client.internal.call.SharedReads;
+import io.parley.client.internal.json.Json;
+import io.parley.client.internal.json.JsonObject;
+import io.parley.client.internal.watch.Selector;
+import io.parley.client.internal.write.Write;
 import io.parley.text.internal.UsualTime;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -167,11 +175,10 @@ public final class Register<T> {
    * lost.
    */
   public Watch watch(Consumer<Optional<Stored<T>>> listener) {
-    return nodes
-        .watches()
-        .add(
-            Selector.name(Selector.Kind.REGISTER, name),
-            (_, event) -> listener.accept(event.map(this::shown)));
+    return new Watch(
+        nodes,
+        Selector.name(Selector.Kind.REGISTER, name),
+        (_, event) -> listener.accept(event.map(this::shown)));
   }
 
   Stored<T> shown(JsonObject event) {

@@ -1,5 +1,11 @@
 package io.parley.client;
 
+import io.parley.client.internal.call.Listing;
+import io.parley.client.internal.call.Nodes;
+import io.parley.client.internal.call.Outcome;
+import io.parley.client.internal.json.Json;
+import io.parley.client.internal.json.JsonObject;
+import io.parley.client.internal.watch.Selector;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,11 +71,10 @@ public final class Registers<T> {
    * which is empty once a reported register is deleted.
    */
   public Watch watch(BiConsumer<String, Optional<Stored<T>>> listener) {
-    return nodes
-        .watches()
-        .add(
-            Selector.prefix(Selector.Kind.REGISTER, prefix),
-            (name, event) -> listener.accept(name, event.map(register(name)::shown)));
+    return new Watch(
+        nodes,
+        Selector.prefix(Selector.Kind.REGISTER, prefix),
+        (name, event) -> listener.accept(name, event.map(register(name)::shown)));
   }
 
   private Stored<T> shown(String item) {

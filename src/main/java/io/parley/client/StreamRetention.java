@@ -1,5 +1,11 @@
 package io.parley.client;
 
+import io.parley.client.internal.Arguments;
+import io.parley.client.internal.call.Nodes;
+import io.parley.client.internal.call.Outcome;
+import io.parley.client.internal.http.Calls;
+import io.parley.client.internal.http.Request;
+import io.parley.client.internal.json.Json;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
@@ -103,7 +109,7 @@ public final class StreamRetention {
   private CompletableFuture<StreamPolicy> patch(String field, String json) {
     String path = "streams/" + stream + (confirmed ? "?confirm=true" : "");
     return nodes
-        .call(MemberCalls.request("PATCH", path, Json.object(Map.of(field, json))))
+        .call(Request.json("PATCH", path, Json.object(Map.of(field, json))))
         .thenApply(Calls::object)
         .thenApply(StreamPolicy::of);
   }

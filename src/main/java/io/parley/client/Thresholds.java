@@ -1,5 +1,12 @@
 package io.parley.client;
 
+import io.parley.client.internal.Arguments;
+import io.parley.client.internal.call.Nodes;
+import io.parley.client.internal.call.Outcome;
+import io.parley.client.internal.http.Request;
+import io.parley.client.internal.json.Json;
+import io.parley.client.internal.json.JsonObject;
+import io.parley.client.internal.view.ViewPages;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -69,7 +76,7 @@ public final class Thresholds {
 
   private void change(String method, String name, String json) {
     String path = viewPath + "/thresholds/" + Arguments.name("threshold", name);
-    Outcome.of(nodes.call(MemberCalls.request(method, path, json)));
+    Outcome.of(nodes.call(Request.json(method, path, json)));
   }
 
   /** All of them, by name. */

@@ -1,5 +1,15 @@
 package io.parley.client;
 
+import io.parley.client.internal.Arguments;
+import io.parley.client.internal.call.Nodes;
+import io.parley.client.internal.call.Outcome;
+import io.parley.client.internal.call.RepeatableCall;
+import io.parley.client.internal.http.Calls;
+import io.parley.client.internal.http.Request;
+import io.parley.client.internal.json.Json;
+import io.parley.client.internal.json.JsonObject;
+import io.parley.client.internal.view.ViewPages;
+import io.parley.client.internal.view.ViewSelection;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -157,8 +167,7 @@ public final class View extends ViewQuery {
   }
 
   private CompletableFuture<JsonObject> trial(String definition) {
-    return RepeatableCall.read(
-        nodes, MemberCalls.request("PUT", path + "?dryRun=true", definition));
+    return RepeatableCall.read(nodes, Request.json("PUT", path + "?dryRun=true", definition));
   }
 
   /** Its definition and progress at the responding node; empty if that has no such view. */
@@ -254,8 +263,8 @@ public final class View extends ViewQuery {
 
   private CompletableFuture<ViewStatement> close(String query) {
 
-    return PartialResultException.ifIncomplete(
-            RepeatableCall.closePeriod(nodes, MemberCalls.request("POST", accepting(query), "")))
+    return Nodes.ifIncomplete(
+            RepeatableCall.closePeriod(nodes, Request.json("POST", accepting(query), "")))
         .thenApply(statement -> new ViewStatement(nodes, statement));
   }
 
@@ -360,6 +369,6 @@ public final class View extends ViewQuery {
 
   private CompletableFuture<String> change(String method, String query, String json) {
     String target = confirmed ? Nodes.withParameter(query, "confirm", "true") : query;
-    return nodes.call(MemberCalls.request(method, target, json)).thenApply(Calls::json);
+    return nodes.call(Request.json(method, target, json)).thenApply(Calls::json);
   }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.parley.client.UnreliableNode.Fault;
+import io.parley.client.internal.http.Levels;
 import io.parley.it.Tier;
 import io.parley.it.support.Eventually;
 import java.io.IOException;
@@ -84,7 +85,7 @@ class LevelsTest {
 
   @Test
   void theNodeStopsWaitingBeforeTheCallerDoes() {
-    assertEquals("wait=2", ReplicationLevel.ALL.preference(Duration.ofSeconds(3)));
+    assertEquals("wait=2", Levels.preference(ReplicationLevel.ALL, Duration.ofSeconds(3)));
   }
 
   @Test
