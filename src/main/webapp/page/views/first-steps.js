@@ -17,10 +17,10 @@ const COUNTER = 'hello';
 const SAMPLE = 'sample-orders';
 
 const TUTORIALS = {
-  'replication.md': 'Split a cluster and watch it converge',
-  'audit-trail.md': 'Keep an audit trail that others can verify',
-  'usage-metering.md': 'Meter usage and close a month',
-  'branch-sales.md': 'Collect the sales of shops that go offline',
+  'tutorials/replication.md': 'Split a cluster and watch it converge',
+  'tutorials/audit-trail.md': 'Keep an audit trail that others can verify',
+  'billing/usage-metering.md': 'Meter usage and close a month',
+  'billing/branch-sales.md': 'Collect the sales of shops that go offline',
 };
 
 /**
@@ -124,5 +124,5 @@ const learn = () =>
   step(
     'Follow a tutorial',
     el('p', {}, 'Each takes about fifteen minutes in a terminal.'),
-    el('ul', {}, Object.entries(TUTORIALS).map(([file, job]) => el('li', {}, manualLink(`tutorials/${file}`, job)))),
+    el('ul', {}, Object.entries(TUTORIALS).map(([file, job]) => el('li', {}, manualLink(file, job)))),
   );

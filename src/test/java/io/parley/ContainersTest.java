@@ -93,7 +93,10 @@ class ContainersTest {
 
   @Test
   void everyVariableIsASetting() throws IOException {
-    String settings = Files.readString(Path.of("src/docs/reference/settings.md")).replace('-', '.');
+    String settings =
+        (Files.readString(Path.of("src/docs/reference/settings.md"))
+                + Files.readString(Path.of("src/docs/billing/reference.md")))
+            .replace('-', '.');
     Set<String> unknown = new TreeSet<>();
     try (Stream<Path> files = Files.list(FOLDER)) {
       for (Path file : files.toList()) {

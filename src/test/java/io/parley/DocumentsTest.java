@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 /** Checks that documentation links resolve and that the pages define what the code cites. */
 class DocumentsTest {
   private static final Path DESIGN = Path.of("src/docs/internals/design.md");
+  private static final String BILLING = "src/docs/billing";
   private static final Pattern LINK = Pattern.compile("]\\(([^)#:]*)(?:#([^)]*))?\\)");
   private static final Pattern RULE = Pattern.compile("\\bI[0-9]{1,2}\\b");
   private static final Pattern DEFINED = Pattern.compile("(?m)^\\| (I[0-9]+) \\|");
@@ -67,12 +68,22 @@ class DocumentsTest {
   }
 
   @Test
-  void theIndexListsEveryPage() throws IOException {
-    Path index = Path.of("src/docs/README.md");
-    Set<Path> unlisted = new TreeSet<>(files("src/docs", ".md"));
+  void theIndexListsEveryPageAndTheBillingManual() throws IOException {
+    List<Path> pages = new ArrayList<>(files("src/docs", ".md"));
+    pages.removeIf(page -> page.startsWith(BILLING) && !page.endsWith("README.md"));
+    assertEquals(Set.of(), unlisted(Path.of("src/docs/README.md"), pages));
+  }
+
+  @Test
+  void theBillingManualsIndexListsItsPages() throws IOException {
+    assertEquals(Set.of(), unlisted(Path.of(BILLING, "README.md"), files(BILLING, ".md")));
+  }
+
+  private static Set<Path> unlisted(Path index, List<Path> pages) throws IOException {
+    Set<Path> unlisted = new TreeSet<>(pages);
     unlisted.remove(index);
     all(LINK, index).forEach(link -> unlisted.remove(index.resolveSibling(link.group(1))));
-    assertEquals(Set.of(), unlisted);
+    return unlisted;
   }
 
   @Test

@@ -56,7 +56,7 @@ public record Launch(
 
   /** Says what to do once the nodes are ready. */
   public String hints(String loadShell, boolean ownAdmin) {
-    String start = "Learn: src/docs/tutorials\n\nTry:   ";
+    String start = "Learn: src/docs/README.md\n\nTry:   ";
     String user = ownAdmin ? "" : " -u USER";
     if (command.isPresent()) {
       return start + command.get() + " status" + user + "\n";

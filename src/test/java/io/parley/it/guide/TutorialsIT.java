@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 40, unit = TimeUnit.MINUTES)
 class TutorialsIT {
   private static final Path TUTORIALS = Path.of("src/docs/tutorials");
+  private static final Path BILLING = Path.of("src/docs/billing");
   private static final Pattern FIRST_COMMAND = Pattern.compile("(?m)^mvn .*-Prun package(.*)$");
 
   @Test
@@ -42,14 +43,14 @@ class TutorialsIT {
         Path.of("README.md"),
         TUTORIALS.resolve("replication.md"),
         TUTORIALS.resolve("audit-trail.md"),
-        TUTORIALS.resolve("usage-metering.md"));
+        BILLING.resolve("usage-metering.md"));
   }
 
   @Test
   void branchSales() throws Exception {
     // Skips the test where PostgreSQL does not run.
     var _ = PostgresServer.binaries();
-    follow(TUTORIALS.resolve("branch-sales.md"));
+    follow(BILLING.resolve("branch-sales.md"));
   }
 
   private static void follow(Path... pages) throws Exception {

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,9 +32,10 @@ class SettingsTest {
   }
 
   @Test
-  void theirPageListsEachAsItIs() throws IOException {
-    Path page = Path.of("src/docs/reference/settings.md");
-    List<String> lines = Files.readAllLines(page);
+  void theManualListsEachAsItIs() throws IOException {
+    List<String> lines =
+        new ArrayList<>(Files.readAllLines(Path.of("src/docs/reference/settings.md")));
+    lines.addAll(Files.readAllLines(Path.of("src/docs/billing/reference.md")));
     for (Setting<?> setting : Settings.ALL) {
       String defaultValue =
           setting.defaultValue().isEmpty() ? " | | " : " | `" + setting.defaultValue() + "` | ";
@@ -46,7 +48,7 @@ class SettingsTest {
               + " | "
               + setting.purpose()
               + " |";
-      assertTrue(lines.contains(row), page + " lacks the row " + row);
+      assertTrue(lines.contains(row), "the manual lacks the row " + row);
     }
   }
 
