@@ -155,12 +155,12 @@ class ArchitectureTest {
           List.of("persistence.transaction"));
 
   /**
-   * Matches the packages that do a part of the work of {@code gossip} or {@code replica}. The
-   * public types must stay in those two, so each of them and its parts use each other.
+   * Matches the packages that do a part of the work of {@code client}, {@code gossip} or {@code replica}. The
+   * public types must stay in those, so each of them and its parts use each other.
    */
   private static final Pattern PART =
       Pattern.compile(
-          "io\\.parley\\.(gossip\\.internal\\.\\w+|replica\\.internal\\.(dedup|feed|field|fork|scan))");
+          "io\\.parley\\.((client|gossip)\\.internal\\.\\w+|replica\\.internal\\.(dedup|feed|field|fork|scan))");
 
   private static final String[] CORE =
       packages(ROWS.subList(ROWS.indexOf(List.of("export", "retention")), ROWS.size()));
