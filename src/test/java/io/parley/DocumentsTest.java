@@ -1,6 +1,7 @@
 package io.parley;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,6 +22,7 @@ class DocumentsTest {
   private static final Path DESIGN = Path.of("src/docs/internals/design.md");
   private static final String BILLING = "src/docs/billing";
   private static final Pattern LINK = Pattern.compile("]\\(([^)#:]*)(?:#([^)]*))?\\)");
+  private static final Pattern WORD = Pattern.compile("\\S+");
   private static final Pattern RULE = Pattern.compile("\\bI[0-9]{1,2}\\b");
   private static final Pattern DEFINED = Pattern.compile("(?m)^\\| (I[0-9]+) \\|");
   private static final Pattern TEST = Pattern.compile("`([A-Z][A-Za-z]+(?:Test|IT|Laws))`");
@@ -77,6 +79,17 @@ class DocumentsTest {
   @Test
   void theBillingManualsIndexListsItsPages() throws IOException {
     assertEquals(Set.of(), unlisted(Path.of(BILLING, "README.md"), files(BILLING, ".md")));
+  }
+
+  @Test
+  void theStoresManualHasAtMostFiftyThousandWords() throws IOException {
+    long words = 0;
+    for (Path page : files("src/docs", ".md")) {
+      if (!page.startsWith(BILLING) && !page.startsWith(DESIGN.getParent())) {
+        words += all(WORD, page).count();
+      }
+    }
+    assertTrue(words <= 50_000, "the store's manual has " + words + " words");
   }
 
   private static Set<Path> unlisted(Path index, List<Path> pages) throws IOException {
