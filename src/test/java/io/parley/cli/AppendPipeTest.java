@@ -1,12 +1,16 @@
 package io.parley.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Pipes and growing files, whose rows the stream already has without their ids. */
@@ -67,6 +71,72 @@ class AppendPipeTest extends ExportsFixture {
     piped(again.replace("2020", "2090"), command).expect(0);
     piped(again, command + " --removed-rows restore").expect(0);
     assertEquals("4 for 11", totals());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anErasedRowOfAPipeStaysOutOfAStreamWithFiles(boolean hasOtherRow) throws IOException {
+    String header = "Date,Who,Amount\n";
+    String command = "append s --csv --key-field Who";
+    parley(command, write("a.csv", header + "2020-09-01,Lu,1\n")).expect(0);
+    String erased = header + "2020-10-05,Eli,4\n";
+    piped(erased + (hasOtherRow ? "2020-10-06,Lu,0\n" : ""), command).expect(0);
+    parley("erase --yes --key Eli --reason asked").expect(0);
+    piped(erased, command).expect(6, "may be one of them");
+    Path file = write("b.csv", erased);
+    parley(command, file).expect(6, "may be one of them");
+    parley(command + " --removed-rows skip-all", file).expect(0, "left out 1 erased");
+    assertEquals(hasOtherRow ? "2 for 1" : "1 for 1", totals());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'',1", "'',30", "--id-field=Order,1", "--id-field=Order,30"})
+  void anErasedRowStaysOutOnceItsEntryIsCut(String ids, int days) throws IOException {
+    String command = ("append t --csv --key-field Who " + ids).strip();
+    String header = "Order,Date,Who,Amount\n";
+    String erased = "A2,2020-10-02,Eli,4\n";
+    parley("streams set ** --retention 1h").expect(0);
+    parley(command, write("a.csv", header + "A1,2020-10-01,Lu,1\n" + erased)).expect(0);
+    parley("erase --yes --key Eli --reason asked").expect(0);
+    piped("1\n".repeat(600), "append filler").expect(0);
+    cluster.advance(Duration.ofDays(days));
+    assertEquals("", parley("tail t").out());
+    String again = header + erased + "A3,2020-10-03,Lu,2\n";
+    piped(again, command).expect(6);
+    Path file = write("b.csv", again);
+    parley(command, file).expect(6, "may be one of them");
+    parley(command + " --removed-rows skip-all", file).expect(0, "Appended 1", "left out 1");
+    parley(command, write("c.csv", header + "A4,2020-10-04,Lu,8\n")).expect(0);
+    assertFalse(parley("tail t --raw").expect(0).out().contains("Eli"));
+  }
+
+  @Test
+  void jsonWithoutTimesIsNotStoredTwice() throws IOException {
+    String orders = "{\"item\":\"tea\"}\n{\"item\":\"soap\"}\n";
+    piped(orders, "append t").expect(0);
+    piped(orders, "append t").expect(6, "line 1", "--overlap separate");
+    String newestFirst = "{\"item\":\"comb\"}\n{\"item\":\"towel\"}\n" + orders;
+    piped(newestFirst, "append t --batch 2").expect(6, "line 3");
+    Path file = write("orders.ndjson", newestFirst + "{\"item\":\"mug\"}\n");
+    parley("append t --overlap same", file).expect(0, "Appended 1");
+    piped(orders, "append t --overlap separate").expect(0, "Appended 2");
+  }
+
+  @Test
+  void erasedJsonWithoutTimesDoesNotComeBack() {
+    String orders = "{\"who\":\"Eli\",\"n\":1}\n{\"who\":\"Eli\",\"n\":2}\n";
+    piped(orders, "append t --key-field who").expect(0);
+    parley("erase --yes --key Eli --reason asked").expect(0);
+    piped(orders, "append t --key-field who").expect(6, "may be one of them");
+  }
+
+  @Test
+  void heartbeatsNeedNoAnswer() {
+    String beat = "{\"up\":true}\n";
+    for (int lines : new int[] {1, 3, 1, 3}) {
+      piped(beat.repeat(lines), "append t").expect(0, "Appended " + lines);
+    }
+    piped(beat + "{\"up\":false}\n", "append t --source monitor").expect(0, "Appended 2");
   }
 
   @Test

@@ -236,10 +236,10 @@ class AppendPlanTest extends ExportsFixture {
   }
 
   @Test
-  void pipedJsonWithoutATimeIsKnownOnlyByIds() {
+  void pipedJsonWithoutATimeIsSkippedOnlyByIds() {
     String lines = "{\"n\":1}\n{\"n\":10}\n";
     piped(lines, "append s").expect(0, "Appended 2");
-    piped(lines, "append s").expect(0, "Appended 2");
+    piped(lines, "append s").expect(6, "already has an equal row");
     piped(lines, "append s --id-field n").expect(0, "Appended 0");
   }
 

@@ -35,6 +35,15 @@ class AppendUnnamedTest extends ExportsFixture {
   }
 
   @Test
+  void aPersonLearnsAtTheFirstFileWhatIdsPrevent() throws IOException {
+    Path first = write("a.csv", "When,Net\n2020-10-01,10\n");
+    typed("", "append s --dry-run " + first).expect(0, "Without ids");
+    typed("", "append s " + first).expect(0, "Without ids");
+    Run next = typed("", "append s " + write("b.csv", "When,Net\n2020-10-02,20\n"));
+    assertFalse(next.expect(0).err().contains("Without ids"));
+  }
+
+  @Test
   void aCodeThatStoredRowsShareIsNoId() throws IOException {
     String header = "Sku,When,Net\n";
     load(false, header + "X1,2020-10-01,10\nX1,2020-10-02,20\n", "").expect(0);

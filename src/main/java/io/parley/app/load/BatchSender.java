@@ -157,9 +157,13 @@ final class BatchSender {
     }
     pending.add(row);
     chars += Math.max(row.request.length(), row.line.payload().length());
-    if (pending.size() >= maxLines || chars >= MAX_CHARS) {
+    if (isFull()) {
       flush();
     }
+  }
+
+  private boolean isFull() {
+    return pending.size() >= maxLines || chars >= MAX_CHARS;
   }
 
   void flush() {
@@ -169,6 +173,7 @@ final class BatchSender {
   /** Looks up and stores the pending rows. {@code last} says that the input has ended. */
   void flush(boolean last) {
     List<Row> batch = List.copyOf(pending);
+    boolean full = isFull();
     pending.clear();
     chars = 0;
     if (renamed != null && !batch.stream().allMatch(Row::wasAppended)) {
@@ -182,7 +187,7 @@ final class BatchSender {
               .toList());
     }
     if (plan == null || plan.isSeparate()) {
-      streamed.match(batch, corrections);
+      streamed.match(batch, full, corrections);
     }
     if (plan != null) {
       batch.forEach(plan::review);

@@ -98,7 +98,7 @@ record Doubts(FileRows file, Overlap overlap, LoadOptions options, @Nullable Str
           .or("All its rows are new", Option.OVERLAP, "separate")
           .showing(overlap.inserted.shown);
     }
-    return null;
+    return overlap.moved.question;
   }
 
   /** The question about the rows that the load would leave out, if it cannot; or null. */

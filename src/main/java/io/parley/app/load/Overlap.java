@@ -65,6 +65,7 @@ final class Overlap {
   final Partners partners;
   final RowMatching matching;
   final MissingRows missing;
+  final MovedRows moved;
 
   /** The earliest time of any event that the node still has. */
   long earliest = Long.MAX_VALUE;
@@ -125,7 +126,8 @@ final class Overlap {
     this.partners = new Partners(file, options);
     this.matching = new RowMatching(file, options, partners);
     this.erased =
-        new ErasedRows(options, files, recent, loaded > 0 && undone.isEmpty() ? source : "");
+        new ErasedRows(file.input, files, recent, loaded > 0 && undone.isEmpty() ? source : "");
+    this.moved = new MovedRows(file, files, recent);
     this.missing = new MissingRows(file, file.rows() <= loaded ? from.history() : History.NONE);
   }
 
@@ -138,9 +140,9 @@ final class Overlap {
     if (event.entry().containsKey("from")) {
       return;
     }
+    erased.see(event);
     if (event.isErased()) {
       removed++;
-      erased.see(event);
     } else if (row.isEmpty()) {
       // A row that moves between two files comes back by its id, if its entry has one.
       boolean staysOut =
@@ -301,17 +303,20 @@ final class Overlap {
   }
 
   /** Sorts the new rows, after the last event. */
-  void classify() throws IOException {
+  void classify(Target target) throws IOException {
+    removed += file.rows() > loaded ? erased.seeCut(target, file.time) : 0;
     boolean apart =
         removed == 0
             && partners.isEmpty()
             && sameNumber.isEmpty()
             && file.possibleIds.isEmpty()
             && !hasWithdrawn
+            && !moved.mayBeLate(file.time.from())
             && !file.time.isEmpty()
             && (storedTime.getMax() < file.time.from() || storedTime.getMin() > file.time.to());
     if (!apart) {
       file.forEach(this::classify);
+      moved.find(target, event -> isOfLoadedRow(event) || isLeaving(event));
     }
   }
 
@@ -354,10 +359,13 @@ final class Overlap {
       changed.add(row, line, old.asLoaded());
     } else if (withdrawn.get(hash) == 0
         && (voidedPlaces.get(file.isIdentified() ? file.number(cells) : time) != 0
-            || (old == null && erased.mayBeAt(time, inTime)))) {
+            || (old == null && (erased.mayBeAt(time, inTime) || erased.mayBeCut(time))))) {
       suspects.add(row, line, Map.of());
-    } else if (inTime) {
-      inserted.add(row, line, Map.of());
+    } else {
+      moved.see(line, row, time);
+      if (inTime) {
+        inserted.add(row, line, Map.of());
+      }
     }
   }
 

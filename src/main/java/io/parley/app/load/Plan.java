@@ -147,7 +147,7 @@ final class Plan {
     if (!options.has(Option.MISSING) && !recent.mayHaveRowsOf(file.time, source, options)) {
       gap = null;
     }
-    overlap.classify();
+    overlap.classify(target);
   }
 
   private void pretend(Rehearsal earlier) throws IOException {
@@ -247,7 +247,8 @@ final class Plan {
       row.skip(Standing.VOIDED, Map.of());
     } else if (keepsRemovedRowsOut() && overlap.suspects.numbers.get(number)) {
       row.skip(Standing.ERASED, Map.of());
-      row.doubt = "it lies in a time of which rows were erased or voided, and may be one of them";
+      row.doubt =
+          "it lies in a time of which rows have expired or were erased or voided, and may be one of them";
     }
   }
 

@@ -1,5 +1,6 @@
 package io.parley.app.load;
 
+import io.parley.app.load.Bookmarks.Stored;
 import io.parley.app.load.IdColumns.Proposal;
 import io.parley.app.load.option.JsonText;
 import io.parley.app.load.option.LoadOptions;
@@ -64,16 +65,21 @@ final class RecentFiles {
     return JsonText.member(files.getOrDefault(source, JsonValue.EMPTY_JSON_OBJECT), "coverage");
   }
 
+  /** The times of a file's loads. The records of older loads lack theirs. */
+  List<JsonObject> timesOf(Stored file) {
+    List<JsonObject> covered =
+        file.history().loads().stream()
+            .map(load -> load.coverage)
+            .filter(one -> !one.isEmpty())
+            .toList();
+    return covered.isEmpty() ? List.of(coverageOf(file.source())) : covered;
+  }
+
   /** Whether another file has a row in this time, as far as their ranges tell. */
   boolean covers(long from, long to, String source) {
     return from <= to
         && others(source)
-            .map(file -> JsonText.member(file, "coverage"))
-            .anyMatch(
-                other ->
-                    other.containsKey("from")
-                        && JsonText.number(other, "from") <= to
-                        && JsonText.number(other, "to") >= from);
+            .anyMatch(file -> TimeCoverage.meets(JsonText.member(file, "coverage"), from, to));
   }
 
   /** Whether another file has a row in the time that a source has covered so far. */

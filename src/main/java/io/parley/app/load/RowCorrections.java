@@ -10,6 +10,7 @@ import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Gatherers;
@@ -92,6 +93,17 @@ final class RowCorrections {
         .gather(Gatherers.windowFixed(MAX_LINES))
         .map(lines -> target.retrying(() -> target.corrections(String.join("", lines), dryRun)))
         .forEach(reply -> JsonText.objects(reply, "items").forEach(answers));
+  }
+
+  /** What the node would answer to a void of the event; empty if this user may not ask. */
+  static Optional<JsonObject> stateOf(Target target, String event) {
+    List<JsonObject> answers = new ArrayList<>();
+    return Target.Failure.ignoring(
+        Set.of(403, 404, 409),
+        () -> {
+          voidAll(target, Stream.of(event), reason("A dry run", null), true, answers::add);
+          return answers.getFirst();
+        });
   }
 
   boolean isAvailable() {

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -30,9 +31,6 @@ final class StreamedRows {
   /** An id that ends with a hash of its row, and with the row's number among equal ones. */
   private static final Pattern HASHED_ID =
       Pattern.compile("(?s)(?:.*/)?[0-9a-f]{24}(?:#([0-9]{1,9}))?(?:#1)?");
-
-  /** The id that a pipe gives a row which has none. */
-  private static final Pattern PIPED_ID = Pattern.compile("[-0-9a-f]{36}#[0-9]+");
 
   /** The members that name an entry in a correction, and the hash of its row. */
   private record Partner(String event, long hash) {}
@@ -61,6 +59,9 @@ final class StreamedRows {
   private @Nullable StoredRows stored;
   private long seen;
 
+  /** Whether the input has come without a pause so far, as a file does that is sent by cat. */
+  private boolean isAtOnce = true;
+
   /** {@code run} is the source, or else what the ids of this run's own entries begin with. */
   StreamedRows(Target target, Bookmarks bookmarks, Input input, String run, boolean planned) {
     this.target = target;
@@ -72,8 +73,13 @@ final class StreamedRows {
     this.isPlainPipe = !input.isFile() && !options.has(Option.SOURCE, Option.GROWING);
   }
 
-  /** Gives the new rows of a batch their entries, and looks them up again. */
-  void match(List<Row> batch, RowCorrections corrections) {
+  /**
+   * Gives the new rows of a batch their entries, and looks them up again. A batch is {@code full}
+   * unless the input has paused or ended.
+   */
+  void match(List<Row> batch, boolean full, RowCorrections corrections) {
+    boolean atOnce = isAtOnce;
+    isAtOnce &= full || batch.isEmpty();
     List<Row> rows =
         batch.stream().filter(row -> row.needsAppending() && !row.line.fields().isEmpty()).toList();
     if (rows.isEmpty()
@@ -89,7 +95,19 @@ final class StreamedRows {
     if (seen <= Plan.MAX_READ) {
       rows.forEach(row -> unnamed.see(row.line.fields()));
     }
-    boolean mayRepeat = readStreamFor(rows, unnamed);
+    // A heartbeat repeats one line, and the later lines of a live producer follow a pause.
+    boolean isBacklog =
+        isPlainPipe
+            && atOnce
+            && rows.stream().map(row -> hashes.hash(row.line.fields())).distinct().count() > 1;
+    TimeCoverage time = new TimeCoverage();
+    rows.forEach(row -> time.see(row.line.fields()));
+    // Equal lines of JSON without a time are common, and are different events.
+    boolean isRecord = hashes.input.format().isTable() || !time.isEmpty() || isBacklog;
+    if (!isRecord && !options.hasIds()) {
+      return;
+    }
+    boolean mayRepeat = readStreamFor(rows, time, isRecord, isBacklog, unnamed);
     Map<Row, Boolean> sameValues = new LinkedHashMap<>();
     for (Row row : rows) {
       Partner partner = partnerOf(row);
@@ -101,8 +119,8 @@ final class StreamedRows {
     }
     List<Row> fresh = rows.stream().filter(Row::needsAppending).toList();
     requireNoneChanged(fresh, unnamed);
-    if (mayRepeat && !options.restores()) {
-      requireNoneErased(fresh);
+    if (isRecord && !options.restores()) {
+      requireNoneErased(fresh, time, mayRepeat);
     }
     corrections.lookUp(List.copyOf(sameValues.keySet()));
     sameValues.forEach(
@@ -143,14 +161,8 @@ final class StreamedRows {
    * Reads on until the time of the rows, unless they look like live events. Returns whether they
    * may repeat an export whose erased rows the node does not know by these ids.
    */
-  private boolean readStreamFor(List<Row> rows, PossibleIds unnamed) {
-    TimeCoverage time = new TimeCoverage();
-    rows.forEach(row -> time.see(row.line.fields()));
-    // Equal lines of JSON without a time are common, and are different events.
-    boolean isRecord = hashes.input.format().isTable() || !time.isEmpty();
-    if (!isRecord && !options.hasIds()) {
-      return false;
-    }
+  private boolean readStreamFor(
+      List<Row> rows, TimeCoverage time, boolean isRecord, boolean isBacklog, PossibleIds unnamed) {
     hashes.findIdColumns(rows.getFirst().line.fields());
     if (recent == null) {
       // A pipe needs no right to registers.
@@ -159,6 +171,11 @@ final class StreamedRows {
               Target.Failure.ignoring(Set.of(403), bookmarks::recent)
                   .orElse(JsonValue.EMPTY_JSON_OBJECT));
     }
+    ErasedRows gone =
+        erased == null
+            ? new ErasedRows(hashes.input, new CurrentFiles(bookmarks), recent, run)
+            : erased;
+    erased = gone;
     boolean mayBeInFile = recent.mayHaveRowsOf(time, run, options);
     // A single line of JSON is mostly a live event, which must not wait for a read of the stream.
     boolean isExport = isPlainPipe && (rows.size() > 1 || hashes.input.format().isTable());
@@ -167,15 +184,13 @@ final class StreamedRows {
     }
     StoredRows events = stored == null ? new StoredRows(target) : stored;
     stored = events;
-    ErasedRows gone =
-        erased == null ? new ErasedRows(options, new CurrentFiles(bookmarks), recent, "") : erased;
-    erased = gone;
     boolean passed = false;
     for (Event event;
         !passed && events.count() <= Plan.MAX_READ && (event = events.next()) != null; ) {
       add(event, unnamed);
-      if (event.isErased() && isPlainPipe && !event.entry().containsKey("from")) {
-        see(gone, event);
+      if (isPlainPipe && !event.entry().containsKey("from")) {
+        Event next = event;
+        ifPermitted(() -> gone.see(next));
       }
       passed = events.hasPassed(event, time);
     }
@@ -184,33 +199,35 @@ final class StreamedRows {
       throw question(
           "not-compared", rows.getFirst(), "it cannot be compared with all rows of earlier files");
     }
-    return isRecord
-        && (mayBeInFile || (hashes.input.format().isTable() && !options.has(Option.ID_FIELD)));
+    return mayBeInFile
+        || ((hashes.input.format().isTable() || isBacklog) && !options.has(Option.ID_FIELD));
   }
 
   /** A user who may not read the records of files cannot be told of their erased rows. */
-  private static void see(ErasedRows gone, Event event) {
+  private static void ifPermitted(Runnable read) {
     var _ =
         Target.Failure.ignoring(
             Set.of(403),
             () -> {
-              gone.see(event);
-              return gone;
+              read.run();
+              return read;
             });
   }
 
   /** Only a file can leave out the rows that may be erased ones, so a pipe stops. */
-  private void requireNoneErased(List<Row> rows) {
-    TimeCoverage time = new TimeCoverage();
-    rows.forEach(row -> time.see(row.line.fields()));
+  private void requireNoneErased(List<Row> rows, TimeCoverage time, boolean mayRepeat) {
+    ErasedRows gone = Objects.requireNonNull(erased);
+    if (!rows.isEmpty()) {
+      ifPermitted(() -> gone.seeCut(target, time));
+    }
     for (Row row : rows) {
       long at = time.of(row.line.fields()).orElse(Long.MIN_VALUE);
-      if (erased != null && erased.mayBeAt(at, at == Long.MIN_VALUE)) {
+      if (gone.mayBeCut(at) || (mayRepeat && gone.mayBeAt(at, at == Long.MIN_VALUE))) {
         throw LoadException.refusal(
             Problem.question(
                     "rows-erased",
                     row.line.place(),
-                    "it lies in a time of which rows were erased, and may be one of them",
+                    "it lies in a time of which rows have expired or were erased, and may be one of them",
                     "To leave such rows out, save the input as a file, and load that. To store them, add --removed-rows restore")
                 .or("Store them", Option.REMOVED_ROWS, "restore"));
       }
@@ -233,7 +250,7 @@ final class StreamedRows {
     unnamed.seeStored(event);
     long hash = hashes.hash(row);
     long number = hashes.number(row);
-    if (number != 0 && sharesIds() && id != null && !PIPED_ID.matcher(id).matches()) {
+    if (number != 0 && sharesIds() && id != null && !ErasedRows.PIPED_ID.matcher(id).matches()) {
       return;
     }
     counts.put(hash, counts.get(hash) + 1);

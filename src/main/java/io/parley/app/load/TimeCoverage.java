@@ -5,6 +5,8 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
@@ -126,11 +128,25 @@ final class TimeCoverage {
     return isEmpty() ? OptionalLong.empty() : main().seconds(row);
   }
 
+  /** The row without the columns of its time. */
+  Map<?, ?> without(Map<?, ?> row) {
+    Map<?, ?> rest = new HashMap<>(row);
+    columns.forEach(column -> rest.keySet().removeAll(Arrays.asList(column.name, column.clock)));
+    return rest;
+  }
+
   /** Returns what {@link RecentFiles} stores of this coverage. */
   JsonObject summary() {
     return isEmpty()
         ? JsonValue.EMPTY_JSON_OBJECT
         : JsonText.object("column", main().name, "from", from(), "to", to());
+  }
+
+  /** Whether a {@link #summary} has a part of this time. */
+  static boolean meets(JsonObject summary, long from, long to) {
+    return summary.containsKey("from")
+        && JsonText.number(summary, "from") <= to
+        && JsonText.number(summary, "to") >= from;
   }
 
   /** Whether it shares no time with the other file; empty unless both have the same column. */

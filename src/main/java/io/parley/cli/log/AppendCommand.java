@@ -137,8 +137,7 @@ public final class AppendCommand extends NodeCommand {
   @Option(
       names = "--unmatched-rows",
       paramLabel = "add|replace",
-      description =
-          "For a row that equals none of the entries with its id (default: ask if that is unclear).")
+      description = "For a row that may be new or a changed one (default: ask if that is unclear).")
   @Nullable String unmatchedRows;
 
   @Option(
@@ -348,6 +347,7 @@ public final class AppendCommand extends NodeCommand {
         } else {
           loader.load(input, report);
         }
+        printer.adviseIds(input, loader);
         return NodeTarget.fields(report.json());
       } catch (CommandException | LoadException | Target.Failure | IOException e) {
         printer.printFailure(e, input, report);

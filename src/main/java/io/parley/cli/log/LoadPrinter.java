@@ -1,5 +1,6 @@
 package io.parley.cli.log;
 
+import io.parley.app.load.Loader;
 import io.parley.app.load.Report;
 import io.parley.app.load.option.BadLineException;
 import io.parley.app.load.option.Option;
@@ -79,6 +80,18 @@ record LoadPrinter(Terminal terminal, String stream, Path path, boolean oneOfMan
     result.json().addProperty("file", path.toString());
     result.json().addProperty("incomplete", input.incomplete() != null);
     return result;
+  }
+
+  /** Tells a person at the stream's first file what only ids prevent. A job must stay silent. */
+  void adviseIds(Input input, Loader loader) {
+    if (terminal.interactive()
+        && input.isFile()
+        && input.format().isTable()
+        && !input.options().has(Option.ID_FIELD, Option.UNCHECKED)
+        && loader.loads().size() == (dryRun ? 0 : 1)) {
+      terminal.error(
+          "Without ids, a row may count twice if a later export changes its time. If a column identifies each row, name it with --id-field.");
+    }
   }
 
   void warnIfIncomplete(Input input) {

@@ -67,6 +67,8 @@ record Answers(Books books, Export export, boolean repeated) {
           !repeated && books.named(text).filter(this::isReplacedWithItsContinuations).isPresent();
       case "removedRows" ->
           repeated ? text.equals("skip") : areVoided(question, text.startsWith("skip"));
+      case "unmatchedRows" ->
+          question.getString("code").equals("rows-unmatched") && books.moved(export).isEmpty();
       case "idField" -> text.equals("Order ID");
       case "rowIds", "reload" -> true;
       // The other options say how to read a file, and no reading mends a broken one.

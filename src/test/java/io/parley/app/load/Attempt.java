@@ -1,5 +1,7 @@
 package io.parley.app.load;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.parley.app.load.option.JsonText;
 import io.parley.app.load.option.Limits;
 import io.parley.app.load.option.LoadException;
@@ -8,7 +10,9 @@ import io.parley.app.load.option.Problem;
 import io.parley.app.load.read.Input;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -73,6 +77,20 @@ record Attempt(End end, JsonObject report, List<JsonObject> messages) {
             .findFirst();
     BigDecimal actual = new BigDecimal(Sale.total(counted));
     Broken.unless(told.orElse(actual).compareTo(actual) == 0, rule, told, "for", actual);
+  }
+
+  /** Loads the text from a pipe. */
+  static Attempt piped(Target node, String text, LoadOptions options) {
+    Report report = new Report(Report.Listener.NONE);
+    InputStream in = new ByteArrayInputStream(text.getBytes(UTF_8));
+    try (Input input = new Input(in, null, "-", options, Limits.NONE, () -> false)) {
+      new Loader(node, SimulatedNode.STREAM).load(input, report);
+      return new Attempt(End.FINISHED, report.json(), List.of());
+    } catch (LoadException e) {
+      return new Attempt(End.STOPPED, report.json(), List.of(e.problems().getFirst().json()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private static Attempt run(SimulatedNode node, Path file, LoadOptions options, boolean dryRun) {

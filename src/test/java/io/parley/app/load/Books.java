@@ -152,6 +152,32 @@ final class Books {
     return rows;
   }
 
+  /** The file's new rows whose sales count with another time, which the file does not cover. */
+  List<Sale> moved(Export export) {
+    List<Sale> rows = new ArrayList<>();
+    for (Entry old : where(one -> one.counted != null && !export.covers(one.exported))) {
+      export
+          .rows()
+          .forEach(
+              (sale, row) -> {
+                if (export.movedFrom().getOrDefault(sale, 0) == old.sale
+                    && row.cents() == old.exported.cents()
+                    && where(one -> one.exported.equals(row)).isEmpty()) {
+                  rows.add(row);
+                }
+              });
+    }
+    return rows;
+  }
+
+  /** Whether a current file has covered the row's time, and the files go on after it. */
+  boolean isLate(Sale row) {
+    List<Export> current =
+        files.stream().filter(one -> !superseded.contains(one.number)).map(File::export).toList();
+    return current.stream().anyMatch(one -> one.covers(row))
+        && current.stream().anyMatch(one -> one.to().compareTo(row.time()) > 0);
+  }
+
   /** The latest file with that name, or with that load or source. */
   Optional<File> named(String name) {
     String bare = name.replaceFirst("^s:(.*?)(#[0-9]+)?$", "$1");

@@ -8,15 +8,21 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param rows by the number of the sale, in the file's order
  * @param truth all sales that the exporter had, by their number
+ * @param movedFrom the earlier number of each sale without an id whose time the shop has changed
  */
 @NullMarked
-record Export(String name, String text, Map<Integer, Sale> rows, Map<Integer, Sale> truth) {
+record Export(
+    String name,
+    String text,
+    Map<Integer, Sale> rows,
+    Map<Integer, Sale> truth,
+    Map<Integer, Integer> movedFrom) {
   Export named(String other) {
-    return new Export(other, text, rows, truth);
+    return new Export(other, text, rows, truth, movedFrom);
   }
 
   Export withText(String other) {
-    return new Export(name, other, rows, truth);
+    return new Export(name, other, rows, truth, movedFrom);
   }
 
   String from() {

@@ -38,6 +38,8 @@ final class Exporter {
   /** The numbers of the sales that have been exported as each row. */
   private final Map<Sale, Set<Integer>> exportedAs = new HashMap<>();
 
+  private final Map<Integer, Integer> movedFrom = new HashMap<>();
+
   private LocalDateTime now = LocalDateTime.of(2026, 3, 1, 9, 0);
   private int sold;
   private int soldElsewhere = OTHER_TILL;
@@ -111,13 +113,16 @@ final class Exporter {
   }
 
   /**
-   * Returns the sale's number afterwards. Nothing ties a row without an id to its old time, so for
-   * any reader the shop has cancelled one sale and made another.
+   * Returns the sale's number afterwards. A row without an id gets a new one, because only its
+   * other values tie it to its old time.
    */
   private int move(int number, String time) {
     Sale old = sales.remove(number);
     int now = hasIds || time.equals(old.time()) ? number : ++sold;
     add(now, new Sale("", time, old.item(), old.cents()));
+    if (now != number) {
+      movedFrom.put(now, number);
+    }
     return now;
   }
 
@@ -193,7 +198,12 @@ final class Exporter {
       text.append(line(sales.get(number), columns)).append('\n');
     }
     Export export =
-        new Export(name + (json ? ".jsonl" : ".csv"), text.toString(), rows, Map.copyOf(sales));
+        new Export(
+            name + (json ? ".jsonl" : ".csv"),
+            text.toString(),
+            rows,
+            Map.copyOf(sales),
+            Map.copyOf(movedFrom));
     log.accept(
         "The shop exports %s as %s:\n%s"
             .formatted(what, export.name(), export.text().indent(6).stripTrailing()));

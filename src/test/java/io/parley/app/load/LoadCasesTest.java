@@ -5,14 +5,21 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.app.load.Attempt.End;
+import io.parley.app.load.option.JsonText;
 import io.parley.app.load.option.LoadException;
 import io.parley.app.load.option.LoadOptions;
 import io.parley.app.load.option.Option;
 import jakarta.json.JsonObject;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -572,6 +579,65 @@ class LoadCasesTest {
       assertTotal("11.00");
       node.restore(backup);
     }
+  }
+
+  /** Writes rows such as "01 tea", which have a day of March and cost 1.00. */
+  private static String till(String... rows) {
+    return Stream.of(rows)
+        .map(row -> "2026-03-" + row.replace(' ', ',') + ",1.00\n")
+        .collect(Collectors.joining("", "Date,Item,Total\n", ""));
+  }
+
+  @Test
+  void aRowWithoutAnIdThatMayHaveMovedIntoALoadedTimeIsAskedAbout() throws IOException {
+    for (LoadOptions options : List.of(PLAIN, PLAIN.with(Option.ROW_IDS, true))) {
+      int backup = node.backup();
+      load("a.csv", till("01 comb", "02 tea", "03 soap", "04 mug", "05 soap"), options);
+      String moved = till("03 soap", "04 mug", "04 tea", "05 soap");
+      assertSays("only in its time", load("b.csv", moved, options));
+      assertSays("only in its time", load("b.csv", moved, options.with(Option.MISSING, "void")));
+      int asked = node.backup();
+      load("b.csv", moved, options.with(Option.UNMATCHED_ROWS, "add"));
+      assertTotal("6.00");
+      node.restore(asked);
+      String both = till("03 soap", "04 mug", "04 tea", "05 soap", "01 comb");
+      load("c.csv", both, options.with(Option.MISSING, "void"));
+      assertTotal("5.00");
+      node.restore(backup);
+    }
+  }
+
+  @Test
+  void equalSalesOfOtherDaysRaiseNoQuestion() throws IOException {
+    load("a.csv", till("01 tea", "02 soap", "03 mug"), PLAIN);
+    assertQuiet(load("rolling.csv", till("02 soap", "03 mug", "03 tea", "04 tea"), PLAIN));
+    assertQuiet(load("next.csv", till("08 tea", "09 tea"), PLAIN));
+    assertQuiet(load("between.csv", till("05 tea", "06 soap"), PLAIN));
+    assertQuiet(
+        load("late.csv", till("05 tea", "05 comb", "06 soap"), PLAIN.with(Option.OVERLAP, "same")));
+    assertTotal("10.00");
+  }
+
+  @Test
+  void aPipeStopsReadingALongStreamAndAsks() throws IOException {
+    load("a.csv", HEADER + A1, PLAIN);
+    JsonObject event = JsonText.object("timestamp", "2026-06-01T00:00:00Z");
+    JsonObject page = JsonText.object("items", Collections.nCopies(1000, event), "next", "more");
+    AtomicInteger pages = new AtomicInteger();
+    InvocationHandler endless =
+        (_, method, arguments) -> {
+          boolean reads = method.getName().equals("entries");
+          assertTrue(!reads || pages.incrementAndGet() <= 201, "it reads past its limit");
+          return reads ? page : method.invoke(node, arguments);
+        };
+    Target target =
+        (Target)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {Target.class}, endless);
+    assertSays(
+        "cannot be compared", Attempt.piped(target, HEADER + A1, PLAIN.with(Option.CSV, true)));
+    assertEquals(201, pages.get());
+    assertTotal("1.00");
   }
 
   private void assertReliesOn(Attempt relying, Attempt provider) {

@@ -77,6 +77,9 @@ final class LoadRun {
           case 8 -> erase();
           default -> loadNext();
         }
+        if (!erased.isEmpty() && step % 3 == 0) {
+          pipeErased();
+        }
         requireErased();
       }
     } catch (RuntimeException | AssertionError e) {
@@ -219,6 +222,17 @@ final class LoadRun {
         Books.minus(counted, expected.counted()),
         "too few:",
         Books.minus(expected.counted(), counted));
+    if (!repeated
+        && !options.supersedes()
+        && !options.has(Option.NEW_FILE)
+        && !"separate".equals(options.text(Option.OVERLAP))) {
+      List<Sale> twice = books.moved(export).stream().filter(counted::contains).toList();
+      twice.forEach(_ -> events.accept("a moved row that nothing tells from a new sale"));
+      Broken.unless(
+          twice.stream().noneMatch(books::isLate),
+          "a row that moves into a loaded time counts once",
+          twice);
+    }
     if (repeated && name == null) {
       return;
     }
@@ -367,6 +381,21 @@ final class LoadRun {
     erased.add(entry);
     books.entries.set(books.entries.indexOf(entry), entry.counting(null));
     Broken.unless(Books.same(books.counted(), node.counted()), "an erasure counts");
+  }
+
+  /** A job sends the row that was erased last through a pipe. */
+  private void pipeErased() {
+    Sale row = erased.getLast().exported();
+    String text =
+        (exporter.hasIds ? "Order ID," : "")
+            + "Date,Item,Total\n"
+            + row.toString().replace(' ', ',')
+            + "\n";
+    LoadOptions options = complete(usualIds).with(Option.CSV, true);
+    Attempt attempt = Attempt.piped(node, text, options);
+    steps.add("A job pipes %s with %s. %s".formatted(row, options, attempt));
+    events.accept("pipe");
+    Broken.unless(Books.same(books.counted(), node.counted()), "a pipe brings no erased row back");
   }
 
   /** No payload has an erased row, unless that is the row of another sale too. */

@@ -43,6 +43,7 @@ class LoadSimulationTest {
             "correction",
             "crash",
             "erasure",
+            "pipe",
             "plain load",
             "repeat",
             "restore",

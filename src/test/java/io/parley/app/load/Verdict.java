@@ -102,7 +102,7 @@ record Verdict(
                 rows.put(sale, row);
               }
             });
-    return new Export(export.name(), export.text(), rows, export.truth());
+    return new Export(export.name(), export.text(), rows, export.truth(), export.movedFrom());
   }
 
   /**
