@@ -361,6 +361,9 @@ final class Overlap {
         && (voidedPlaces.get(file.isIdentified() ? file.number(cells) : time) != 0
             || (old == null && (erased.mayBeAt(time, inTime) || erased.mayBeCut(time))))) {
       suspects.add(row, line, Map.of());
+      if (options.restores()) {
+        moved.see(line, row, time);
+      }
     } else {
       moved.see(line, row, time);
       if (inTime) {

@@ -608,6 +608,14 @@ class LoadCasesTest {
   }
 
   @Test
+  void aMovedRowIsAskedAboutAlsoIfItIsNoErasedOne() throws IOException {
+    load("a.csv", till("01 comb", "02 tea", "03 soap", "05 soap"), PLAIN);
+    node.erase(new Sale("", "2026-03-01", "comb", 100));
+    LoadOptions options = PLAIN.with(Option.REMOVED_ROWS, "restore");
+    assertSays("only in its time", load("b.csv", till("03 soap", "04 tea", "05 soap"), options));
+  }
+
+  @Test
   void equalSalesOfOtherDaysRaiseNoQuestion() throws IOException {
     load("a.csv", till("01 tea", "02 soap", "03 mug"), PLAIN);
     assertQuiet(load("rolling.csv", till("02 soap", "03 mug", "03 tea", "04 tea"), PLAIN));
