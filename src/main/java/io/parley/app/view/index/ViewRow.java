@@ -161,25 +161,25 @@ public record ViewRow(
       @Nullable String site,
       Hash digest,
       @Nullable Revision revision) {
-    Reading none = emptyReading(stamp.timestamp(), null);
-    return new ViewRow(
-        stamp,
-        sequence,
-        stream,
-        site,
-        digest,
-        null,
-        null,
-        null,
-        Status.CORRECTION,
-        false,
-        none,
-        revision);
+    return bare(stamp, sequence, stream, site, digest, null, revision);
   }
 
-  private static Reading emptyReading(long time, @Nullable String reason) {
+  /** A row without an event; see {@link #withoutEvent}. */
+  private static ViewRow bare(
+      Stamp stamp,
+      long sequence,
+      String stream,
+      @Nullable String site,
+      Hash digest,
+      @Nullable Period owing,
+      @Nullable Revision revision) {
+    Status status = owing == null ? Status.CORRECTION : Status.CONFLICT;
     // The time is capped, because every range of times ends before EventTime.MAX.
-    return new Reading(Math.min(EventTime.MAX - 1, time), null, List.of(), List.of(), reason);
+    long time = Math.min(EventTime.MAX - 1, owing == null ? stamp.timestamp() : owing.start());
+    Reading none =
+        new Reading(time, null, List.of(), List.of(), owing == null ? null : Revision.NO_CREDIT);
+    return new ViewRow(
+        stamp, sequence, stream, site, digest, null, null, null, status, false, none, revision);
   }
 
   /**
@@ -213,23 +213,7 @@ public record ViewRow(
    *     conflict; null if there is none
    */
   public ViewRow withoutEvent(@Nullable Period owing) {
-    if (owing == null) {
-      return ofCorrection(stamp, sequence, stream, site, digest, revision);
-    }
-    Reading lost = emptyReading(owing.start(), Revision.NO_CREDIT);
-    return new ViewRow(
-        stamp,
-        sequence,
-        stream,
-        site,
-        digest,
-        null,
-        null,
-        null,
-        Status.CONFLICT,
-        false,
-        lost,
-        revision);
+    return bare(stamp, sequence, stream, site, digest, owing, revision);
   }
 
   /** Whether this is a correction without an event, whose credit is lost. */

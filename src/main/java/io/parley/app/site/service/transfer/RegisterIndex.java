@@ -14,10 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.BiPredicate;
 
@@ -47,7 +45,7 @@ public final class RegisterIndex {
   /** No prefix begins with another. */
   private final NavigableSet<String> prefixes = new ConcurrentSkipListSet<>();
 
-  private final Set<String> changed = ConcurrentHashMap.newKeySet();
+  private final ChangedNames changed = new ChangedNames();
   private final NavigableMap<String, Value> values = new TreeMap<>();
 
   /**
@@ -96,15 +94,7 @@ public final class RegisterIndex {
       generation = now;
     }
     wanted.stream().filter(prefix -> !has(prefix)).forEach(this::load);
-    for (String name : List.copyOf(changed)) {
-      changed.remove(name);
-      try {
-        read(name);
-      } catch (RuntimeException e) {
-        changed.add(name);
-        throw e;
-      }
-    }
+    changed.drain(this::read);
   }
 
   private void load(String prefix) {
@@ -113,8 +103,8 @@ public final class RegisterIndex {
     // That does no harm, because the names are listed afterwards.
     prefixes.removeIf(other -> other.startsWith(prefix) && !other.equals(prefix));
     try {
-      changed.addAll(host.registerNames().apply(prefix));
-      changed.addAll(below(prefix).keySet());
+      host.registerNames().apply(prefix).forEach(changed::add);
+      below(prefix).keySet().forEach(changed::add);
     } catch (RuntimeException e) {
       prefixes.remove(prefix);
       throw e;

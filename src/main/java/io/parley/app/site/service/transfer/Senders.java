@@ -9,10 +9,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
@@ -21,7 +19,7 @@ import java.util.stream.Stream;
  */
 public final class Senders {
   private final Host host;
-  private final Set<String> changed = ConcurrentHashMap.newKeySet();
+  private final ChangedNames changed = new ChangedNames();
   private final SortedSet<String> names = new TreeSet<>();
   private final Map<String, SortedSet<String>> byOrigin = new HashMap<>();
 
@@ -52,16 +50,7 @@ public final class Senders {
       host.records().cells().forEach(this::note);
       generation = now;
     }
-    for (String name : List.copyOf(changed)) {
-      // The name is removed before the read, so that a commit during the read marks it again.
-      changed.remove(name);
-      try {
-        read(name);
-      } catch (RuntimeException e) {
-        changed.add(name);
-        throw e;
-      }
-    }
+    changed.drain(this::read);
   }
 
   private void read(String name) {
