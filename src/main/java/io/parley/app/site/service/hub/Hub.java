@@ -211,8 +211,9 @@ public final class Hub {
             ? store(credential, source, request.getPage())
             : CompletableFuture.completedFuture(Received.from(host.records(), site.name()));
     long wanted = sites.completeness.wanted(site);
-    List<String> listed =
-        wanted > 0 && manifests.accepts(source) ? sites.completeness.listed(site) : List.of();
+    // The list stays while the quota is used up, because a site takes an empty one to mean that its
+    // manifests are not needed.
+    List<String> listed = wanted > 0 ? sites.completeness.listed(site) : List.of();
     List<String> locked = locks(rules, request.getReport());
     List<String> uncorrectable =
         rules.getCorrections()

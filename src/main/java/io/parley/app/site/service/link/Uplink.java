@@ -72,6 +72,9 @@ final class Uplink {
   private long erasuresSentAt;
   private long lossCheckedAt;
 
+  /** When headquarters last ignored manifests, as it does while their quota is used up. */
+  private long manifestsIgnoredAt;
+
   /** The value of {@link Link#wanted} at the last request for the position. */
   private long lastWanted;
 
@@ -152,7 +155,9 @@ final class Uplink {
           lastResponse, reading.cursor(), cursor -> manifests.releasable(lastResponse, cursor));
       state = state.toBuilder().setProgress(progress).build();
       // After a failure, entries go without manifests, in case a manifest was its cause.
-      if (manifestBatch.manifests() != null && (page == null || link.up.failure().isEmpty())) {
+      if (manifestBatch.manifests() != null
+          && Math.abs(now - manifestsIgnoredAt) >= HEARTBEAT
+          && (page == null || link.up.failure().isEmpty())) {
         page =
             (page == null ? emptyPage(progress, patterns) : page.toBuilder())
                 .setManifests(manifestBatch.manifests())
@@ -171,12 +176,11 @@ final class Uplink {
       return manifestBatch.more() ? Direction.Step.PREPARED : Direction.Step.DONE;
     }
     UpResponse response = exchange(request);
-    // The next step follows at once if entries were sent or headquarters has stored a manifest. It
-    // may ignore manifests, as when their quota is used up, and those then wait for the next tick.
-    boolean moved =
-        reading.page() != null
-            || (page != null && response.getManifest() != lastResponse.getManifest());
-    return moved ? Direction.Step.MORE : Direction.Step.DONE;
+    boolean stored = page != null && response.getManifest() != lastResponse.getManifest();
+    if (request.getPage().hasManifests() && !stored) {
+      manifestsIgnoredAt = now;
+    }
+    return reading.page() != null || stored ? Direction.Step.MORE : Direction.Step.DONE;
   }
 
   /** A page that leaves the position as it is, and serves only to carry manifests. */
