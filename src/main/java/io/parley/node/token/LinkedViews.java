@@ -5,11 +5,13 @@ import io.parley.json.JsonLibrary;
 import io.parley.node.state.DefinitionService;
 import io.parley.replica.internal.Definition;
 import jakarta.json.JsonArray;
+import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -31,13 +33,23 @@ public final class LinkedViews {
 
   /** A record that names no views, as those of earlier releases, stands for all of them. */
   public static boolean contains(DefinitionService definitions, String view) {
-    return definitions.all(Records.TOKEN).stream()
-        .map(one -> ClaimsJson.parse(one.json()))
-        .filter(json -> json.containsKey(RUN))
+    return isNamed(definitions, view)
+        || runs(definitions).anyMatch(json -> !json.containsKey(VIEWS));
+  }
+
+  /** Whether a link is known to have been issued for a view of this name. */
+  public static boolean isNamed(DefinitionService definitions, String view) {
+    return runs(definitions)
         .anyMatch(
             json ->
-                !(json.get(VIEWS) instanceof JsonArray views)
-                    || views.contains(JsonLibrary.PROVIDER.createValue(view)));
+                json.get(VIEWS) instanceof JsonArray views
+                    && views.contains(JsonLibrary.PROVIDER.createValue(view)));
+  }
+
+  private static Stream<JsonObject> runs(DefinitionService definitions) {
+    return definitions.all(Records.TOKEN).stream()
+        .map(one -> ClaimsJson.parse(one.json()))
+        .filter(json -> json.containsKey(RUN));
   }
 
   /** What a record lists for a link: its views, and each column as {@code view/column}. */

@@ -3,6 +3,7 @@ package io.parley.client.testing;
 import static java.time.temporal.ChronoUnit.MONTHS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.client.Codec;
 import io.parley.client.ConfirmationRequiredException;
@@ -180,6 +181,38 @@ class ViewWarningsTest {
     var _ = view.linkForKey("1", Duration.ofHours(1));
     assertThrows(
         ConfirmationRequiredException.class, () -> define("'computed':{'who':'cost'},'key':'who'"));
+  }
+
+  @Test
+  void theLinksOfADeletedViewShowMoreOnlyAfterAConfirmation() {
+    String linked = "'key':'/n','fields':{'f':'/n'},'values':{'n':{'sum':'/n'}}";
+    add("{'n':1,'cost':2}");
+    define(linked);
+    var _ = view.linkForKey("1", Duration.ofHours(1), LinkOptions.totals().withFields("f"));
+    view.delete();
+    for (String other :
+        List.of(
+            definition(linked.replace("'key':'/n'", "'key':'/cost'")),
+            definition(linked.replace("'f':'/n'", "'f':'/cost'")),
+            definition(linked.replace("'sum':'/n'", "'sum':'/cost'")),
+            ("{'streams':'payroll'," + linked + "}").replace('\'', '"'))) {
+      assertTrue(view.dryRunWarningCodes(other).contains("confirmation-required"), other);
+      assertThrows(ConfirmationRequiredException.class, () -> view.define(other), other);
+      assertThrows(ConfirmationRequiredException.class, () -> view.defineIfAbsent(other), other);
+    }
+    assertEquals(List.of(), define(linked.replace("'fields':{", "'fields':{'hidden':'/cost',")));
+
+    view.delete();
+    view.confirmed().defineIfAbsent(definition("'key':'/cost'"));
+    assertTrue(view.status().isPresent());
+  }
+
+  @Test
+  void aViewWithoutLinksCanBeDeletedAndDefinedDifferently() {
+    add("{'n':1,'cost':2}");
+    define("'key':'/n'");
+    view.delete();
+    assertEquals(List.of(), define("'key':'/cost'"));
   }
 
   @Test

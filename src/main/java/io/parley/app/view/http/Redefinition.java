@@ -181,13 +181,10 @@ final class Redefinition {
         .filter(policy -> !known.contains(policy))
         .map("The hard limit of \"%s\" can delete entries before this view bills them."::formatted)
         .forEach(losses::add);
-    if (before == null) {
-      return losses;
-    }
-    if (before.period() != null && next.period() == null) {
+    if (before != null && before.period() != null && next.period() == null) {
       losses.addAll(new ViewDeletion(views, statements, name).unbilledLosses());
     }
-    List<String> shown = newlyShown(before, next);
+    List<String> shown = before == null ? inherited(next) : newlyShown(before, next);
     if (!shown.isEmpty()) {
       losses.add(
           "Customer links to this view would also show %s. Keep what customers must not see in a view without links."
@@ -196,12 +193,37 @@ final class Redefinition {
     return losses;
   }
 
-  /** A value that is only computed anew, as with a new price, shows nothing more. */
+  /** What the links of a deleted view would newly show, because they name only the view. */
+  private List<String> inherited(ViewDefinition next) {
+    // The record is missing if release 1.2.0 has deleted the view, or a node that knew of no link.
+    return views
+        .linkedBeforeDeletion(name)
+        .or(() -> statements.billedDefinition(name))
+        .map(deleted -> newlyShown(deleted, next))
+        .orElse(
+            LinkedViews.isNamed(views.definitions(), name)
+                ? List.of("the entries of another view than the one that they were issued for")
+                : List.of());
+  }
+
+  /**
+   * A value that is only computed anew, as with a new price, shows nothing more, and neither does a
+   * further stream. After a deletion both do, because the name may now serve another purpose.
+   */
   private List<String> newlyShown(ViewDefinition before, ViewDefinition next) {
     List<String> shown = new ArrayList<>();
-    List<String> values = before.values().stream().map(Measure::name).toList();
     for (Measure value : next.values()) {
-      if (!values.contains(value.name()) && isLinked(value.name())) {
+      if (before.values().stream()
+              .filter(one -> one.name().equals(value.name()))
+              .noneMatch(
+                  one ->
+                      present.isPresent()
+                          || (one.kind() == value.kind()
+                              && before
+                                  .formulas()
+                                  .sourceOf(one.path())
+                                  .equals(next.formulas().sourceOf(value.path()))))
+          && isLinked(value.name())) {
         shown.add("the value " + value.name());
       }
     }
@@ -216,6 +238,11 @@ final class Redefinition {
     if (!before.formulas().sourceOf(before.key()).equals(next.formulas().sourceOf(next.key()))
         && LinkedViews.contains(views.definitions(), name)) {
       shown.add("the entries that the new key selects");
+    }
+    if (present.isEmpty()
+        && !before.streams().containsAll(next.streams())
+        && LinkedViews.contains(views.definitions(), name)) {
+      shown.add("the entries of other streams");
     }
     return shown;
   }
@@ -256,13 +283,13 @@ final class Redefinition {
   }
 
   /** Leaves a view alone that exists now, or when the writer comes to it. */
-  Write<DefinitionService.Stored> writeIfAbsent() {
+  Write<DefinitionService.Stored> writeIfAbsent(Confirmation confirmation) {
     if (stored.isPresent()) {
       DefinitionService.Stored unchanged =
           new DefinitionService.Stored(stored.get().stored(), false);
       return new Write<>(batch -> unchanged, 0);
     }
-    Write<DefinitionService.Stored> write = write(Confirmation.NONE);
+    Write<DefinitionService.Stored> write = write(confirmation);
     return new Write<>(
         batch ->
             DefinitionService.present(batch, Views.KIND, name)

@@ -173,7 +173,7 @@ public final class ViewType implements DefinitionType {
     if (period != null) {
       throw RequestException.invalid("ifAbsent: got it together with from, want only one of them");
     }
-    return caughtUp(() -> change(name, json, null).writeIfAbsent());
+    return caughtUp(() -> change(name, json, null).writeIfAbsent(options.confirmation));
   }
 
   /** Finds the warnings of a change before it is written, and adds them to this caller's status. */

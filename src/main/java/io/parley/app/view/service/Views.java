@@ -14,6 +14,7 @@ import io.parley.node.state.DefinitionConflict;
 import io.parley.node.state.DefinitionConflicts;
 import io.parley.node.state.DefinitionService;
 import io.parley.node.state.WholeLog;
+import io.parley.node.token.LinkedViews;
 import io.parley.node.writer.Operation;
 import io.parley.node.writer.Write;
 import io.parley.node.writer.Writes;
@@ -52,6 +53,8 @@ public final class Views {
 
   /** The kind of the records that the closing of periods keeps. */
   public static final String CLOSING = "closing";
+
+  private static final String LINKED = "linked.";
 
   /**
    * An internal view that indexes the entries of all statements. No user's view can have its name.
@@ -184,6 +187,17 @@ public final class Views {
         name, definition, definitions.putting(KIND, name, definition.stored(), ViewLimits.VIEWS));
   }
 
+  /**
+   * The last definition of a view that was deleted while it may have had customer links. Those
+   * would open the next view of that name.
+   */
+  public Optional<ViewDefinition> linkedBeforeDeletion(String name) {
+    return closingRecords().stream()
+        .filter(record -> record.name().equals(LINKED + name))
+        .findFirst()
+        .flatMap(record -> ViewConflicts.parse(record.json()));
+  }
+
   public Write<Definition> deleting(String name) {
     Write<Definition> write = withClosingRecords(name, null, definitions.deleting(KIND, name));
     return new Write<>(
@@ -197,22 +211,30 @@ public final class Views {
   }
 
   /**
-   * Adds to a write the updates of {@link Overruns} and {@link DroppedVersions}. Retention waits
-   * only for a view that is defined, so later statements must know what has expired while it was
-   * not.
+   * Adds to a write the updates of {@link Overruns}, {@link DroppedVersions} and {@link
+   * #linkedBeforeDeletion}. Retention waits only for a view that is defined, so later statements
+   * must know what has expired while it was not.
    */
   private <T> Write<T> withClosingRecords(
       String name, @Nullable ViewDefinition next, Write<T> write) {
     // Apply pending removals first. The change may discard the index, and only its rows can give
     // the traces of those removals.
     find(name).filter(View::hasPeriods).ifPresent(view -> view.reach(VersionVector.EMPTY));
+    boolean leavesLinks = next == null && LinkedViews.contains(definitions, name);
     return new Write<>(
         batch -> {
+          Optional<Definition> present = DefinitionService.present(batch, KIND, name);
           ViewDefinition before = Overruns.withPeriods(batch, name);
           DefinitionConflict settled = DefinitionConflicts.in(batch, KIND, name).orElse(null);
           T result = write.operation().stage(batch);
           Overruns.redefined(batch, name, before, next, expiries.get());
           DroppedVersions.redefined(batch, name, before, next, settled);
+          if (leavesLinks) {
+            present.ifPresent(
+                one -> DefinitionService.record(batch, CLOSING, LINKED + name, one.json()));
+          } else if (DefinitionService.present(batch, CLOSING, LINKED + name).isPresent()) {
+            DefinitionService.record(batch, CLOSING, LINKED + name, null);
+          }
           return result;
         },
         write.bytes());
