@@ -105,7 +105,8 @@ public final class Applications {
                 node.minNodes(),
                 node.time(),
                 transfers == null ? SiteReports.NONE : transfers.sites().reports(),
-                restores::latest));
+                restores::latest,
+                storage.registerNames()));
     corrections.checkReplacementsWith(views::all, node.time());
     corrections.checkBillsWith(statements, new VoidedEvents(views, statements)::warnings);
     thresholds =

@@ -10,11 +10,13 @@ import io.parley.node.writer.Writes;
 import io.parley.persistence.wipe.Marks;
 import io.parley.replica.Changes;
 import io.parley.replica.LocalRecord;
+import io.parley.replica.RegisterCell;
 import io.parley.replica.Store;
 import io.parley.segment.Segments;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
@@ -43,6 +45,7 @@ public record Platform(
    * @param tiles the Merkle hashes of the logs, from the database alone and without the archive
    * @param rewrites counts the changes to the log's past, after which an index must be built again
    * @param restored when it was last restored from a backup, or 0
+   * @param registerNames gives the names with a prefix that have a value
    */
   public record Storage(
       Store store,
@@ -50,10 +53,20 @@ public record Platform(
       Segments segments,
       LongSupplier rewrites,
       LocalRecord.Source records,
-      long restored) {
+      long restored,
+      Function<String, List<String>> registerNames) {
     /** Creates a storage that is never rewritten or restored. */
     public Storage(Store store, LogTiles tiles, Segments segments) {
-      this(store, tiles, segments, () -> 0, key -> Optional.empty(), 0);
+      this(store, tiles, segments, () -> 0, key -> Optional.empty(), 0, scanning(store));
+    }
+
+    /** Finds {@link #registerNames} by reading all registers, which suits only a small store. */
+    public static Function<String, List<String>> scanning(Store store) {
+      return prefix ->
+          store.all(RegisterCell.KIND).stream()
+              .filter(cell -> !cell.deleted() && cell.name().startsWith(prefix))
+              .map(RegisterCell::name)
+              .toList();
     }
   }
 

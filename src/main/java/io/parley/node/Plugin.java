@@ -4,7 +4,6 @@ import io.parley.head.HeadsState;
 import io.parley.node.backup.RestoredApplications;
 import io.parley.node.monitor.ReplicaLag;
 import io.parley.persistence.query.LogReader;
-import io.parley.persistence.query.NamedCellReader;
 import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.BooleanSupplier;
@@ -24,7 +23,6 @@ public interface Plugin extends RestoredApplications {
   record Server(
       ThreadFactory threads,
       LogReader logReader,
-      NamedCellReader cellReader,
       Supplier<HeadsState> heads,
       BooleanSupplier erased,
       Supplier<Optional<ReplicaLag>> lag) {}

@@ -234,7 +234,8 @@ final class RunningNode implements AutoCloseable {
                 store.segments(),
                 new Rewrites(store.reads()),
                 records,
-                records.restored()),
+                records.restored(),
+                cellReader::registerNames),
             StableWrites.askedOf(writer, core.minNodes()),
             core.minNodes(),
             clock::time,
@@ -246,7 +247,6 @@ final class RunningNode implements AutoCloseable {
             new Plugin.Server(
                 executor.getThreadFactory(),
                 logReader,
-                cellReader,
                 settings.get(LinkSettings.URL).isPresent() ? this::sendableHeads : heads::state,
                 this::hasFinishedErasures,
                 monitor::lag));

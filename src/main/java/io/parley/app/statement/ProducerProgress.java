@@ -14,6 +14,9 @@ import java.util.stream.Stream;
  * of events that are still on their way. Its value is a JSON object with two times.
  */
 public final class ProducerProgress {
+  /** A register's name is this, followed by its stream. */
+  public static final String PREFIX = "producers/";
+
   /** The stream has the producer's events from before this time. */
   public static final String UNTIL = "completeUntil";
 
@@ -29,7 +32,7 @@ public final class ProducerProgress {
   private ProducerProgress() {}
 
   public static String registerOf(String stream) {
-    return "producers/" + stream;
+    return PREFIX + stream;
   }
 
   /**

@@ -249,6 +249,17 @@ public final class NamedCellReader {
         });
   }
 
+  /** The names of all registers that begin with a prefix and have a value, even an expired one. */
+  public List<String> registerNames(String prefix) {
+    List<String> names = new ArrayList<>();
+    for (Optional<String> after = Optional.of(""); after.isPresent(); ) {
+      NamedPage<RegisterHead> page = registers(0, prefix, after.get(), CHUNK);
+      page.items().forEach(one -> names.add(one.name()));
+      after = page.next();
+    }
+    return names;
+  }
+
   /** Rows of registers after a name, including deleted ones. */
   private List<?> registers(EntityManager em, String prefix, String after, int max) {
     return order

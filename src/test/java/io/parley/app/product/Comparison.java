@@ -423,28 +423,37 @@ final class Comparison {
           counted(event, Answers.items(totals), where).stream().collect(Collectors.toSet());
       unless(
           due.stream().map(one -> one.sale).collect(Collectors.toSet()).equals(counted)
-              || (where.equals(PERIOD_TOTAL) && counted.isEmpty() && isReportedElsewhere(due)),
+              || (where.equals(PERIOD_TOTAL)
+                  && counted.isEmpty()
+                  && due.stream().allMatch(this::isAccepted)),
           where + " is exact, or partial",
           model.versionsOf(event.get(0)),
           totals);
     }
   }
 
-  /** Whether a lost sale is reported in another period than its own, whose total has no mark. */
-  private boolean isReportedElsewhere(List<Copy> copies) {
-    return copies.stream()
-        .allMatch(
-            one -> {
-              JsonObject own = periodAt(model.time(one), periods);
-              return !present.contains(one)
-                  && ((losses.mayHaveBeenIn(Bounds.of(own), one)
-                          && excuses.use(Losses.OLD_ZONE, copies))
-                      || (losses.whyUnknown("lost", one).isPresent()
-                          && inPlaceOf(own, one, periods).isPresent()
-                          && excuses.use(
-                              "a closed period's total lacks a late sale that was lost unread",
-                              copies)));
-            });
+  /**
+   * Whether a user has accepted the loss of a sale by closing the period whose account has it. That
+   * need not be the sale's own period, whose total is partial until then.
+   */
+  private boolean isAccepted(Copy copy) {
+    JsonObject own = periodAt(model.time(copy), periods);
+    boolean isLate =
+        losses.whyUnknown("lost", copy).isPresent() && inPlaceOf(own, copy, periods).isPresent();
+    return !present.contains(copy)
+        && periods.stream()
+            .filter(
+                one ->
+                    (isLate && Bounds.of(one).end() > copy.appended)
+                        || (!one.equals(own) && losses.mayHaveBeenIn(Bounds.of(one), copy)))
+            .flatMap(one -> Answers.list(one, "statements").stream())
+            .anyMatch(
+                one ->
+                    one.getString("by", "").equals(Company.ACCEPTING)
+                        && Clock.micros(one.getString("opened")) > copy.appended
+                        && Stream.of("rejected", "conflicts", "lost")
+                            .anyMatch(count -> one.getJsonObject("account").getInt(count, 1) > 0))
+        && excuses.use("a closing of another period has accepted the loss", List.of(copy));
   }
 
   private static BigDecimal sum(List<Item> items) {

@@ -156,13 +156,17 @@ final class Server implements Writes, Transport {
     data = DataServices.of(settings, this, store, index, null, time, archive);
     var storage =
         new Platform.Storage(
-            store, tiles, new Segments(disk.views()), () -> 0, disk::record, disk.restored());
+            store,
+            tiles,
+            new Segments(disk.views()),
+            () -> 0,
+            disk::record,
+            disk.restored(),
+            Platform.Storage.scanning(store));
     Platform platform = Platform.withoutThreads(data, this, storage, size, time);
     var targets =
         new Targets(settings, new WebhookBodies(), () -> null, name -> cluster.warehouse, time);
-    var links =
-        new LinkPorts(
-            heads::state, prefix -> List.of(), random, Runnable::run, link(random), () -> {});
+    var links = new LinkPorts(heads::state, random, Runnable::run, link(random), () -> {});
     apps = new Applications(platform, () -> targets, links);
     cleaner.holdFor(apps.components().holds());
     erasures = platform.erasures(apps.components().erasureSteps(), Marks.in(disk.marks()));

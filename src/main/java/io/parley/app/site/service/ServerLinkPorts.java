@@ -10,14 +10,10 @@ import io.parley.node.Platform;
 import io.parley.node.Plugin;
 import io.parley.node.config.LinkSettings;
 import io.parley.node.config.Settings;
-import io.parley.persistence.query.NamedCellReader;
-import io.parley.persistence.query.NamedPage;
-import io.parley.persistence.query.RegisterHead;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -31,7 +27,6 @@ public final class ServerLinkPorts {
   private static final System.Logger LOG = System.getLogger(ServerLinkPorts.class.getName());
   private static final int IDLE_SECONDS = 10;
   private static final int STOP_SECONDS = 2;
-  private static final int NAMES_PER_PAGE = 1000;
   private static final long MAX_TOKEN_FILE_BYTES = 4096;
 
   /**
@@ -88,24 +83,7 @@ public final class ServerLinkPorts {
               random,
               threads);
     }
-    this.ports =
-        new LinkPorts(
-            server.heads(),
-            prefix -> names(server.cellReader(), prefix),
-            random,
-            threads,
-            parts,
-            this::close);
-  }
-
-  private static List<String> names(NamedCellReader reader, String prefix) {
-    List<String> names = new ArrayList<>();
-    for (Optional<String> after = Optional.of(""); after.isPresent(); ) {
-      NamedPage<RegisterHead> page = reader.registers(0, prefix, after.get(), NAMES_PER_PAGE);
-      page.items().forEach(one -> names.add(one.name()));
-      after = page.next();
-    }
-    return names;
+    this.ports = new LinkPorts(server.heads(), random, threads, parts, this::close);
   }
 
   /**

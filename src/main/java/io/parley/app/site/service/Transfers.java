@@ -57,7 +57,7 @@ public final class Transfers {
             log.tiles(node.storage().tiles()),
             node.minNodes(),
             node.time(),
-            ports.registerNames());
+            node.storage().registerNames());
     Link.Parts parts = ports.link();
     ErasureSender erasures = new ErasureSender(host);
     this.registers = new RegisterIndex(host);

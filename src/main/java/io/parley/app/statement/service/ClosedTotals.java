@@ -31,6 +31,7 @@ import io.parley.app.view.service.Overruns;
 import io.parley.app.view.service.SiteReports;
 import io.parley.app.view.service.View;
 import io.parley.app.view.trace.Trace;
+import io.parley.app.view.trace.TraceBlock;
 import io.parley.app.view.trace.Traces;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -168,7 +169,7 @@ public final class ClosedTotals implements BilledPeriods.Totals {
   @Override
   public Omissions omissions(ViewReader rows) {
     return Gaps.ofTotals(parts, ledger.definition(), rows, selection)
-        .with(Doubt.EXPIRED, partial || lacksUnbilled(rows))
+        .with(Doubt.EXPIRED, partial || lacksMoved(rows) || lacksUnbilled(rows))
         .with(Doubt.MAY_COUNT_VOIDED, !fromStatements.isEmpty() && lacksCredit(rows))
         .with(Doubt.INCLUDES_ERASED, includesErased);
   }
@@ -204,6 +205,21 @@ public final class ClosedTotals implements BilledPeriods.Totals {
     return partial;
   }
 
+  /**
+   * Whether a gone entry may be selected although another period has yet to account for it, because
+   * the rules of the time zone have changed since.
+   */
+  private boolean lacksMoved(ViewReader rows) {
+    return new PeriodRows(rows)
+        .traces()
+        .groups(Trace.Kind.UNSETTLED)
+        .map(TraceBlock.Group::facts)
+        .filter(its -> Set.of(Fate.LOST, Fate.REJECTED, Fate.CONFLICT).contains(its.fate()))
+        .filter(its -> selection.streams().test(its.stream()) && selection.matchesSite(its.site()))
+        .filter(its -> its.overlaps(selection.from(), selection.to()))
+        .anyMatch(its -> !overlaps(ledger.definition().periodNamed(its.period())));
+  }
+
   /** Whether selected entries may have expired, or got lost at a site, without being billed. */
   private boolean lacksUnbilled(ViewReader rows) {
     // Retention normally waits for a final statement. An unbilled entry can be gone only if a site
@@ -234,7 +250,16 @@ public final class ClosedTotals implements BilledPeriods.Totals {
                     .flatMap(one -> Stream.of(one.from(), one.to())))
             .map(ledger.definition()::periodAt)
             .filter(period -> overlaps(period) && chain.of(period).isEmpty())
-            .anyMatch(period -> unseen.of(period, List.of(), false).total().mayHave(Fate.LOST));
+            .anyMatch(period -> unseen.of(period, List.of(), false).total().mayHave(Fate.LOST))
+        // A late entry's loss concerns the closed periods too, until a closing has accepted it.
+        || chain.byPeriod().values().stream()
+            .map(List::getFirst)
+            .filter(first -> overlaps(first.period()))
+            .flatMap(first -> unseen.lateLosses(first, selection::matchesSite))
+            .distinct()
+            .map(ledger.definition()::periodAt)
+            .anyMatch(
+                period -> unseen.of(period, chain.of(period), false).total().mayHave(Fate.LOST));
   }
 
   private static long uncounted(Account account) {

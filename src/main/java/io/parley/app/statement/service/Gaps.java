@@ -16,7 +16,6 @@ import io.parley.app.view.query.Slice;
 import io.parley.app.view.service.SiteReports;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.RegisterCell;
-import io.parley.replica.StreamPattern;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -27,12 +26,6 @@ import org.jspecify.annotations.NullMarked;
 /** Finds what totals or a period's next statement would leave out. */
 @NullMarked
 public final class Gaps {
-  /**
-   * The most streams whose producers are checked. Each costs a query, and a view may read a stream
-   * for each customer.
-   */
-  private static final int MAX_PRODUCERS = 100;
-
   private Gaps() {}
 
   static Omissions ofTotals(
@@ -133,17 +126,13 @@ public final class Gaps {
             one -> ProducerProgress.deadLetters(one.getKey(), one.getValue(), since).isPresent());
   }
 
-  /**
-   * The streams with the values of their {@link ProducerProgress}. A stream without entries is
-   * found only if the view names it.
-   */
+  /** The view's streams with the values of their {@link ProducerProgress}. */
   static Stream<Map.Entry<String, byte[]>> producers(Statements.Parts parts, ViewDefinition view) {
     long now = parts.now();
-    return Stream.concat(
-            view.streams().stream().map(StreamPattern::text),
-            parts.log().local().streams().keySet().stream().filter(view::reads))
-        .distinct()
-        .limit(MAX_PRODUCERS)
+    return parts.registerNames().apply(ProducerProgress.PREFIX).stream()
+        .map(name -> name.substring(ProducerProgress.PREFIX.length()))
+        .filter(view::reads)
+        .sorted()
         .flatMap(
             stream ->
                 parts

@@ -87,7 +87,8 @@ public final class Statements implements BilledPeriods, StatementHolds {
       IntSupplier minNodes,
       LongSupplier time,
       SiteReports sites,
-      LongSupplier restored) {
+      LongSupplier restored,
+      Function<String, List<String>> registerNames) {
     Reports reports() {
       return new Reports(writer.status(), minNodes);
     }

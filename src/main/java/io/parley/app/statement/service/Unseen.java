@@ -14,6 +14,8 @@ import io.parley.app.view.service.View;
 import io.parley.app.view.service.Views;
 import io.parley.app.view.trace.Traces;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Adds to a period's account the entries that the view has never read at any node.
@@ -103,6 +105,23 @@ record Unseen(
       }
     }
     return account.build();
+  }
+
+  /**
+   * The times of the appends of entries that were lost unread, and may have been late ones of a
+   * closed period. Only the period of the append has them in its account.
+   */
+  Stream<Long> lateLosses(Statement first, Predicate<String> sites) {
+    Period period = first.period();
+    long closed = first.summary().place().opened();
+    return Stream.concat(
+        Stream.of(Math.min(Overruns.since(views, view.name(), 0), traces.unreadExpired()))
+            .filter(time -> time >= Math.max(closed, period.start())),
+        shortfalls.stream()
+            .filter(one -> one.cause() == SiteReports.Cause.LOST && sites.test(one.site()))
+            .filter(one -> one.reported() > closed)
+            .filter(one -> mayBelongTo(period.start(), period.end(), one, view.definition()))
+            .map(Shortfall::to));
   }
 
   /** Makes counts unknown if an entry that was appended from this time on is gone unread. */

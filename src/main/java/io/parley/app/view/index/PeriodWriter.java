@@ -145,8 +145,7 @@ final class PeriodWriter {
     if (view.excludes(periodOf(row))) {
       // No statement will ever drop this trace, so it must leave room for those of other periods.
       Fate counted = fateInExcludedPeriod(row, fate);
-      return build.tracing.add(
-          new Trace(Trace.Kind.UNSETTLED, row.ref(), facts(row, counted)), Tracing.HALF_OF_ROOM);
+      return build.tracing.add(unsettled(row, counted), Tracing.HALF_OF_ROOM);
     }
     if (awaitsStatement(row)) {
       // For example, January has billed a sale, which is then voided and erased. The next statement
@@ -163,8 +162,11 @@ final class PeriodWriter {
     }
     // A final statement that has read the row has it in its account already.
     return row.ref().isCoveredBy(settledCursor(row))
-        || build.tracing.add(
-            new Trace(Trace.Kind.UNSETTLED, row.ref(), facts(row, fate)), Tracing.ALL_ROOM);
+        || build.tracing.add(unsettled(row, fate), Tracing.ALL_ROOM);
+  }
+
+  private Trace unsettled(ViewRow row, Fate fate) {
+    return new Trace(Trace.Kind.UNSETTLED, row.ref(), facts(row, fate).within(periodOf(row)));
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.parley.app.view.trace;
 
 import io.parley.app.view.Fate;
+import io.parley.app.view.Period;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.rows.Bytes;
 import io.parley.app.view.rows.Key;
@@ -66,6 +67,7 @@ public record Trace(Kind kind, EntryRef ref, Facts facts) {
             .thenComparing(Facts::detail);
 
     private static final Key NO_DETAIL = new Key(new byte[0]);
+    private static final int BOUNDS_BYTES = 17;
 
     public Facts(Fate fate, String period, String stream, @Nullable String site) {
       this(fate, period, stream, site, NO_DETAIL);
@@ -73,6 +75,21 @@ public record Trace(Kind kind, EntryRef ref, Facts facts) {
 
     public Facts with(Key other) {
       return new Facts(fate, period, stream, site, other);
+    }
+
+    /**
+     * Keeps the period's bounds, which new rules of the time zone can move. The first byte sorts
+     * them before the other details of unsettled traces, which must win.
+     */
+    public Facts within(Period bounds) {
+      ByteBuffer out = ByteBuffer.allocate(BOUNDS_BYTES).put((byte) 0);
+      return with(new Key(out.putLong(bounds.start()).putLong(bounds.end()).array()));
+    }
+
+    /** Whether the bounds that an unsettled trace has kept, if any, overlap these times. */
+    public boolean overlaps(long from, long to) {
+      ByteBuffer in = ByteBuffer.wrap(detail.bytes());
+      return in.remaining() == BOUNDS_BYTES && in.getLong(1) < to && in.getLong(9) > from;
     }
 
     void write(Bytes.Writer out) {

@@ -1,5 +1,6 @@
 package io.parley.app.statement.service;
 
+import static io.parley.app.statement.service.StatementNode.VIEW;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -240,5 +241,48 @@ class IncompleteTest extends SalesFixture {
     assertNotClosed(JANUARY, "dead letters");
     assertEquals("7", whole("from=2027-02-01"));
     assertTrue(a.closeWhole(FEBRUARY, false).created());
+  }
+
+  @Test
+  void deadLettersAreFoundAmongManyStreamsAndInOneWithoutEntries() {
+    define(DATED);
+    for (int i = 100; i < 250; i++) {
+      sale(a, "use.s" + i, "acme", "1", "2027-01-05", 1);
+      report("use.s" + i, 0);
+    }
+    report("other", 1);
+    report("not a stream/..", 1);
+    assertEquals("150", whole("values=n"));
+    for (String stream : List.of("use.s100", "use.s249", "use.without-entries")) {
+      report(stream, 1);
+      assertRefused("values=n", "dead letters");
+      assertNotClosed(JANUARY, "dead letters");
+      report(stream, 0);
+    }
+  }
+
+  private void report(String stream, int deadLetters) {
+    byte[] progress =
+        "{\"completeUntil\":\"2027-03-01T00:00:00Z\",\"deadLetters\":%d}"
+            .formatted(deadLetters)
+            .getBytes(UTF_8);
+    a.node.local.write(batch -> batch.put("producers/" + stream, "application/json", progress));
+  }
+
+  @Test
+  void anUnreadLossRefusesTheTotalsOfClosedPeriodsUntilAClosingAcceptsIt() {
+    define(DATED);
+    sale("1", "2027-01-05", 5);
+    a.closeWhole(JANUARY, false);
+    a.node.write(a.node.views.deleting(VIEW));
+    sale("2", "2027-01-06", 7);
+    expire("use.a");
+    define(DATED);
+    String january = "values=n&from=2027-01-01&to=2027-02-01";
+    assertRefused(january, "were lost");
+
+    assertNotClosed("2027-03", "were lost");
+    close("2027-03");
+    assertEquals("5", whole(january));
   }
 }

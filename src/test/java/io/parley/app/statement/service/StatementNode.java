@@ -7,6 +7,7 @@ import io.parley.app.view.service.SiteReports;
 import io.parley.app.view.service.ViewNode;
 import io.parley.local.LocalNetwork;
 import io.parley.local.MemoryTiles;
+import io.parley.node.Platform;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.RetentionLimits;
 import io.parley.retention.StreamPolicy;
@@ -49,7 +50,8 @@ final class StatementNode {
                 () -> 1,
                 network::time,
                 sites,
-                () -> 0));
+                () -> 0,
+                Platform.Storage.scanning(node.store)));
     node.local.holdFor(statements);
   }
 

@@ -261,7 +261,14 @@ public final class ViewNode implements Writes {
   /** Forgets all that is not stored. */
   public void restartViews() {
     var storage =
-        new Platform.Storage(store, tiles, segments, rewrites, key -> Optional.empty(), restored);
+        new Platform.Storage(
+            store,
+            tiles,
+            segments,
+            rewrites,
+            key -> Optional.empty(),
+            restored,
+            Platform.Storage.scanning(store));
     apps =
         wiring.apply(Platform.withoutThreads(data, this, storage, () -> minNodes, network::time));
     views = apps.views();

@@ -125,14 +125,7 @@ final class LinkedCluster {
                   () -> true,
                   random,
                   Runnable::run);
-      LinkPorts ports =
-          new LinkPorts(
-              node.local::heads,
-              prefix -> List.copyOf(registers(prefix).keySet()),
-              random,
-              Runnable::run,
-              parts,
-              () -> {});
+      LinkPorts ports = new LinkPorts(node.local::heads, random, Runnable::run, parts, () -> {});
       node.wiring =
           own ->
               new Applications(
