@@ -23,6 +23,7 @@ import io.parley.text.internal.Warning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -212,17 +213,17 @@ final class Redefinition {
    */
   private List<String> newlyShown(ViewDefinition before, ViewDefinition next) {
     List<String> shown = new ArrayList<>();
+    BiPredicate<@Nullable Pointer, @Nullable Pointer> moves =
+        (was, now) -> !before.formulas().sourceOf(was).equals(next.formulas().sourceOf(now));
     for (Measure value : next.values()) {
-      if (before.values().stream()
+      Measure old =
+          before.values().stream()
               .filter(one -> one.name().equals(value.name()))
-              .noneMatch(
-                  one ->
-                      present.isPresent()
-                          || (one.kind() == value.kind()
-                              && before
-                                  .formulas()
-                                  .sourceOf(one.path())
-                                  .equals(next.formulas().sourceOf(value.path()))))
+              .findAny()
+              .orElse(null);
+      if ((old == null
+              || (present.isEmpty()
+                  && (old.kind() != value.kind() || moves.test(old.path(), value.path()))))
           && isLinked(value.name())) {
         shown.add("the value " + value.name());
       }
@@ -230,13 +231,11 @@ final class Redefinition {
     for (ViewDefinition.Field field : next.fields()) {
       int index = before.fieldIndex(field.name());
       Pointer path = index < 0 ? null : before.fields().get(index).path();
-      if (!before.formulas().sourceOf(path).equals(next.formulas().sourceOf(field.path()))
-          && isLinked(field.name())) {
+      if (moves.test(path, field.path()) && isLinked(field.name())) {
         shown.add("the field " + field.name());
       }
     }
-    if (!before.formulas().sourceOf(before.key()).equals(next.formulas().sourceOf(next.key()))
-        && LinkedViews.contains(views.definitions(), name)) {
+    if (moves.test(before.key(), next.key()) && LinkedViews.contains(views.definitions(), name)) {
       shown.add("the entries that the new key selects");
     }
     if (present.isEmpty()
