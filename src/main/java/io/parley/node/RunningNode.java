@@ -238,7 +238,8 @@ public final class RunningNode implements AutoCloseable {
                 store.segments(),
                 new Rewrites(store.reads()),
                 records,
-                records.restored()),
+                records.restored(),
+                cellReader::registerNames),
             StableWrites.askedOf(writer, core.minNodes()),
             core.minNodes(),
             clock::time,
@@ -250,7 +251,6 @@ public final class RunningNode implements AutoCloseable {
             new Plugin.Server(
                 executor.getThreadFactory(),
                 logReader,
-                cellReader,
                 plugin.isLinked(settings) ? this::sendableHeads : heads::state,
                 this::hasFinishedErasures,
                 monitor::lag));

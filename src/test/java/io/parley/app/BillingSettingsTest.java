@@ -7,15 +7,17 @@ import io.parley.node.config.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class BillingSettingsTest {
   @Test
-  void thePageListsEachSettingOfTheNodeAndOfBilling() throws IOException {
+  void theManualsListEachSettingOfTheNodeAndOfBilling() throws IOException {
     assertTrue(Settings.ALL.containsAll(new BillingSettings().all()));
-    Path page = Path.of("src/docs/reference/settings.md");
-    List<String> lines = Files.readAllLines(page);
+    List<String> lines =
+        new ArrayList<>(Files.readAllLines(Path.of("src/docs/reference/settings.md")));
+    lines.addAll(Files.readAllLines(Path.of("src/docs/billing/reference.md")));
     for (Setting<?> setting : Settings.ALL) {
       String defaultValue =
           setting.defaultValue().isEmpty() ? " | | " : " | `" + setting.defaultValue() + "` | ";
@@ -28,7 +30,7 @@ class BillingSettingsTest {
               + " | "
               + setting.purpose()
               + " |";
-      assertTrue(lines.contains(row), page + " lacks the row " + row);
+      assertTrue(lines.contains(row), "the manuals lack the row " + row);
     }
   }
 }
