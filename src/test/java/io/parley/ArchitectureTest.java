@@ -26,9 +26,9 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.CompositeArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
-import io.parley.api.route.PluginRoutes;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import io.parley.api.route.PluginRoutes;
 import io.parley.app.Applications;
 import io.parley.app.correction.service.CorrectionService;
 import io.parley.app.sink.service.Sinks;
@@ -155,8 +155,8 @@ class ArchitectureTest {
           List.of("persistence.transaction"));
 
   /**
-   * Matches the packages that do a part of the work of {@code client}, {@code gossip} or {@code replica}. The
-   * public types must stay in those, so each of them and its parts use each other.
+   * Matches the packages that do a part of the work of {@code client}, {@code gossip} or {@code
+   * replica}. The public types must stay in those, so each of them and its parts use each other.
    */
   private static final Pattern PART =
       Pattern.compile(

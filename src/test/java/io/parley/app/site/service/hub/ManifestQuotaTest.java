@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.parley.app.site.service.hub.LinkedCluster.Member;
 import io.parley.app.site.service.transfer.SharedRecords;
 import io.parley.replica.Entry;
-import io.parley.replica.internal.StatementStreams;
+import io.parley.replica.internal.stream.StatementStreams;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
