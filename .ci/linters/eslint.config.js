@@ -3,6 +3,6 @@ import globals from 'globals';
 
 export default [
   js.configs.recommended,
-  {files: ['src/main/webapp/**'], languageOptions: {globals: globals.browser}},
-  {ignores: ['src/main/webapp/**'], languageOptions: {globals: globals.node}},
+  {files: ['src/war/src/main/webapp/**'], languageOptions: {globals: globals.browser}},
+  {ignores: ['src/war/src/main/webapp/**'], languageOptions: {globals: globals.node}},
 ];

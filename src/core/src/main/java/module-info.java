@@ -1,5 +1,7 @@
 /** CRDTs, Merkle trees, replicas, gossip and checkpoints, without threads, files or a network. */
 module io.parley.core {
+  requires static org.jspecify;
+
   exports io.parley.checkpoint;
   exports io.parley.crdt;
   exports io.parley.gossip;

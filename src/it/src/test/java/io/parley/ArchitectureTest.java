@@ -18,7 +18,6 @@ import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.ReferencedClassObject;
-import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchCondition;
@@ -66,7 +65,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Checks package dependencies and the Java APIs that the core uses. A package may be absent. */
-@AnalyzeClasses(packages = "io.parley", importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(packages = "io.parley", importOptions = ProductClasses.class)
 class ArchitectureTest {
 
   /** The layers, top first. A package may use lower rows, but not its own row. */

@@ -15,6 +15,6 @@ class ShellVariablesTest {
     assertEquals(
         List.of(),
         System.getenv().keySet().stream().filter(name -> name.matches("(?i)parley[_.].*")).toList(),
-        "the execution hide-variables in pom.xml has to run before the tests");
+        "the execution hide-variables in src/parent/pom.xml has to run before the tests");
   }
 }

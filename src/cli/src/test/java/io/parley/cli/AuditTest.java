@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.Gson;
+import io.parley.Modules;
 import io.parley.Program;
 import io.parley.it.Tier;
 import io.parley.tlog.SignedNote;
@@ -252,7 +253,7 @@ class AuditTest extends AuditFixture {
   void aLogWhoseHashesExceedTheHeapIsAudited() throws Exception {
     log.growTo(400_000, "a");
     String classPath =
-        Stream.of(Main.class, CommandLine.class, Gson.class, IOUtils.class)
+        Stream.of(CommandLine.class, Gson.class, IOUtils.class)
             .map(
                 type ->
                     Path.of(
@@ -271,7 +272,7 @@ class AuditTest extends AuditFixture {
             "-Xmx12m",
             "-XX:+UseSerialGC",
             "-cp",
-            classPath,
+            Modules.classPath() + File.pathSeparator + classPath,
             Main.class.getName(),
             "audit",
             log.folder.toString(),

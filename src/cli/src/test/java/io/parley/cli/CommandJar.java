@@ -1,12 +1,17 @@
 package io.parley.cli;
 
 import com.google.gson.Gson;
+import io.parley.Modules;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.net.URL;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
@@ -29,17 +34,35 @@ public final class CommandJar {
     Files.copy(source(CommandLine.class), folder.resolve("picocli.jar"));
     Files.copy(source(Gson.class), folder.resolve("gson.jar"));
     Path jar = folder.resolve("parley-cli.jar");
-    Path classes = source(Main.class);
+    Set<String> packed = new HashSet<>();
     try (JarOutputStream out =
-            new JarOutputStream(new BufferedOutputStream(Files.newOutputStream(jar)), manifest);
-        Stream<Path> files = Files.walk(classes.resolve("io"))) {
+        new JarOutputStream(new BufferedOutputStream(Files.newOutputStream(jar)), manifest)) {
       out.setLevel(0);
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        out.putNextEntry(new JarEntry(classes.relativize(file).toString().replace('\\', '/')));
-        Files.copy(file, out);
+      for (Path module : Modules.classes()) {
+        if (Files.isDirectory(module)) {
+          pack(module, out, packed);
+        } else {
+          try (FileSystem zip = FileSystems.newFileSystem(module)) {
+            pack(zip.getPath("/"), out, packed);
+          }
+        }
       }
     }
     return jar;
+  }
+
+  private static void pack(Path classes, JarOutputStream out, Set<String> packed)
+      throws IOException {
+    try (Stream<Path> files = Files.walk(classes.resolve("io"))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        String name = classes.relativize(file).toString().replace('\\', '/');
+        // The test jar repeats the classes of other modules.
+        if (packed.add(name)) {
+          out.putNextEntry(new JarEntry(name));
+          Files.copy(file, out);
+        }
+      }
+    }
   }
 
   private static Path source(Class<?> type) throws URISyntaxException {

@@ -3,6 +3,7 @@ package io.parley.verify;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.Modules;
 import io.parley.checkpoint.ProofJson;
 import io.parley.checkpoint.Submissions;
 import io.parley.it.support.Eventually;
@@ -49,7 +50,7 @@ class VerifyProcessTest {
                 "-cp",
                 String.join(
                     File.pathSeparator,
-                    jarOf(Verify.class),
+                    Modules.classPath(),
                     jarOf(JsonProviderImpl.class),
                     jarOf(JsonProvider.class)),
                 Verify.class.getName(),

@@ -37,8 +37,10 @@ class SinceTagsTest {
   /** Returns the comment right before the declaration of a type, or an empty text. */
   private static String javadocOf(String binaryName) throws IOException {
     String outermost = binaryName.replaceFirst("\\$.*", "");
+    String module = binaryName.startsWith("io.parley.text.") ? "text" : "client";
     String source =
-        Files.readString(Path.of("src/main/java", outermost.replace('.', '/') + ".java"));
+        Files.readString(
+            Path.of("src", module, "src/main/java", outermost.replace('.', '/') + ".java"));
     String simpleName = binaryName.replaceFirst(".*[.$]", "");
     Matcher declaration =
         Pattern.compile(

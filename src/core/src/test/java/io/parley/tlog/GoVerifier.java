@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Has {@code src/test/go/verifier.go} accept the files of one log, and reject changed copies. */
+/**
+ * Has {@code src/core/src/test/go/verifier.go} accept the files of one log, and reject changed
+ * copies.
+ */
 public final class GoVerifier {
   private static final String GOPATH = "/usr/share/gocode";
   private static final Path FOLDER = Path.of("target/go").toAbsolutePath();
@@ -30,7 +33,7 @@ public final class GoVerifier {
             && Files.exists(Path.of(GOPATH, "src/golang.org/x/mod/sumdb")),
         "needs go and Debian's golang-golang-x-mod-dev, which .ci/full installs");
     Program.output(
-        Path.of("src/test/go"),
+        Path.of("src/core/src/test/go"),
         "env",
         "GO111MODULE=off",
         "CGO_ENABLED=0",

@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.parley.ProductClasses;
 import io.parley.api.route.ParleyHeader;
 import io.parley.api.route.QueryNames;
 import io.parley.api.route.Route;
 import io.parley.api.route.Routes;
-import io.parley.app.BillingRoutes;
 import jakarta.ws.rs.ApplicationPath;
 import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.Path;
@@ -20,12 +22,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
-import java.net.URI;
-import java.net.URISyntaxException;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
-import java.nio.file.Files;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -159,37 +155,14 @@ class OpenApiTest {
     return parameters;
   }
 
-  private static List<Class<?>> resources()
-      throws IOException, URISyntaxException, ClassNotFoundException {
-    List<Class<?>> resources = new ArrayList<>();
-    for (Class<?> neighbour : List.of(IndexResource.class, BillingRoutes.class)) {
-      URI uri = neighbour.getResource(neighbour.getSimpleName() + ".class").toURI();
-      try (FileSystem _ =
-          uri.getScheme().equals("jar") ? FileSystems.newFileSystem(uri, Map.of()) : null) {
-        resources.addAll(
-            resources(neighbour.getPackageName(), java.nio.file.Path.of(uri).getParent()));
-      }
-    }
-    return resources;
-  }
-
-  private static List<Class<?>> resources(String packageName, java.nio.file.Path folder)
-      throws IOException, ClassNotFoundException {
-    List<Class<?>> resources = new ArrayList<>();
-    try (Stream<java.nio.file.Path> files = Files.walk(folder)) {
-      for (java.nio.file.Path file : files.toList()) {
-        String name = folder.relativize(file).toString().replaceAll("[/\\\\]", ".");
-        if (name.endsWith(".class")) {
-          Class<?> type =
-              Class.forName(
-                  packageName + "." + name.substring(0, name.length() - ".class".length()));
-          if (type.isAnnotationPresent(Path.class)) {
-            resources.add(type);
-          }
-        }
-      }
-    }
-    return resources;
+  private static List<Class<?>> resources() {
+    return new ClassFileImporter()
+            .withImportOption(new ProductClasses())
+            .importPackages("io.parley.api", "io.parley.app")
+            .stream()
+            .filter(type -> type.isAnnotatedWith(Path.class))
+            .<Class<?>>map(JavaClass::reflect)
+            .toList();
   }
 
   @Test

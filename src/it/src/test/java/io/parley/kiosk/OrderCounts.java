@@ -13,7 +13,7 @@ import java.nio.file.Path;
  * Ctrl-C in one to hand its counts over.
  *
  * <pre>
- * java -cp target/parley-client.jar src/test/java/io/parley/kiosk/OrderCounts.java \
+ * java -cp target/parley-client.jar src/it/src/test/java/io/parley/kiosk/OrderCounts.java \
  *     http://127.0.0.1:8080 target/cluster/admin-password
  * </pre>
  */

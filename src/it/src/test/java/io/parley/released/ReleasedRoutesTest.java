@@ -38,7 +38,7 @@ class ReleasedRoutesTest {
   @BeforeAll
   static void read() throws IOException {
     released = new ApiDescription(Released.newest().file("openapi.yaml"));
-    today = new ApiDescription(Path.of("src/main/resources/META-INF/openapi.yaml"));
+    today = new ApiDescription(Path.of("src/server/src/main/resources/META-INF/openapi.yaml"));
   }
 
   @Test

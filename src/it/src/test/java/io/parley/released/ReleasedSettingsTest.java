@@ -26,9 +26,9 @@ class ReleasedSettingsTest {
   /** These settings have no registry, so this searches the code that reads them. */
   @ParameterizedTest
   @CsvSource({
-    "src/run/java/io/parley/run, \"parley.run.%s\","
+    "src/run/src/main/java/io/parley/run, \"parley.run.%s\","
         + " server nodes http.port management.port port.step hazelcast.port deadline demo",
-    "src/main/java/io/parley/client, \"parley.client.%s\", nodes user password password-file",
+    "src/client/src/main/java/io/parley/client, \"parley.client.%s\", nodes user password password-file",
     "server-config/wildfly/needed, ${parley.db.%s:, url user password",
     "server-config/wildfly/postgresql, ${parley.db.%s, url user password",
     "server-config/payara/needed, ${parley.db.%s}, url user password",

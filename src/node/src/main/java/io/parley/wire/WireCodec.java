@@ -13,8 +13,8 @@ import io.parley.wire.proto.Envelope;
 import java.io.IOException;
 
 /**
- * Messages to bytes and back, in the format of {@code src/main/proto/parley.proto}. Safe for use by
- * several threads.
+ * Messages to bytes and back, in the format of {@code src/node/src/main/proto/parley.proto}. Safe
+ * for use by several threads.
  *
  * <p>Decoding trusts nothing: the length is checked first, then the version, then the number of
  * parts, and only then is memory spent on the message. Memory use is bounded by a small multiple of

@@ -52,7 +52,7 @@ class MigrationTest {
 
   @Test
   void everyScriptOfTheFolderIsNamed() throws IOException {
-    try (var files = Files.list(Path.of("src/main/resources/db/migration"))) {
+    try (var files = Files.list(Path.of("src/node/src/main/resources/db/migration"))) {
       assertEquals(
           Set.copyOf(Migration.SCRIPTS),
           files.map(file -> file.getFileName().toString()).collect(Collectors.toSet()));

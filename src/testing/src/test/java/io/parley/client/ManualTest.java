@@ -38,21 +38,14 @@ class ManualTest {
   }
 
   @Test
-  void theClientsPomHasTheVersionsThatAreBuiltAndTested() throws IOException {
-    assertEquals(version("pom.xml", "parley"), version("src/client/pom.xml", "parley-client"));
-    assertEquals(version("pom.xml", "parley"), version(Manual.CLIENT, "parley-client"));
-    assertEquals(version("pom.xml", "yasson"), version("src/client/pom.xml", "yasson"));
+  void theManualNamesTheVersionThatIsBuilt() throws IOException {
+    assertEquals(version("pom.xml", "parley-root"), version(Manual.CLIENT, "parley-client"));
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"src/client/pom.xml", "src/testing/pom.xml"})
-  void anInstalledPomBringsTheLibrariesThatAreTested(Path pom) throws IOException {
-    List<String> jars =
-        Pattern.compile(">(?!parley)([\\w.-]+)</artifactId>\\s*<version>([^<]+)")
-            .matcher(Files.readString(pom))
-            .results()
-            .map(found -> found.group(1) + "-" + found.group(2) + ".jar")
-            .toList();
+  @ValueSource(strings = {"parley-client", "parley-testing"})
+  void anInstalledPomBringsTheLibrariesThatAreTested(String artifact) throws IOException {
+    List<String> jars = new InstalledPom(artifact).jars();
     assertTrue(jars.stream().anyMatch(jar -> jar.startsWith("parsson-")), "Yasson's is too old");
     for (String jar : jars) {
       assertTrue(System.getProperty("java.class.path").contains(File.separator + jar), jar);

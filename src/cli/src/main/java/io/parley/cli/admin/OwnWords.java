@@ -92,7 +92,7 @@ final class OwnWords {
     return WORDS.matcher(text).results().map(MatchResult::group).toList();
   }
 
-  /** Reads the server's messages, which the build gathers; see {@code pom.xml}. */
+  /** Reads the server's messages, which the build gathers; see {@code GatherMessages}. */
   static OwnWords load() throws IOException {
     try (InputStream in = OwnWords.class.getResourceAsStream("messages.txt")) {
       return new OwnWords(

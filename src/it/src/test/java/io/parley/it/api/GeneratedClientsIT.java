@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class GeneratedClientsIT extends ApiTest {
   private static final Path MANUAL = Path.of("src/docs/guides/generated-clients.md");
   private static final Path DESCRIPTION =
-      Path.of("src/main/resources/META-INF/openapi.yaml").toAbsolutePath();
+      Path.of("src/server/src/main/resources/META-INF/openapi.yaml").toAbsolutePath();
   private static final Path GENERATOR =
       Path.of("target/tools/openapi-generator-cli.jar").toAbsolutePath();
   private static final String TSC =

@@ -83,7 +83,7 @@ final class DeployedProcessors implements AutoCloseable {
               Nodes.folder().resolve("order-counts.log"),
               "-cp",
               CLIENT.toString(),
-              "src/test/java/io/parley/kiosk/OrderCounts.java",
+              "src/it/src/test/java/io/parley/kiosk/OrderCounts.java",
               server.url(),
               Admin.file().toString())) {
         program.awaitLine("eve: " + run);

@@ -11,6 +11,7 @@ import io.parley.archive.store.S3Store;
 import io.parley.archive.store.SeaweedFs;
 import io.parley.cli.SampleLog;
 import io.parley.cli.SampleStatements;
+import io.parley.client.InstalledPom;
 import io.parley.it.Tier;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -54,10 +55,12 @@ class JarsIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"src/client/pom.xml", "src/core/pom.xml", "src/testing/pom.xml"})
-  void eachInstalledPomHasTheVersion(Path pom) throws Exception {
+  @ValueSource(strings = {"parley-client", "parley-core", "parley-testing"})
+  void eachInstalledPomHasTheVersionAndNeedsNoParent(String artifact) throws Exception {
+    String pom = Files.readString(new InstalledPom(artifact).file());
     String version = "\n  <version>" + System.getProperty("it.version") + "</version>";
-    assertTrue(Files.readString(pom).contains(version));
+    assertTrue(pom.contains(version), pom);
+    assertFalse(pom.contains("<parent>"), pom);
   }
 
   @Test

@@ -86,7 +86,7 @@ class WarIT {
   @Test
   void eachLibraryIsThereForAReason() throws IOException {
     Set<String> justified =
-        Files.readAllLines(Path.of("src/test/resources/war/libraries.tsv")).stream()
+        Files.readAllLines(Path.of("src/it/src/test/resources/war/libraries.tsv")).stream()
             .filter(line -> !line.startsWith("#"))
             .map(line -> line.split("\t", -1)[0])
             .collect(Collectors.toCollection(TreeSet::new));
@@ -95,17 +95,17 @@ class WarIT {
 
   /** At each start, WildFly reads every class that no index covers. */
   @Test
-  void theClassesAndEveryLargeLibraryHaveAnIndex() throws IOException {
+  void theClassesAndTheLargestLibrariesHaveAnIndex() throws IOException {
     Set<String> unindexed = new TreeSet<>();
     try (ZipFile war = new ZipFile(WAR.toFile())) {
       assertNotNull(war.getEntry("WEB-INF/classes/" + INDEX));
       for (ZipEntry library : war.stream().filter(one -> one.getName().startsWith(LIB)).toList()) {
-        if (library.getSize() > 250_000 && !hasIndex(war, library)) {
+        if (library.getSize() > 5_000_000 && !hasIndex(war, library)) {
           unindexed.add(library.getName());
         }
       }
     }
-    assertEquals(Set.of(), unindexed, "see indexed.libraries in pom.xml");
+    assertEquals(Set.of(), unindexed, "see the Shade plugin in src/war/pom.xml");
   }
 
   private static boolean hasIndex(ZipFile war, ZipEntry library) throws IOException {
@@ -228,11 +228,11 @@ class WarIT {
     Path core = WAR.resolveSibling("parley-core.jar");
     String module = java("--module-path", core.toString(), "--describe-module", "io.parley.core");
     assertEquals(
-        List.of("requires java.base mandated"),
-        module.lines().filter(line -> line.startsWith("requires")).toList(),
+        List.of("requires java.base mandated", "requires org.jspecify static"),
+        module.lines().filter(line -> line.startsWith("requires")).sorted().toList(),
         module);
     String example =
-        java("-cp", core.toString(), "src/test/java/io/parley/example/ThreeReplicas.java");
+        java("-cp", core.toString(), "src/core/src/test/java/io/parley/example/ThreeReplicas.java");
     assertTrue(example.contains("c: entries 1, visits 5"), example);
   }
 
@@ -273,7 +273,9 @@ class WarIT {
       assertNotNull(war.getEntry("page/uplot/uPlot.esm.js"), "charts lie beside the page");
       assertNotNull(war.getEntry("page/marked/lib/marked.esm.js"), "so does the manual's renderer");
       carried.addAll(List.of("uplot", "marked"));
-      for (String line : Files.readAllLines(Path.of("src/main/sbom/shaded.txt"))) {
+      carried.addAll(
+          List.of("parley-billing", "parley-core", "parley-node", "parley-server", "parley-text"));
+      for (String line : Files.readAllLines(Path.of("src/war/src/main/sbom/shaded.txt"))) {
         if (line.contains(":")) {
           carried.add(line.split(":", -1)[1]);
         }

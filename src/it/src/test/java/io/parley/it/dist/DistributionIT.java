@@ -4,6 +4,7 @@ import static io.parley.it.support.Eventually.eventually;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
@@ -131,6 +132,7 @@ class DistributionIT {
         git clone -q "file://$PWD/origin" clone
         cd clone
         "$2/bin/mvn" -B -Pdist package
+        (cd target; shasum -a 256 -c parley-kafka.jar.sha256)
         mv target/*.tar.gz* "$3"
         cd ..
         rm -rf clone origin
@@ -180,7 +182,6 @@ class DistributionIT {
             "hazelcast",
             "bcprov",
             "bom.json",
-            "kafka/THIRD-PARTY.txt",
             "command/THIRD-PARTY.txt")) {
       assertHas(part, licences);
     }
@@ -192,7 +193,7 @@ class DistributionIT {
     String bom = Files.readString(folder.resolve("read only/bom.json"));
     host.run("cd 'read only'; find * -name '*.[jw]ar'").lines().forEach(jar -> assertHas(jar, bom));
     assertHas("pkg:maven/com.hazelcast/hazelcast@", bom);
-    assertHas("pkg:maven/org.apache.kafka/kafka-streams@", bom);
+    assertFalse(bom.contains("kafka"), "the Kafka program is a download of its own");
     assertEquals(2, bom.split("/undertow-core@", -1).length, "only the patched Undertow");
     assertEquals("", host.run("find 'read only' -name 'artemis*.jar' -o -name 'cxf*.jar'"));
     String cli = "'read only/wildfly/bin/jboss-cli.sh' -c --controller=127.0.0.1:" + (hqPort + 1);

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.parley.Machine;
 import io.parley.Program;
-import io.parley.run.dist.Server;
+import io.parley.it.server.Deployments;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -26,8 +26,7 @@ final class TestMachine {
     assumeTrue(Program.works("sudo", "-V"), "needs sudo");
     assumeTrue(Program.works("systemctl", "--version"), "needs systemctl");
     this.folder = folder;
-    Path classes =
-        Path.of(Server.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+    Path classes = Deployments.WAR.resolveSibling("parley-classes.jar");
     Program.output(
         Path.of("."),
         "sh",
@@ -35,8 +34,8 @@ final class TestMachine {
         """
         umask 022; chmod 755 "$1"; mkdir "$1/parley"
         cp -R src/dist/bin src/dist/lib server-config "$1/parley"
-        cp src/test/resources/service/* "$1"
-        cp -R "$2" "$1/parley/lib/parley-classes.jar"
+        cp src/it/src/test/resources/service/* "$1"
+        cp "$2" "$1/parley/lib/parley-classes.jar"
         chmod -R a+rX "$1"; chmod 755 "$1"/parley/bin/*
         """,
         "sh",

@@ -19,7 +19,7 @@ import org.yaml.snakeyaml.Yaml;
 /** Compares a response's status, media type and JSON body with openapi.yaml. Thread-safe. */
 final class DescribedResponses {
   static final DescribedResponses TODAY =
-      new DescribedResponses(Path.of("src/main/resources/META-INF/openapi.yaml"));
+      new DescribedResponses(Path.of("src/server/src/main/resources/META-INF/openapi.yaml"));
 
   private static final String APPLICATION = "/parley";
 

@@ -47,7 +47,7 @@ final class StubNode implements AutoCloseable {
   private final Path sources;
 
   StubNode() throws IOException {
-    this(Path.of("src/main/webapp"));
+    this(Path.of("src/war/src/main/webapp"));
   }
 
   /** Serves the page in this folder. */

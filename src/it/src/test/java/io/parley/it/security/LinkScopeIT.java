@@ -280,7 +280,8 @@ class LinkScopeIT extends ApiTest {
 
   private static Map<String, Set<String>> routes() throws IOException {
     Map<String, Map<String, Map<String, Object>>> description =
-        new Yaml().load(Files.readString(Path.of("src/main/resources/META-INF/openapi.yaml")));
+        new Yaml()
+            .load(Files.readString(Path.of("src/server/src/main/resources/META-INF/openapi.yaml")));
     Map<String, Set<String>> routes = new TreeMap<>();
     description
         .get("paths")

@@ -32,7 +32,7 @@ public final class Keycloak implements AutoCloseable {
     Path home = Path.of(System.getProperty("it.keycloak.home"));
     Files.writeString(
         Files.createDirectories(home.resolve("data/import")).resolve("shops-realm.json"),
-        Files.readString(Path.of("src/test/resources/keycloak/realm.json"))
+        Files.readString(Path.of("src/it/src/test/resources/keycloak/realm.json"))
             .replace("@SECRET@", secret)
             .replace("@PAGES@", String.join("\", \"", pages)));
     // A local cache opens no cluster port. Without health and metrics there is no management port.

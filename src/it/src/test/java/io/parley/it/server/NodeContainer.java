@@ -71,7 +71,8 @@ public final class NodeContainer implements DeployableContainer<NodeContainerCon
       List.of(
           "@" + Path.of("src/test/jvm.options").toAbsolutePath(),
           "-XX:+UnlockDiagnosticVMOptions",
-          "-XX:CompilerDirectivesFile=" + Path.of("src/test/server.directives").toAbsolutePath(),
+          "-XX:CompilerDirectivesFile="
+              + Path.of("src/it/src/test/server.directives").toAbsolutePath(),
           "-XX:-C1ProfileBranches",
           "-XX:-C1ProfileCalls",
           "-XX:-C1ProfileCheckcasts",

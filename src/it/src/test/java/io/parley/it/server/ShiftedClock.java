@@ -19,7 +19,7 @@ import org.junit.jupiter.api.condition.OS;
  * compiler {@code cc}.
  */
 public final class ShiftedClock {
-  private static final Path SOURCE = Path.of("src/test/resources/clock/shift.c");
+  private static final Path SOURCE = Path.of("src/it/src/test/resources/clock/shift.c");
 
   private final Path library;
   private final Path shift;

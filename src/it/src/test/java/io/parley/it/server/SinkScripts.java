@@ -26,7 +26,7 @@ final class SinkScripts {
         Files.writeString(folder.resolve("85-postgresql" + end), production.replace("dwh", "pg"));
         Files.writeString(
             folder.resolve("90-h2" + end),
-            Files.readString(Path.of("src/test/resources/sinks/90-h2" + end)));
+            Files.readString(Path.of("src/it/src/test/resources/sinks/90-h2" + end)));
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

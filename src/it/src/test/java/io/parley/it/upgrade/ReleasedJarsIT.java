@@ -78,6 +78,6 @@ class ReleasedJarsIT {
     assertEquals(
         List.of(),
         exported.stream().filter(LibraryJar::isInternal).toList(),
-        "Remove these exports from src/core/module-info.java");
+        "Remove these exports from src/core/src/main/java/module-info.java");
   }
 }

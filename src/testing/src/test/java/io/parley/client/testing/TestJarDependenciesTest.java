@@ -2,16 +2,14 @@ package io.parley.client.testing;
 
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.parley.client.InstalledPom;
 import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.commons.support.ReflectionSupport;
@@ -21,9 +19,7 @@ import org.junit.platform.commons.support.ReflectionSupport;
  * contract must pass with only those that the test jar declares.
  */
 class TestJarDependenciesTest {
-  private static final Pattern DEPENDENCY =
-      Pattern.compile("<artifactId>(.+)</artifactId>\\s*<version>(.+)</version>");
-  private static final String OF_THE_CONTRACT = "(junit-|opentest4j-|h2-).*";
+  private static final String OF_THE_CONTRACT = "(parley-|junit-|opentest4j-|h2-).*";
 
   @Test
   void theContractNeedsOnlyTheDeclaredLibraries() throws Exception {
@@ -71,12 +67,7 @@ class TestJarDependenciesTest {
   }
 
   private static URL[] classPath() throws IOException {
-    List<String> declared =
-        DEPENDENCY
-            .matcher(Files.readString(Path.of("src/testing/pom.xml")))
-            .results()
-            .map(found -> found.group(1) + "-" + found.group(2) + ".jar")
-            .toList();
+    List<String> declared = new InstalledPom("parley-testing").jars();
     List<URL> urls = new ArrayList<>();
     for (String item : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
       File file = new File(item);
