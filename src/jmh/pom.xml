@@ -120,6 +120,7 @@
                     <argument>${parley.bench}</argument>
                   </arguments>
                 </configuration>
+              </execution>
             </executions>
           </plugin>
         </plugins>
