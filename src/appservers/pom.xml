@@ -11,25 +11,52 @@
   </parent>
 
   <artifactId>parley-appservers</artifactId>
-  <packaging>pom</packaging>
   <description>Fetches WildFly and Payara into target/server, with the libraries that Parley adds to them</description>
 
   <properties>
-    <payara.libraries>hibernate-core,hibernate-commons-annotations,byte-buddy,antlr4-runtime,jandex,classmate,jaxb-runtime,jaxb-core,txw2,istack-commons-runtime,angus-activation</payara.libraries>
+    <maven.install.skip>true</maven.install.skip>
     <wildfly.phase>pre-integration-test</wildfly.phase>
     <payara.phase>pre-integration-test</payara.phase>
     <others.phase>none</others.phase>
   </properties>
 
   <dependencies>
+    <!-- Payara gets Hibernate, and what that needs which the server does not have. -->
     <dependency>
       <groupId>org.hibernate.orm</groupId>
       <artifactId>hibernate-core</artifactId>
       <version>${hibernate.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>jakarta.activation</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>jakarta.inject</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>jakarta.persistence</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>jakarta.transaction</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>jakarta.xml.bind</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.jboss.logging</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
   </dependencies>
 
   <build>
+    <finalName>hibernate</finalName>
     <plugins>
       <!-- Otherwise a server would get both the old and the new version of a library that was updated. -->
       <plugin>
@@ -132,8 +159,6 @@
               <outputDirectory>${servers}</outputDirectory>
             </configuration>
           </execution>
-          <!-- What a domain of Payara's needs in its lib folder: Hibernate, and what it needs that the server does not have.
-               Not jakarta.* and not jboss-logging, which the server has. -->
           <execution>
             <id>gather-payara-lib</id>
             <phase>prepare-package</phase>
@@ -141,7 +166,7 @@
               <goal>copy-dependencies</goal>
             </goals>
             <configuration>
-              <includeArtifactIds>${payara.libraries}</includeArtifactIds>
+              <includeScope>runtime</includeScope>
               <outputDirectory>${servers}/payara-lib</outputDirectory>
             </configuration>
           </execution>
@@ -270,49 +295,20 @@
               <outputDirectory>${servers}/wildfly-lib</outputDirectory>
             </configuration>
           </execution>
-          <execution>
-            <id>list-payara-lib</id>
-            <phase>prepare-package</phase>
-            <goals>
-              <goal>build-classpath</goal>
-            </goals>
-            <configuration>
-              <includeArtifactIds>${payara.libraries}</includeArtifactIds>
-              <prefix>.</prefix>
-              <fileSeparator>/</fileSeparator>
-              <pathSeparator xml:space="preserve"> </pathSeparator>
-              <outputProperty>payara.classpath</outputProperty>
-            </configuration>
-          </execution>
         </executions>
       </plugin>
       <!-- Payara gives each library that one application asks for a class loader of its own, which sees no other one, but what
-           the library's manifest names. So this empty jar stands for all of them. -->
+           the library's manifest names. So the empty hibernate.jar stands for all of them. -->
       <plugin>
-        <artifactId>maven-shade-plugin</artifactId>
-        <executions>
-          <execution>
-            <phase>prepare-package</phase>
-            <goals>
-              <goal>shade</goal>
-            </goals>
-            <configuration>
-              <outputFile>${servers}/payara-lib/hibernate.jar</outputFile>
-              <artifactSet>
-                <excludes>
-                  <exclude>*:*</exclude>
-                </excludes>
-              </artifactSet>
-              <transformers>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-                  <manifestEntries>
-                    <Class-Path>${payara.classpath}</Class-Path>
-                  </manifestEntries>
-                </transformer>
-              </transformers>
-            </configuration>
-          </execution>
-        </executions>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <outputDirectory>${servers}/payara-lib</outputDirectory>
+          <archive>
+            <manifest>
+              <addClasspath>true</addClasspath>
+            </manifest>
+          </archive>
+        </configuration>
       </plugin>
     </plugins>
   </build>

@@ -45,7 +45,6 @@
       <groupId>io.parley</groupId>
       <artifactId>parley-appservers</artifactId>
       <version>${project.version}</version>
-      <type>pom</type>
       <scope>provided</scope>
       <exclusions>
         <exclusion>

@@ -116,7 +116,6 @@
         <plugin>
           <artifactId>maven-source-plugin</artifactId>
           <configuration>
-            <outputDirectory>${jars.output}</outputDirectory>
             <excludeResources>true</excludeResources>
             <forceCreation>true</forceCreation>
           </configuration>
@@ -134,6 +133,8 @@
             <skip>${extras.skip}</skip>
             <jarOutputDirectory>${jars.output}</jarOutputDirectory>
             <excludePackageNames>*.internal:*.internal.*</excludePackageNames>
+            <legacyMode>true</legacyMode>
+            <use>false</use>
             <doclint>none</doclint>
             <quiet>true</quiet>
             <notimestamp>true</notimestamp>
