@@ -37,7 +37,8 @@ class SinceTagsTest {
   /** Returns the comment right before the declaration of a type, or an empty text. */
   private static String javadocOf(String binaryName) throws IOException {
     String outermost = binaryName.replaceFirst("\\$.*", "");
-    String module = binaryName.startsWith("io.parley.text.") ? "text" : "client";
+    // The name of the innermost of these packages is also its module's.
+    String module = binaryName.replaceFirst(".*\\.(text|client|testing)\\..*", "$1");
     String source =
         Files.readString(
             Path.of("src", module, "src/main/java", outermost.replace('.', '/') + ".java"));
