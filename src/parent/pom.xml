@@ -347,8 +347,9 @@
               <compilerArgs>
                 <!-- Warnings fail only this build, because each new JDK adds some. Left out: annotations no processor claims, missing
                      annotations of third-party class files, serialVersionUID (nothing here is ever serialized by Java), and fall-through,
-                     which the generated code has. Error Prone checks that for all other code. -->
-                <arg>-Xlint:all,-processing,-classfile,-serial,-fallthrough</arg>
+                     which the generated code has. Error Prone checks that for all other code. Exports are left out too, because
+                   the core's public types have members for the node that name internal types. -->
+                <arg>-Xlint:all,-processing,-classfile,-serial,-fallthrough,-exports</arg>
                 <arg>-Werror</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
