@@ -263,47 +263,6 @@
             </executions>
           </plugin>
           <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>configure-wildfly</id>
-                <phase>prepare-package</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>${java.home}/bin/java</executable>
-                  <arguments>
-                    <argument>-cp</argument>
-                    <argument>${output}/parley-classes.jar</argument>
-                    <argument>io.parley.run.dist.Preconfigure</argument>
-                    <argument>${staged.server}</argument>
-                    <argument>${root}/server-config/wildfly</argument>
-                    <argument>${project.basedir}/modules.txt</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-              <execution>
-                <id>finish</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>${java.home}/bin/java</executable>
-                  <arguments>
-                    <argument>-cp</argument>
-                    <argument>${output}/parley-classes.jar</argument>
-                    <argument>src/build/java/Finish.java</argument>
-                    <argument>${stage}/${distribution}</argument>
-                    <argument>${project.version}</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
             <artifactId>maven-assembly-plugin</artifactId>
             <configuration>
               <finalName>${distribution}</finalName>
@@ -340,24 +299,58 @@
               </execution>
             </executions>
           </plugin>
+          <!-- After the Assembly plugin, whose folder and archive it completes. -->
           <plugin>
-            <groupId>net.nicoulaj.maven.plugins</groupId>
-            <artifactId>checksum-maven-plugin</artifactId>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
             <executions>
               <execution>
-                <phase>package</phase>
+                <id>configure-wildfly</id>
+                <phase>process-classes</phase>
                 <goals>
-                  <goal>files</goal>
+                  <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <fileSets>
-                    <fileSet>
-                      <directory>${output}</directory>
-                      <includes>
-                        <include>${distribution}.tar.gz</include>
-                      </includes>
-                    </fileSet>
-                  </fileSets>
+                  <executable>${java.home}/bin/java</executable>
+                  <arguments>
+                    <argument>-cp</argument>
+                    <classpath/>
+                    <argument>io.parley.run.dist.Preconfigure</argument>
+                    <argument>${staged.server}</argument>
+                    <argument>${root}/server-config/wildfly</argument>
+                    <argument>${project.basedir}/modules.txt</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+              <execution>
+                <id>finish</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${java.home}/bin/java</executable>
+                  <arguments>
+                    <argument>-cp</argument>
+                    <classpath/>
+                    <argument>src/build/java/Finish.java</argument>
+                    <argument>${stage}/${distribution}</argument>
+                    <argument>${project.version}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+              <execution>
+                <id>checksum</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${java.home}/bin/java</executable>
+                  <arguments>
+                    <argument>src/build/java/Checksum.java</argument>
+                    <argument>${output}/${distribution}.tar.gz</argument>
+                  </arguments>
                 </configuration>
               </execution>
             </executions>

@@ -257,23 +257,21 @@
       <build>
         <plugins>
           <plugin>
-            <groupId>net.nicoulaj.maven.plugins</groupId>
-            <artifactId>checksum-maven-plugin</artifactId>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
             <executions>
               <execution>
+                <id>checksum</id>
                 <phase>package</phase>
                 <goals>
-                  <goal>files</goal>
+                  <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <fileSets>
-                    <fileSet>
-                      <directory>${output}</directory>
-                      <includes>
-                        <include>parley-kafka.jar</include>
-                      </includes>
-                    </fileSet>
-                  </fileSets>
+                  <executable>${java.home}/bin/java</executable>
+                  <arguments>
+                    <argument>../dist/src/build/java/Checksum.java</argument>
+                    <argument>${output}/parley-kafka.jar</argument>
+                  </arguments>
                 </configuration>
               </execution>
             </executions>

@@ -174,17 +174,6 @@
           </executions>
         </plugin>
         <plugin>
-          <groupId>net.nicoulaj.maven.plugins</groupId>
-          <artifactId>checksum-maven-plugin</artifactId>
-          <configuration>
-            <algorithms>
-              <algorithm>SHA-256</algorithm>
-            </algorithms>
-            <appendFilename>true</appendFilename>
-            <csvSummary>false</csvSummary>
-          </configuration>
-        </plugin>
-        <plugin>
           <groupId>org.xolstice.maven.plugins</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
           <configuration>
@@ -347,9 +336,9 @@
               <compilerArgs>
                 <!-- Warnings fail only this build, because each new JDK adds some. Left out: annotations no processor claims, missing
                      annotations of third-party class files, serialVersionUID (nothing here is ever serialized by Java), and fall-through,
-                     which the generated code has. Error Prone checks that for all other code. Exports are left out too, because
-                   the core's public types have members for the node that name internal types. -->
-                <arg>-Xlint:all,-processing,-classfile,-serial,-fallthrough,-exports</arg>
+                     which the generated code has. Error Prone checks that for all other code. The two checks of a module's API are
+                     left out too, because the core's public types have members for the node that name internal types. -->
+                <arg>-Xlint:all,-processing,-classfile,-serial,-fallthrough,-exports,-missing-explicit-ctor</arg>
                 <arg>-Werror</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>

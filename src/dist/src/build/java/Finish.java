@@ -2,10 +2,7 @@ import io.parley.run.dist.Sbom;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -25,14 +22,14 @@ final class Finish {
       }
     }
     for (Path file : files(home.resolve("repository"))) {
-      Files.writeString(Path.of(file + ".sha1"), hash("SHA-1", file) + "\n");
+      Files.writeString(Path.of(file + ".sha1"), Checksum.of("SHA-1", file) + "\n");
     }
     Sbom.main(arguments);
-    List<String> sums = new ArrayList<>();
+    StringBuilder sums = new StringBuilder();
     for (Path file : files(home)) {
-      sums.add(hash("SHA-256", file) + "  " + home.relativize(file).toString().replace('\\', '/'));
+      sums.append(Checksum.line(home, file));
     }
-    Files.write(home.resolve("SHA256SUMS"), sums);
+    Files.writeString(home.resolve("SHA256SUMS"), sums);
   }
 
   private static void replace(Path file, String from, String to) throws IOException {
@@ -43,11 +40,5 @@ final class Finish {
     try (Stream<Path> all = Files.walk(folder)) {
       return all.filter(Files::isRegularFile).sorted().toList();
     }
-  }
-
-  private static String hash(String algorithm, Path file)
-      throws IOException, NoSuchAlgorithmException {
-    return HexFormat.of()
-        .formatHex(MessageDigest.getInstance(algorithm).digest(Files.readAllBytes(file)));
   }
 }

@@ -44,7 +44,7 @@ public record SampleTraces(NodeClient node) {
 
   /**
    * Whether a node that has only an export of 1.0.0, which lacks the traces, may show this
-   * {@linkplain Recording#differences difference}.
+   * {@linkplain Replay#differences difference}.
    */
   public static boolean needsTraces(String difference) {
     return difference.startsWith(VIEW + "/") && !difference.contains("/statements/");

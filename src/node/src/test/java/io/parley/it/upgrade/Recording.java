@@ -13,7 +13,7 @@ import java.time.temporal.ChronoUnit;
 /**
  * What a released node responded when its data was saved.
  *
- * @param responses by the path of a GET, each in the form of {@link #summary}
+ * @param responses by the path of a GET, each in the form of {@code Replay.summary}
  * @param keyed the response to the append of {@link #KEYED} with {@link #KEY}
  */
 public record Recording(Instant time, JsonObject responses, JsonObject keyed) {

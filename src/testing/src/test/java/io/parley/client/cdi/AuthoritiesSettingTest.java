@@ -1,5 +1,6 @@
 package io.parley.client.cdi;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -69,7 +70,12 @@ class AuthoritiesSettingTest {
         "/",
         exchange -> {
           requests.incrementAndGet();
-          exchange.sendResponseHeaders(403, -1);
+          // The client would take a bare 403 for a server that is starting, and wait for it.
+          exchange.getResponseHeaders().set("Content-Type", "application/problem+json");
+          exchange.sendResponseHeaders(403, 0);
+          exchange
+              .getResponseBody()
+              .write("{\"type\":\"urn:parley:problem:forbidden\"}".getBytes(UTF_8));
           exchange.close();
         });
     node.start();

@@ -73,7 +73,7 @@ public final class Joining {
   }
 
   /**
-   * @param now this node's elapsed time, microseconds
+   * Decides again whether the node has joined. {@code now} is its elapsed time, in microseconds.
    */
   public void round(List<String> members, long now) {
     if (!done) {
