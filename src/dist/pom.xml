@@ -16,9 +16,6 @@
 
   <properties>
     <needs.billing>true</needs.billing>
-    <server.name>wildfly</server.name>
-    <server.home>${wildfly.home}</server.home>
-    <cluster.directory>${output}/cluster</cluster.directory>
     <maven.install.skip>true</maven.install.skip>
   </properties>
 
@@ -135,34 +132,11 @@
                 <goals>
                   <goal>java</goal>
                 </goals>
-                <configuration>
-                  <mainClass>io.parley.run.Cluster</mainClass>
-                  <cleanupDaemonThreads>false</cleanupDaemonThreads>
-                  <arguments>
-                    <argument>${server.home}</argument>
-                    <argument>${root}/server-config/${server.name}</argument>
-                    <argument>${output}/parley.war</argument>
-                    <argument>${cluster.directory}</argument>
-                  </arguments>
-                </configuration>
               </execution>
             </executions>
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <profile>
-      <id>payara</id>
-      <activation>
-        <property>
-          <name>parley.run.server</name>
-          <value>payara</value>
-        </property>
-      </activation>
-      <properties>
-        <server.name>payara</server.name>
-        <server.home>${payara.home}</server.home>
-      </properties>
     </profile>
     <profile>
       <id>dist</id>

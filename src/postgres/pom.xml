@@ -14,9 +14,6 @@
   <description>Unpacks and starts PostgreSQL for local clusters and tests</description>
 
   <properties>
-    <postgresql.binaries.version>${postgresql.linux.version}</postgresql.binaries.version>
-    <!-- The profiles "mac", "linux-arm" and "alpine" choose other binaries, as PostgresArchive does. -->
-    <postgresql.platform>linux-amd64</postgresql.platform>
     <test.forks>1</test.forks>
   </properties>
 
@@ -87,43 +84,6 @@
           <version>${postgresql.other.version}</version>
         </dependency>
       </dependencies>
-    </profile>
-    <profile>
-      <!-- These binaries are universal, so they also serve Apple silicon. -->
-      <id>mac</id>
-      <activation>
-        <os>
-          <family>mac</family>
-        </os>
-      </activation>
-      <properties>
-        <postgresql.platform>darwin-amd64</postgresql.platform>
-        <postgresql.binaries.version>${postgresql.other.version}</postgresql.binaries.version>
-      </properties>
-    </profile>
-    <profile>
-      <id>linux-arm</id>
-      <activation>
-        <os>
-          <name>linux</name>
-          <arch>aarch64</arch>
-        </os>
-      </activation>
-      <properties>
-        <postgresql.platform>linux-arm64v8</postgresql.platform>
-      </properties>
-    </profile>
-    <profile>
-      <id>alpine</id>
-      <activation>
-        <file>
-          <exists>/etc/alpine-release</exists>
-        </file>
-      </activation>
-      <properties>
-        <postgresql.platform>linux-amd64-alpine</postgresql.platform>
-        <postgresql.binaries.version>${postgresql.other.version}</postgresql.binaries.version>
-      </properties>
     </profile>
   </profiles>
 </project>

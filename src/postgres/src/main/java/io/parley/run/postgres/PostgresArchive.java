@@ -52,7 +52,7 @@ final class PostgresArchive {
     URL location = PostgresArchive.class.getResource("/" + name);
     if (location == null) {
       throw new UnsupportedOperationException(
-          name + " is not on the class path; see postgresql.platform in src/postgres/pom.xml");
+          name + " is not on the class path; see postgresql.platform in pom.xml");
     }
     return new PostgresArchive(location);
   }
