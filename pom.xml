@@ -453,6 +453,7 @@
         <maven.test.skip>false</maven.test.skip>
         <extras.skip>false</extras.skip>
         <skipTests>true</skipTests>
+        <skipITs>true</skipITs>
         <excludedGroups/>
       </properties>
       <build>

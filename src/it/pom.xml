@@ -305,7 +305,6 @@
           <properties>
             <configurationParameters>junit.jupiter.testclass.order.default = io.parley.it.ServersInTurn</configurationParameters>
           </properties>
-          <failIfNoSpecifiedTests>true</failIfNoSpecifiedTests>
         </configuration>
         <executions>
           <execution>

@@ -283,6 +283,7 @@
       <id>kafka-test</id>
       <properties>
         <skipTests>false</skipTests>
+        <skipITs>false</skipITs>
         <parley.bench.events>4000000</parley.bench.events>
       </properties>
       <dependencies>

@@ -192,7 +192,6 @@
         <plugin>
           <artifactId>maven-failsafe-plugin</artifactId>
           <configuration>
-            <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <workingDirectory>${root}</workingDirectory>
             <argLine>${test.jvm}</argLine>
             <useModulePath>false</useModulePath>
@@ -398,8 +397,8 @@
       </build>
     </profile>
     <profile>
-      <!-- Tests the build that is already there, and changes none of its files, so that several runs can share it: mvn -Pbuilt
-           test failsafe:integration-test failsafe:verify -->
+      <!-- Runs the unit and integration tests of the build that is already there: mvn -Pbuilt test
+           It changes none of that build's files, so several runs can share it. -->
       <id>built</id>
       <properties>
         <maven.main.skip>true</maven.main.skip>
@@ -408,6 +407,19 @@
         <flatten.skip>true</flatten.skip>
       </properties>
       <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <artifactId>maven-failsafe-plugin</artifactId>
+              <executions>
+                <execution>
+                  <id>tests</id>
+                  <phase>test</phase>
+                </execution>
+              </executions>
+            </plugin>
+          </plugins>
+        </pluginManagement>
         <plugins>
           <plugin>
             <artifactId>maven-resources-plugin</artifactId>
