@@ -219,13 +219,10 @@ public final class ErasureTargets {
       Map<EventVersions.Version, Entry> moved = found.versions();
       return new Moved(
           moved.keySet().stream().map(EventVersions.Version::header).toList(),
+          // The log is not asked again: it may have cut a version whose id the node still lists.
           moved.keySet().stream()
               .limit(AT_ONCE)
-              .map(
-                  one ->
-                      byRef(
-                          EntryRef.of(one.header()),
-                          header -> following(one, ErasureReach.VERSION).toList()))
+              .map(one -> known(following(one, ErasureReach.VERSION).toList()))
               .toList(),
           moved.values().stream().skip(AT_ONCE).toList(),
           true,
@@ -292,8 +289,12 @@ public final class ErasureTargets {
 
   /** Looks up an entry that this node has had. If it is gone, the commit fails as retryable. */
   private Target byRef(EntryRef entry, Function<Entry, List<Found>> read) {
+    return known(header(entry).map(read).orElse(List.of()));
+  }
+
+  private static Target known(List<Found> found) {
     return new Target(
-        header(entry).stream().flatMap(header -> read.apply(header).stream()).toList(),
+        found,
         () -> {
           throw new ReplicationException("An entry was cut during its erasure; try again");
         });
