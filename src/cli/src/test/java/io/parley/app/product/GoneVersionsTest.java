@@ -16,6 +16,7 @@ import io.parley.node.erasure.IncompleteSearches;
 import io.parley.node.state.Value;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
+import io.parley.replica.EntryRef;
 import io.parley.replica.Identity;
 import io.parley.replica.LogStart;
 import io.parley.replica.NewEntry;
@@ -202,6 +203,58 @@ class GoneVersionsTest {
   }
 
   @Test
+  void aKeyIsErasedWhileTheIdOfItsCutEarlierVersionIsRemembered() throws Exception {
+    open(2, 0);
+    Server other = company.hq.nodes().get(1);
+    Entry sale = sell(hq());
+    company.rest();
+    move(other, sale, "bob");
+    RetentionLimits last = new RetentionLimits(0, 1, 0);
+    hq().change(new StreamPolicy("sales.*", last, last, true)::write);
+    fillBlock(hq());
+    company.clock.pass(Duration.ofMinutes(3));
+    company.rest();
+    assertTrue(EntryRef.of(sale).isCoveredBy(hq().state().cuts()), "cut");
+    assertEquals(List.of("bob"), keys(hq()));
+
+    eraseKey(hq(), "bob");
+    company.rest();
+    for (Server node : company.hq.nodes()) {
+      assertEquals(List.of(), keys(node));
+      assertEquals(List.of(), node.erasures.report().heldBy());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anErasureFindsTheArchivedCopyOfAnExpiredEarlierVersion(boolean byKey) throws Exception {
+    open(2, 0);
+    Server other = company.hq.nodes().get(1);
+    company.hq.isolate(other.id);
+    Entry sale = sell(hq());
+    company.run(2);
+    sell(other);
+    company.rest();
+    move(other, sale, "bob");
+    RetentionLimits two = new RetentionLimits(0, 2, 0);
+    hq().change(new StreamPolicy("sales.*", two, two, true)::write);
+    company.rest();
+    hq().change(new StreamPolicy("sales.*", NONE, NONE, true, SOON)::write);
+    company.hq.nodes().forEach(this::fillBlock);
+    for (int round = 0; round < 2; round++) {
+      company.clock.pass(Model.ID_RETENTION.multipliedBy(2));
+      company.rest();
+    }
+    assertEquals(2, hq().state().cuts().size(), "cut");
+    assertEquals(List.of("ann", "bob"), keys(hq()));
+
+    JsonObject result = byKey ? eraseKey(hq(), "bob") : erase(hq(), withKey(hq(), "bob"));
+    company.rest();
+    assertFalse(result.containsKey("incomplete"), result::toString);
+    assertEquals(List.of(), keys(hq()));
+  }
+
+  @Test
   void aRestoredShopsLateRepeatNamesTheCorrectionThatMayBeItsOwn() throws Exception {
     open(1, 1);
     company.rest();
@@ -301,16 +354,20 @@ class GoneVersionsTest {
   private void expire(boolean cut) {
     hq().change(new StreamPolicy("sales.*", SOON, SOON, true)::write);
     if (cut) {
-      company.hq.signs = true;
-      hq().change(new StreamPolicy("filler", SOON, NONE, true)::write);
-      NewEntry filler = new NewEntry("filler", "text/plain", new byte[1], EntryAttributes.NONE);
-      hq().change(batch -> Collections.nCopies(LogStart.BLOCK, filler).forEach(batch::append));
+      fillBlock(hq());
     }
     company.run(4);
     company.clock.pass(Model.ID_RETENTION.multipliedBy(2));
     company.rest();
     hq().change(new StreamPolicy("sales.*", NONE, NONE, true)::write);
     assertEquals(cut, hq().state().cuts().size() > 0, "cut");
+  }
+
+  private void fillBlock(Server node) {
+    company.hq.signs = true;
+    node.change(new StreamPolicy("filler", SOON, NONE, true)::write);
+    NewEntry filler = new NewEntry("filler", "text/plain", new byte[1], EntryAttributes.NONE);
+    node.change(batch -> Collections.nCopies(LogStart.BLOCK, filler).forEach(batch::append));
   }
 
   private static List<Entry> withBodies(Server node) {

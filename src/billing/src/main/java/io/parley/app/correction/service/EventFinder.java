@@ -1,5 +1,6 @@
 package io.parley.app.correction.service;
 
+import io.parley.app.correction.service.Outcome.State;
 import io.parley.entry.CorrectionBody.Place;
 import io.parley.merkle.Hash;
 import io.parley.node.retention.EventVersions;
@@ -46,6 +47,7 @@ final class EventFinder {
   private final String stream;
   private final KnownEntries known;
   private boolean complete = true;
+  private boolean erases;
 
   EventFinder(Store store, WholeLog log, ReplicaState state, String stream, KnownEntries known) {
     this.store = store;
@@ -226,16 +228,20 @@ final class EventFinder {
     // not found that, the node may have forgotten its id. It cannot have arrived before the site
     // appended it, so the scan starts then, less an hour in case the site's clock is ahead.
     named.stream()
-        .filter(
-            one ->
-                mayScan
-                    && one.event().original() == null
-                    && known.with(List.of(one.event().subject())).stream()
-                        .noneMatch(one::isOfEventOf))
+        .filter(one -> mayScan && lacksOriginal(one))
         .mapToLong(one -> Math.max(0, one.event().appended() - TimeUnit.HOURS.toMicros(1)))
         .min()
         .ifPresent(from -> complete &= known.scan(subjects, from, state.cuts()));
     return subjects;
+  }
+
+  /** An erasure also needs the copies that have outlived an expired original in the archive. */
+  private boolean lacksOriginal(Version version) {
+    Stream<Version> originals =
+        known.with(List.of(version.event().subject())).stream().filter(version::isOfEventOf);
+    return erases && version.isCorrection()
+        ? originals.allMatch(one -> one.state() == State.EXPIRED)
+        : version.event().original() == null && originals.findAny().isEmpty();
   }
 
   private void readCorrections(List<Version> related, boolean mayScan) {
@@ -261,6 +267,7 @@ final class EventFinder {
    * @param mayScan whether the archive's headers may be scanned for forgotten identities
    */
   List<EventVersions> versionsOf(List<Entry> headers, boolean mayScan) {
+    erases = true;
     List<Version> named =
         headers.stream().map(header -> Objects.requireNonNull(known.read(header))).toList();
     readRelated(named, mayScan);
