@@ -43,6 +43,9 @@ final class ErasedRows {
 
   private boolean hasPiped;
 
+  /** Whether {@link #times} has those of a particular file. */
+  private boolean hasOtherFile;
+
   /** How many of the events so far would be in the record of a load, if a file had stored them. */
   private long events;
 
@@ -69,7 +72,7 @@ final class ErasedRows {
     erased.add(event.entry());
     Stored holder = files.of(event).orElse(null);
     if (holder != null && !holder.source().equals(source) && !hasItsId(event, holder.history())) {
-      times.addAll(recent.timesOf(holder));
+      suspect(holder);
     } else if (holder == null && unlistedUntil == Long.MIN_VALUE) {
       // Only current files with ids list their entries. This one may be of any other file, also of
       // one that is undone or superseded, or of a pipe. It is enough to note that once.
@@ -82,10 +85,15 @@ final class ErasedRows {
         times.add(JsonValue.EMPTY_JSON_OBJECT);
         files.all().stream()
             .filter(one -> !one.source().equals(source) && !sharesIds(one.history()))
-            .forEach(one -> times.addAll(recent.timesOf(one)));
+            .forEach(this::suspect);
       }
     }
     unlistedUntil = holder == null ? Math.max(unlistedUntil, event.written()) : unlistedUntil;
+  }
+
+  private void suspect(Stored file) {
+    hasOtherFile = true;
+    times.addAll(recent.timesOf(file));
   }
 
   /**
@@ -134,6 +142,11 @@ final class ErasedRows {
                   default -> answer.getString("outcome", "").equals("unknown");
                 })
         .isPresent();
+  }
+
+  /** Whether a file or a pipe may have stored an erased row without this input's ids. */
+  boolean mayLackIds() {
+    return hasOtherFile || (hasPiped && unlistedUntil != Long.MIN_VALUE);
   }
 
   /** Whether a row lies in the time of a file that {@link #seeCut} has noted. */

@@ -199,8 +199,10 @@ final class StreamedRows {
       throw question(
           "not-compared", rows.getFirst(), "it cannot be compared with all rows of earlier files");
     }
+    // The recent files do not include those that are undone, superseded or old, nor any pipe.
     return mayBeInFile
-        || ((hashes.input.format().isTable() || isBacklog) && !options.has(Option.ID_FIELD));
+        || ((hashes.input.format().isTable() || isBacklog)
+            && (!options.has(Option.ID_FIELD) || gone.mayLackIds()));
   }
 
   /** A user who may not read the records of files cannot be told of their erased rows. */

@@ -581,6 +581,36 @@ class LoadCasesTest {
     }
   }
 
+  @Test
+  void aPipeWithIdsBringsNoErasedRowOfAnUndoneFileWithoutThemBack() throws IOException {
+    LoadOptions pipe = IDS.with(Option.CSV, true);
+    for (LoadOptions first : List.of(PLAIN, PLAIN.with(Option.ROW_IDS, true))) {
+      Attempt undone = load("a.csv", HEADER + A1 + A2 + A3, first);
+      node.erase(new Sale("A2", "2026-03-02", "tea", 1000));
+      undo(undone);
+      assertSays("may be one of them", Attempt.piped(node, HEADER + A2, pipe));
+      load("a.csv", HEADER + A3 + A1, IDS.with(Option.REMOVED_ROWS, "restore"));
+      assertSays("may be one of them", Attempt.piped(node, HEADER + A2, pipe));
+      assertQuiet(Attempt.piped(node, HEADER + "A4,2026-03-04,tea,1000.00\n", pipe));
+      assertTotal("1101.00");
+      node.restore(0);
+    }
+  }
+
+  @Test
+  void aPipeWithIdsAsksOnlyIfAnErasedRowWasPipedWithoutThem() {
+    LoadOptions pipe = IDS.with(Option.CSV, true);
+    for (LoadOptions first : List.of(PLAIN, IDS)) {
+      Attempt.piped(node, HEADER + A1 + A2, first.with(Option.CSV, true));
+      node.erase(new Sale("A2", "2026-03-02", "tea", 1000));
+      Attempt.piped(node, HEADER + A2, pipe);
+      assertTotal("1.00");
+      Attempt next = Attempt.piped(node, HEADER + A3, pipe);
+      assertEquals(first.hasIds() ? End.FINISHED : End.STOPPED, next.end());
+      node.restore(0);
+    }
+  }
+
   /** Writes rows such as "01 tea", which have a day of March and cost 1.00. */
   private static String till(String... rows) {
     return Stream.of(rows)
