@@ -598,6 +598,15 @@ class LoadCasesTest {
   }
 
   @Test
+  void aPipeWithIdsBringsNoErasedRowOfASupersededFileWithoutThemBack() throws IOException {
+    load("a.csv", HEADER + A1 + A2, PLAIN);
+    load("b.csv", HEADER + A1 + A2 + A3, IDS.with(Option.SUPERSEDE, "a.csv"));
+    node.erase(new Sale("A2", "2026-03-02", "tea", 1000));
+    assertSays("may be one of them", Attempt.piped(node, HEADER + A2, IDS.with(Option.CSV, true)));
+    assertTotal("101.00");
+  }
+
+  @Test
   void aPipeWithIdsAsksOnlyIfAnErasedRowWasPipedWithoutThem() {
     LoadOptions pipe = IDS.with(Option.CSV, true);
     for (LoadOptions first : List.of(PLAIN, IDS)) {
