@@ -57,6 +57,21 @@ record Doubts(FileRows file, Overlap overlap, LoadOptions options, @Nullable Str
         : null;
   }
 
+  /** The question if rows that are to be other events would be skipped for their ids; or null. */
+  @Nullable Problem ofRowIds() {
+    Stored other = overlap.inseparable;
+    return other == null
+        ? null
+        : Problem.question(
+                "overlap-unclear",
+                "",
+                "a row equals one of %s, and row ids would count both as one event.%s"
+                    .formatted(other.history().path(), NOTHING),
+                "To count both, give --id-field '' in place of --row-ids. To count one, give --overlap same")
+            .or("Count both, without row ids", JsonText.object("idField", "", "rowIds", false))
+            .or("They are the same events, and count once", Option.OVERLAP, "same");
+  }
+
   /** The most urgent question about rows that may count twice, or be outdated; or null. */
   @Nullable Problem ofRows(boolean lacksRows) {
     boolean answered = options.has(Option.OVERLAP, Option.MISSING);

@@ -82,6 +82,10 @@ final class Overlap {
   /** A file without times whose columns are some of this file's, or the reverse; or null. */
   @Nullable Stored otherShape;
 
+  /** A file whose row has the id of an equal one here, which is to be another event; or null. */
+  @Nullable Stored inseparable;
+
+  private final EntrySet held;
   private final FileRows file;
   private final ErasedRows erased;
   private final LoadOptions options;
@@ -120,6 +124,7 @@ final class Overlap {
     this.files = files;
     this.source = from.source();
     this.loaded = loaded;
+    this.held = from.history().rows();
     this.undone = from.history().undone().toList();
     this.predecessors = options.supersedes() ? from.superseding : List.of();
     this.before = file.zero;
@@ -159,13 +164,24 @@ final class Overlap {
       if (file.comparesAll) {
         var _ = take(own, file.hash(row));
       }
-    } else if (!matching.take(event) && !partners.matchById(event)) {
+    } else if (!matching.take(event) && !matchById(event)) {
       if (matchesByColumns(event)) {
         partners.matchByColumns(event);
       } else {
         matchByContent(event);
       }
     }
+  }
+
+  private boolean matchById(Event event) {
+    boolean matched = partners.matchById(event);
+    if (matched && options.separatesRowIds() && !held.contains(event.entry())) {
+      files
+          .of(event)
+          .filter(one -> !one.source().equals(source) && !predecessors.contains(one.source()))
+          .ifPresent(one -> inseparable = one);
+    }
+    return matched;
   }
 
   /** The rows of an undone load come again, so its entries are like those of another file. */

@@ -182,6 +182,7 @@ final class Plan {
     Doubts doubts = new Doubts(file, overlap, options, gap);
     Problem question = overlap.matching.question;
     question = question == null ? doubts.ofLosses(voidsRows()) : question;
+    question = question == null ? doubts.ofRowIds() : question;
     // A file that has nothing new changes nothing, so nobody is asked about it again.
     if (question == null && !separate && (file.rows() > loaded || options.has(Option.SUPERSEDE))) {
       question = doubts.ofRows(lacksRows());

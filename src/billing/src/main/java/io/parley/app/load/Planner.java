@@ -63,7 +63,7 @@ record Planner(
         || (loaded == 0 && options.hasIds())) {
       return true;
     }
-    if ("separate".equals(options.text(Option.OVERLAP))
+    if (("separate".equals(options.text(Option.OVERLAP)) && !options.separatesRowIds())
         || (options.has(Option.GROWING, Option.SOURCE) && !options.has(Option.OVERLAP))) {
       return options.has(Option.REMOVED_ROWS) && loaded == 0;
     }

@@ -655,6 +655,22 @@ class LoadCasesTest {
   }
 
   @Test
+  void rowIdsDoNotSwallowARowThatIsToBeAnotherEvent() throws IOException {
+    LoadOptions separate = PLAIN.with(Option.ROW_IDS, true).with(Option.OVERLAP, "separate");
+    load("a.csv", till("01 comb", "02 tea"), separate);
+    for (int run = 0; run < 2; run++) {
+      assertQuiet(load("b.csv", till("01 soap"), separate));
+    }
+    assertSays("equals one of a.csv", load("b.csv", till("01 soap", "02 tea"), separate));
+    String other = till("02 tea", "03 mug");
+    Attempt asked = load("c.csv", other, separate);
+    assertTotal("3.00");
+    JsonObject choice = JsonText.objects(asked.messages().getFirst(), "choices").getFirst();
+    assertQuiet(load("c.csv", other, separate.with(JsonText.member(choice, "options"))));
+    assertTotal("5.00");
+  }
+
+  @Test
   void equalSalesOfOtherDaysRaiseNoQuestion() throws IOException {
     load("a.csv", till("01 tea", "02 soap", "03 mug"), PLAIN);
     assertQuiet(load("rolling.csv", till("02 soap", "03 mug", "03 tea", "04 tea"), PLAIN));

@@ -195,6 +195,11 @@ public record LoadOptions(JsonObject json, JsonObject inherited) {
     return numbersIds() && (replaces() || "add".equals(text(Option.UNMATCHED_ROWS)));
   }
 
+  /** Whether equal rows are to be other events, although a row's id is a hash of its content. */
+  public boolean separatesRowIds() {
+    return "separate".equals(text(Option.OVERLAP)) && has(Option.ROW_IDS) && !has(Option.ID_FIELD);
+  }
+
   /** Whether the file takes the place of an earlier one. */
   public boolean supersedes() {
     return has(Option.SUPERSEDE, Option.RELOAD);
