@@ -7,6 +7,7 @@ import io.parley.app.load.option.Option;
 import io.parley.app.load.option.Problem;
 import io.parley.app.load.read.Input;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -62,7 +63,7 @@ final class Predecessors {
       throw Supersession.refusal(
           "the stream remembers no load of %s; --loads lists them".formatted(given));
     }
-    Stored last = named.get(named.size() - 1);
+    Stored last = named.stream().reduce(Predecessors::loadedLast).orElseThrow();
     Stored current = current(last);
     // A file that was superseded under the same name stands for its current version.
     Stored file = current.isCalled(name, current.history().path()) ? current : last;
@@ -74,6 +75,15 @@ final class Predecessors {
       requireOnlyLatest(file, name);
     }
     include(file);
+  }
+
+  /** An earlier generation of a name may have grown after a later one was loaded. */
+  private static Stored loadedLast(Stored earlier, Stored later) {
+    Instant since =
+        later.history().latest().map(one -> Instant.parse(one.time)).orElse(Instant.MAX);
+    return earlier.history().live().anyMatch(one -> Instant.parse(one.time).isAfter(since))
+        ? earlier
+        : later;
   }
 
   /** Includes the earlier loads of this very file, for {@code --reload}. */

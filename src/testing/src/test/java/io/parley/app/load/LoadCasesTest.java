@@ -138,6 +138,18 @@ class LoadCasesTest {
   }
 
   @Test
+  void aNameStandsForTheFileThatWasLoadedLast() throws IOException {
+    load("a.csv", HEADER + A2, IDS);
+    load("a.csv", HEADER + A1, IDS);
+    load("a.csv", HEADER + A2 + A3, IDS);
+    String right = HEADER + A2.replace("10.00", "20.00") + "A4,2026-03-04,tea,1000.00\n";
+    for (int run = 0; run < 2; run++) {
+      load("b.csv", right, IDS.with(Option.SUPERSEDE, "a.csv"));
+      assertTotal("1021.00");
+    }
+  }
+
+  @Test
   void aLoadThatALaterFileHasContinuedIsUndoneAfterThat() throws IOException {
     Attempt first = load("a.csv", HEADER + A1, IDS);
     Attempt second = load("b.csv", HEADER + A1 + A2, IDS);
