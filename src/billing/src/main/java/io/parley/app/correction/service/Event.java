@@ -162,6 +162,20 @@ record Event(List<Version> copies, List<Version> corrections) {
         .orElseThrow();
   }
 
+  /**
+   * The version from which a new correction takes the original's place. Two events of a site can
+   * arrive together with one id, and look alike without their bodies. Neither is then named, unless
+   * a correction has named it already.
+   */
+  Version named() {
+    return first().content() == null && copies.size() > 1 && site() != null
+        ? all()
+            .filter(one -> one.isCorrection() || correctsPlaceOf(one))
+            .findFirst()
+            .orElse(first())
+        : first();
+  }
+
   /** The version in force: the last correction, which may be a void, or else the original. */
   Version current() {
     return corrections.isEmpty() ? first() : corrections.get(corrections.size() - 1);
@@ -180,7 +194,7 @@ record Event(List<Version> copies, List<Version> corrections) {
 
   /** How the event's next correction identifies it. */
   Correction next() {
-    Correction original = first().event();
+    Correction original = named().event();
     if (corrections.isEmpty()) {
       return original;
     }

@@ -203,7 +203,7 @@ record Plan(
 
   private static CorrectionBody.Place placeOf(Event event) {
     return Objects.requireNonNullElse(
-        event.first().corrects(), CorrectionBody.Place.of(event.first().header()));
+        event.named().corrects(), CorrectionBody.Place.of(event.named().header()));
   }
 
   /**
