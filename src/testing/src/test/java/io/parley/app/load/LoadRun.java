@@ -33,6 +33,10 @@ final class LoadRun {
   private final List<String> steps = new ArrayList<>();
 
   private final List<Entry> erased = new ArrayList<>();
+
+  /** The rows that a load has voided as missing, which the records of their files then forget. */
+  private final Set<Sale> forgotten = new HashSet<>();
+
   private final SimulatedNode node = new SimulatedNode();
   private final Random random;
   private final Path folder;
@@ -243,6 +247,9 @@ final class LoadRun {
     boolean own = books.files.stream().noneMatch(file -> Objects.equals(file.load(), name));
     expected.files.add(
         new Books.File(files, export, own ? name : null, source, ids(options), onlyAdded));
+    if ("void".equals(options.text(Option.MISSING)) && options.hasIds()) {
+      forgotten.addAll(Books.minus(books.counted(), counted));
+    }
     books = expected;
     loadedUntil = Collections.max(List.of(loadedUntil, export.to()));
     steps.add("The total is %s.".formatted(Sale.total(counted)));
@@ -310,11 +317,13 @@ final class LoadRun {
         books.entries.stream().allMatch(one -> one.exported().time().compareTo(export.from()) < 0)
             && books.where(one -> export.rows().containsKey(one.sale())).isEmpty();
     if (later || books.files.isEmpty()) {
-      // An erased entry does not tell its file, so it may be of one that no longer counts.
+      // An erased entry does not tell its file, so it may be of one that no longer counts. If no
+      // file's record has it, it may even be of a pipe, whose time is unknown.
       return later
           && (erased.isEmpty()
               || options.has(Option.ID_FIELD)
-              || loadedUntil.compareTo(export.from()) < 0);
+              || (loadedUntil.compareTo(export.from()) < 0
+                  && erased.stream().map(Entry::exported).noneMatch(forgotten::contains)));
     }
     Export last = lastFile().export();
     boolean grown = export.name().equals(last.name()) && export.text().startsWith(last.text());
