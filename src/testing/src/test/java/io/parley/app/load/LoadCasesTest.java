@@ -138,6 +138,18 @@ class LoadCasesTest {
   }
 
   @Test
+  void aNameStandsForTheFileThatWasLoadedLast() throws IOException {
+    load("a.csv", HEADER + A2, IDS);
+    load("a.csv", HEADER + A1, IDS);
+    load("a.csv", HEADER + A2 + A3, IDS);
+    String right = HEADER + A2.replace("10.00", "20.00") + "A4,2026-03-04,tea,1000.00\n";
+    for (int run = 0; run < 2; run++) {
+      load("b.csv", right, IDS.with(Option.SUPERSEDE, "a.csv"));
+      assertTotal("1021.00");
+    }
+  }
+
+  @Test
   void aLoadThatALaterFileHasContinuedIsUndoneAfterThat() throws IOException {
     Attempt first = load("a.csv", HEADER + A1, IDS);
     Attempt second = load("b.csv", HEADER + A1 + A2, IDS);
@@ -581,6 +593,45 @@ class LoadCasesTest {
     }
   }
 
+  @Test
+  void aPipeWithIdsBringsNoErasedRowOfAnUndoneFileWithoutThemBack() throws IOException {
+    LoadOptions pipe = IDS.with(Option.CSV, true);
+    for (LoadOptions first : List.of(PLAIN, PLAIN.with(Option.ROW_IDS, true))) {
+      Attempt undone = load("a.csv", HEADER + A1 + A2 + A3, first);
+      node.erase(new Sale("A2", "2026-03-02", "tea", 1000));
+      undo(undone);
+      assertSays("may be one of them", Attempt.piped(node, HEADER + A2, pipe));
+      load("a.csv", HEADER + A3 + A1, IDS.with(Option.REMOVED_ROWS, "restore"));
+      assertSays("may be one of them", Attempt.piped(node, HEADER + A2, pipe));
+      assertQuiet(Attempt.piped(node, HEADER + "A4,2026-03-04,tea,1000.00\n", pipe));
+      assertTotal("1101.00");
+      node.restore(0);
+    }
+  }
+
+  @Test
+  void aPipeWithIdsBringsNoErasedRowOfASupersededFileWithoutThemBack() throws IOException {
+    load("a.csv", HEADER + A1 + A2, PLAIN);
+    load("b.csv", HEADER + A1 + A2 + A3, IDS.with(Option.SUPERSEDE, "a.csv"));
+    node.erase(new Sale("A2", "2026-03-02", "tea", 1000));
+    assertSays("may be one of them", Attempt.piped(node, HEADER + A2, IDS.with(Option.CSV, true)));
+    assertTotal("101.00");
+  }
+
+  @Test
+  void aPipeWithIdsAsksOnlyIfAnErasedRowWasPipedWithoutThem() {
+    LoadOptions pipe = IDS.with(Option.CSV, true);
+    for (LoadOptions first : List.of(PLAIN, IDS)) {
+      Attempt.piped(node, HEADER + A1 + A2, first.with(Option.CSV, true));
+      node.erase(new Sale("A2", "2026-03-02", "tea", 1000));
+      Attempt.piped(node, HEADER + A2, pipe);
+      assertTotal("1.00");
+      Attempt next = Attempt.piped(node, HEADER + A3, pipe);
+      assertEquals(first.hasIds() ? End.FINISHED : End.STOPPED, next.end());
+      node.restore(0);
+    }
+  }
+
   /** Writes rows such as "01 tea", which have a day of March and cost 1.00. */
   private static String till(String... rows) {
     return Stream.of(rows)
@@ -613,6 +664,22 @@ class LoadCasesTest {
     node.erase(new Sale("", "2026-03-01", "comb", 100));
     LoadOptions options = PLAIN.with(Option.REMOVED_ROWS, "restore");
     assertSays("only in its time", load("b.csv", till("03 soap", "04 tea", "05 soap"), options));
+  }
+
+  @Test
+  void rowIdsDoNotSwallowARowThatIsToBeAnotherEvent() throws IOException {
+    LoadOptions separate = PLAIN.with(Option.ROW_IDS, true).with(Option.OVERLAP, "separate");
+    load("a.csv", till("01 comb", "02 tea"), separate);
+    for (int run = 0; run < 2; run++) {
+      assertQuiet(load("b.csv", till("01 soap"), separate));
+    }
+    assertSays("equals one of a.csv", load("b.csv", till("01 soap", "02 tea"), separate));
+    String other = till("02 tea", "03 mug");
+    Attempt asked = load("c.csv", other, separate);
+    assertTotal("3.00");
+    JsonObject choice = JsonText.objects(asked.messages().getFirst(), "choices").getFirst();
+    assertQuiet(load("c.csv", other, separate.with(JsonText.member(choice, "options"))));
+    assertTotal("5.00");
   }
 
   @Test
