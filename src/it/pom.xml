@@ -302,6 +302,7 @@
           <runOrder>alphabetical</runOrder>
           <forkCount>${it.forks}</forkCount>
           <reuseForks>${it.reuse.forks}</reuseForks>
+          <failIfNoTests>true</failIfNoTests>
           <properties>
             <configurationParameters>junit.jupiter.testclass.order.default = io.parley.it.ServersInTurn</configurationParameters>
           </properties>

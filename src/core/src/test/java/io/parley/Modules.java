@@ -1,6 +1,7 @@
 package io.parley;
 
 import java.io.File;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -15,6 +16,7 @@ public final class Modules {
     return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
         .filter(entry -> entry.matches(".*[/\\\\]parley-\\w+(\\.jar|[/\\\\]classes)"))
         .map(Path::of)
+        .filter(Files::exists)
         .toList();
   }
 
