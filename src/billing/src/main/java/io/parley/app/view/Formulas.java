@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,6 +89,21 @@ public record Formulas(List<Computed> computed, @Nullable Formula filter) {
           .forEach(one -> texts.put(one.name(), one.formula().text()));
     }
     return texts;
+  }
+
+  /** The members of a payload from which the value at a path comes, directly or by formulas. */
+  public List<List<String>> inputsOf(@Nullable Pointer path) {
+    return Stream.ofNullable(path)
+        .flatMap(
+            one ->
+                Stream.concat(
+                    Stream.of(one),
+                    needs(List.of(one)).stream()
+                        .boxed()
+                        .flatMap(index -> computed.get(index).formula().paths().stream())))
+        .filter(one -> one.root() == Pointer.PAYLOAD)
+        .map(Pointer::tokens)
+        .toList();
   }
 
   /** The positions of the computed values that some paths read, directly or not. */

@@ -184,6 +184,26 @@ class ViewWarningsTest {
   }
 
   @Test
+  void aLinkShowsOtherMembersOrEntriesOnlyAfterAConfirmation() {
+    String linked =
+        "'key':'/n','where':{'/n':'1'},'filter':'n < 9','computed':{'due':'n * 2'},'values':{'v':{'sum':'due'}}";
+    add("{'n':1,'cost':2}");
+    define(linked);
+    var _ = view.linkForKey("1", Duration.ofHours(1));
+    for (String other :
+        List.of(
+            definition(linked.replace("'sum':'due'", "'sum':'/cost'")),
+            definition(linked.replace("n * 2", "n * cost")),
+            definition(linked.replace("'sum'", "'max'")),
+            definition(linked.replace("'where':{'/n':'1'},", "")),
+            definition(linked.replace("'filter':'n < 9',", "")),
+            ("{'streams':'payroll'," + linked + "}").replace('\'', '"'))) {
+      assertThrows(ConfirmationRequiredException.class, () -> view.define(other), other);
+    }
+    assertEquals(List.of(), define(linked.replace("n * 2", "n * 3")), "a new price");
+  }
+
+  @Test
   void theLinksOfADeletedViewShowMoreOnlyAfterAConfirmation() {
     String linked = "'key':'/n','fields':{'f':'/n'},'values':{'n':{'sum':'/n'}}";
     add("{'n':1,'cost':2}");

@@ -4,10 +4,12 @@ import io.parley.api.problem.Confirmation;
 import io.parley.api.problem.RequestException;
 import io.parley.app.view.ClosedBounds;
 import io.parley.app.view.DroppedVersion;
+import io.parley.app.view.Formulas;
 import io.parley.app.view.Measure;
 import io.parley.app.view.TimeRules;
 import io.parley.app.view.Versions;
 import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.formula.Formula;
 import io.parley.app.view.service.BilledPeriods;
 import io.parley.app.view.service.DroppedVersions;
 import io.parley.app.view.service.View;
@@ -208,8 +210,8 @@ final class Redefinition {
   }
 
   /**
-   * A value that is only computed anew, as with a new price, shows nothing more, and neither does a
-   * further stream. After a deletion both do, because the name may now serve another purpose.
+   * A value that is computed anew from the same members, as with a new price, shows nothing more.
+   * After a deletion it does, because the name may now serve another purpose.
    */
   private List<String> newlyShown(ViewDefinition before, ViewDefinition next) {
     List<String> shown = new ArrayList<>();
@@ -222,8 +224,12 @@ final class Redefinition {
               .findAny()
               .orElse(null);
       if ((old == null
-              || (present.isEmpty()
-                  && (old.kind() != value.kind() || moves.test(old.path(), value.path()))))
+              || old.kind() != value.kind()
+              || (present.isEmpty() && moves.test(old.path(), value.path()))
+              || !before
+                  .formulas()
+                  .inputsOf(old.path())
+                  .containsAll(next.formulas().inputsOf(value.path())))
           && isLinked(value.name())) {
         shown.add("the value " + value.name());
       }
@@ -238,12 +244,27 @@ final class Redefinition {
     if (moves.test(before.key(), next.key()) && LinkedViews.contains(views.definitions(), name)) {
       shown.add("the entries that the new key selects");
     }
-    if (present.isEmpty()
-        && !before.streams().containsAll(next.streams())
+    if (!before.streams().containsAll(next.streams())
         && LinkedViews.contains(views.definitions(), name)) {
       shown.add("the entries of other streams");
     }
+    if (!conditions(next).containsAll(conditions(before))
+        && LinkedViews.contains(views.definitions(), name)) {
+      shown.add("entries that the view has skipped so far");
+    }
     return shown;
+  }
+
+  /** The tests that an entry must pass, in a form that can be compared. */
+  private static List<Object> conditions(ViewDefinition view) {
+    Formulas formulas = view.formulas();
+    List<Object> all = new ArrayList<>();
+    view.where().forEach(one -> all.add(List.of(formulas.sourceOf(one.path()), one.anyOf())));
+    Formula filter = formulas.filter();
+    if (filter != null) {
+      all.add(List.of(filter.text(), filter.paths().stream().map(formulas::sourceOf).toList()));
+    }
+    return all;
   }
 
   private boolean isLinked(String column) {
