@@ -157,6 +157,7 @@
     <jazzer.hooks>false</jazzer.hooks>
     <!-- Tests block in asynchronous tasks. On two cores, Java would run all of those on one thread. -->
     <test.jvm>@src/test/jvm.options -Djava.util.concurrent.ForkJoinPool.common.parallelism=64</test.jvm>
+    <hide.variables.phase>process-test-classes</hide.variables.phase>
     <!-- Keeps the libraries of the tests quiet. -->
     <maven.test.dependency.excludes>org.slf4j:slf4j-jdk14</maven.test.dependency.excludes>
     <!-- Each shard of the full tier has its own folder. -->
@@ -359,6 +360,7 @@
       <!-- Starts a cluster on this machine: mvn -Prun package -->
       <id>run</id>
       <properties>
+        <hide.variables.phase>none</hide.variables.phase>
         <maven.test.skip>true</maven.test.skip>
         <extras.skip>true</extras.skip>
       </properties>
@@ -421,6 +423,8 @@
       <!-- Puts the libraries into the local repository, without tests or servers: mvn -Pclient install -->
       <id>client</id>
       <properties>
+        <maven.install.skip>true</maven.install.skip>
+        <hide.variables.phase>none</hide.variables.phase>
         <maven.test.skip>true</maven.test.skip>
       </properties>
     </profile>

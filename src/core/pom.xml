@@ -15,6 +15,7 @@
 
   <properties>
     <jars.output>${output}</jars.output>
+    <maven.install.skip>false</maven.install.skip>
     <test.forks>2</test.forks>
   </properties>
 

@@ -261,10 +261,10 @@
         <artifactId>build-helper-maven-plugin</artifactId>
         <executions>
           <!-- Hides the shell's PARLEY_ variables from the tests, and so from all that they start. Surefire and Failsafe take
-               only whole names. A command that calls their goals directly begins with build-helper:bsh-property@hide-variables. -->
+               only whole names. -->
           <execution>
             <id>hide-variables</id>
-            <phase>process-test-classes</phase>
+            <phase>${hide.variables.phase}</phase>
             <goals>
               <goal>bsh-property</goal>
             </goals>
