@@ -131,6 +131,89 @@ class AppendPipeTest extends ExportsFixture {
   }
 
   @Test
+  void aNewSourceIsComparedWithTheFileOfItsTime() throws IOException {
+    loadWithoutIds(false);
+    String named = "append s --csv --source nightly";
+    piped(MORE, named).expect(6, "line 2", "load that without --source");
+    piped("Order,Date,Amount\nA2,2026-03-02,20\n", named).expect(6, "--replace");
+    Path log = write("log.csv", "Order,Date,Amount\nA2,2026-03-02,10\nA3,2026-03-03,100\n");
+    parley("append s --growing", log).expect(6, "add --overlap same");
+    assertEquals("2 for 11", totals());
+    parley("append s --growing --overlap same", log).expect(0, "Appended 1");
+    assertEquals("3 for 111", totals());
+  }
+
+  @Test
+  void aNewSourceThatHasStoppedHalfwayStopsAgain() throws IOException {
+    loadWithoutIds(false);
+    String rows = "Order,Date,Amount\nA3,2026-03-03,100\nA2,2026-03-02,10\n";
+    for (int run = 0; run < 2; run++) {
+      piped(rows, "append s --csv --source nightly --batch 1").expect(6, "line 3");
+      assertEquals("3 for 111", totals());
+    }
+  }
+
+  @Test
+  void aNewSourceBringsNoErasedRowBack() throws IOException {
+    parley("append s --key-field Order", write("a.csv", ROWS)).expect(0);
+    parley("erase --yes --key A2 --reason asked").expect(0);
+    String erased = "Order,Date,Amount\nA2,2026-03-02,10\n";
+    piped(erased, "append s --csv --source nightly").expect(6, "may be one of them");
+    parley("append s --growing", write("log.csv", erased)).expect(6, "may be one of them");
+    assertEquals("1 for 1", totals());
+  }
+
+  @Test
+  void sourcesThatAreLaterThanAllFilesOrContinueNeedNoAnswer() throws IOException {
+    loadWithoutIds(false);
+    String later = "Order,Date,Amount\nA3,2026-03-03,100\n";
+    piped(later, "append s --csv --source till-1").expect(0);
+    parley("append s --growing", write("log.csv", later)).expect(0);
+    piped(later, "append s --csv --source till-2").expect(0);
+    piped(later + "A2,2026-03-02,10\n", "append s --csv --source till-1").expect(0);
+    assertEquals("6 for 321", totals());
+  }
+
+  @Test
+  void aGrowingFileMaySupersedeTheFileOfItsTime() throws IOException {
+    loadWithoutIds(false);
+    Path log = write("log.csv", MORE.replace(",1\n", ",2\n"));
+    parley("append s --growing --supersede a.csv", log).expect(0);
+    assertEquals("3 for 112", totals());
+  }
+
+  private static String order(String number, String who, int total) {
+    return "{\"order\":\"%s\",\"who\":\"%s\",\"total\":%d}\n".formatted(number, who, total);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"append t", "append t --source nightly"})
+  void aLineWithoutATimeIsComparedWithAFileWithoutTimes(String command) throws IOException {
+    String eli = order("A1", "Eli", 10);
+    String bob = order("A2", "Bob", 35);
+    parley("append t --key-field who", write("orders.ndjson", eli + bob)).expect(0);
+    String restated = order("A2", "Bob", 36);
+    piped(bob, command).expect(6, "equal row");
+    piped(restated, command).expect(6, "--replace");
+    piped(restated.repeat(3), command).expect(6, "--replace");
+    piped(order("A3", "Lu", 1) + restated + order("A4", "Lu", 2), command).expect(6, "--replace");
+    parley("erase --yes --key Eli --reason asked").expect(0);
+    piped(eli, command).expect(6, "may be one of them");
+    assertFalse(parley("tail t --raw").expect(0).out().contains("Eli"));
+  }
+
+  @Test
+  void liveLinesBesideAFileAreNotComparedWithEachOther() throws IOException {
+    parley("append t --key-field who", write("orders.ndjson", order("A1", "Eli", 10))).expect(0);
+    for (int total : new int[] {1, 1, 2}) {
+      piped(order("A2", "Bob", total), "append t").expect(0, "Appended 1");
+    }
+    parley("erase --yes --key Bob --reason asked").expect(0);
+    piped(order("A3", "Lu", 1), "append t").expect(0, "Appended 1");
+    piped(order("A3", "Lu", 1), "append t --source till").expect(0, "Appended 1");
+  }
+
+  @Test
   void heartbeatsNeedNoAnswer() {
     String beat = "{\"up\":true}\n";
     for (int lines : new int[] {1, 3, 1, 3}) {

@@ -105,7 +105,15 @@ final class BatchSender {
             ? "\"id\":\"" + run + "#"
             : "\"source\":" + JsonText.quote(run) + ",\"sourceSequence\":";
     this.renamed = new RenamedColumns(target, bookmarks, input);
-    this.streamed = new StreamedRows(target, bookmarks, input, run, plan != null);
+    this.streamed =
+        new StreamedRows(
+            target,
+            bookmarks,
+            input,
+            run,
+            plan != null,
+            resumption != null && resumption.load().firstRow == 1,
+            false);
     if (plan != null) {
       plan.begin();
     }

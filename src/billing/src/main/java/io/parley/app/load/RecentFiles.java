@@ -91,15 +91,43 @@ final class RecentFiles {
 
   /** Whether another file may have rows of a file with this time, which no id would tell. */
   boolean mayHaveRowsOf(TimeCoverage time, String source, LoadOptions options) {
-    return others(source)
-        .filter(
-            file -> !options.hasIds() || !file.getString("ids", "").equals(History.idRule(options)))
+    return withOtherIds(source, options)
         .map(file -> JsonText.member(file, "coverage"))
         .anyMatch(
             other ->
                 time.isEmpty()
                     || !other.containsKey("to")
                     || JsonText.number(other, "to") >= time.from());
+  }
+
+  /**
+   * The sources that are no logs, lack the input's ids, and cover a part of this time. If there is
+   * no time, they are those of the input's format that have none either. An older record counts as
+   * a table's, because one of JSON may be a log's.
+   */
+  Stream<String> exportsOf(TimeCoverage time, String source, Input input) {
+    boolean table = input.format().isTable();
+    return withOtherIds(source, input.options())
+        .filter(
+            file ->
+                time.isEmpty()
+                    ? JsonText.member(file, "coverage").isEmpty()
+                        && file.getBoolean("table", true) == table
+                    : TimeCoverage.meets(JsonText.member(file, "coverage"), time.from(), time.to()))
+        .map(file -> file.getString("source", ""))
+        .filter(one -> !isLog(one));
+  }
+
+  /** Whether a recent source was last loaded with {@code --source} or {@code --growing}. */
+  boolean isLog(String source) {
+    return files.getOrDefault(source, JsonValue.EMPTY_JSON_OBJECT).getBoolean("log", false);
+  }
+
+  private Stream<JsonObject> withOtherIds(String source, LoadOptions options) {
+    return others(source)
+        .filter(
+            file ->
+                !options.hasIds() || !file.getString("ids", "").equals(History.idRule(options)));
   }
 
   private Stream<JsonObject> others(String source) {
@@ -163,7 +191,19 @@ final class RecentFiles {
         JsonObject time = coverage.summary();
         files.putLast(
             source,
-            JsonText.object("source", source, "path", input.path(), "ids", ids, "coverage", time));
+            JsonText.object(
+                "source",
+                source,
+                "path",
+                input.path(),
+                "ids",
+                ids,
+                "coverage",
+                time,
+                "table",
+                input.format().isTable(),
+                "log",
+                input.options().has(Option.SOURCE, Option.GROWING)));
         while (files.size() > MAX_FILES) {
           files.pollFirstEntry();
         }

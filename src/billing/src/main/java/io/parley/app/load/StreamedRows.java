@@ -1,5 +1,6 @@
 package io.parley.app.load;
 
+import io.parley.app.load.Bookmarks.Stored;
 import io.parley.app.load.StoredRows.Event;
 import io.parley.app.load.option.LoadException;
 import io.parley.app.load.option.LoadOptions;
@@ -26,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A row with an id stands for the entry with its values in the id's columns, or with its content
  * if the id is a hash of that. Any other row that equals an entry stops a pipe, because only a
  * whole file shows whether it is the same event.
+ *
+ * <p>The first load of a source or a growing file is compared in that way too, where an export
+ * covers its time. An <b>export</b> is a file that was loaded without those two options.
  */
 final class StreamedRows {
   /** An id that ends with a hash of its row, and with the row's number among equal ones. */
@@ -45,6 +49,14 @@ final class StreamedRows {
   /** Whether the input continues nothing, so that it may be an export. */
   private final boolean isPlainPipe;
 
+  /** Whether it is the first load of a pipe with a source, or of a growing file. */
+  private final boolean isNewLog;
+
+  /** Whether it takes live lines without a time, which may equal each other, but no export's. */
+  private final boolean isLive;
+
+  private final CurrentFiles files;
+
   /** The entries by their {@link RowHashes#number}, or else by their hash. */
   private final Map<Long, List<Partner>> partners = new HashMap<>();
 
@@ -57,13 +69,24 @@ final class StreamedRows {
   private @Nullable RecentFiles recent;
   private @Nullable ErasedRows erased;
   private @Nullable StoredRows stored;
+  private @Nullable StreamedRows live;
   private long seen;
+
+  /** How many entries of exports it has read that are not erased. */
+  private long intact;
 
   /** Whether the input has come without a pause so far, as a file does that is sent by cat. */
   private boolean isAtOnce = true;
 
   /** {@code run} is the source, or else what the ids of this run's own entries begin with. */
-  StreamedRows(Target target, Bookmarks bookmarks, Input input, String run, boolean planned) {
+  StreamedRows(
+      Target target,
+      Bookmarks bookmarks,
+      Input input,
+      String run,
+      boolean planned,
+      boolean isFirstLoad,
+      boolean isLive) {
     this.target = target;
     this.bookmarks = bookmarks;
     this.options = input.options();
@@ -71,6 +94,13 @@ final class StreamedRows {
     this.run = run;
     this.planned = planned;
     this.isPlainPipe = !input.isFile() && !options.has(Option.SOURCE, Option.GROWING);
+    this.isNewLog =
+        isFirstLoad
+            && (!input.isFile() || options.has(Option.GROWING))
+            && !options.has(Option.NEW_FILE)
+            && !options.supersedes();
+    this.isLive = isLive;
+    this.files = new CurrentFiles(bookmarks);
   }
 
   /**
@@ -83,9 +113,32 @@ final class StreamedRows {
     List<Row> rows =
         batch.stream().filter(row -> row.needsAppending() && !row.line.fields().isEmpty()).toList();
     if (rows.isEmpty()
-        || !(isPlainPipe || options.has(Option.ID_FIELD))
+        || !(isPlainPipe || isNewLog || options.has(Option.ID_FIELD))
         || options.has(Option.UNCHECKED, Option.CLOUDEVENTS)
         || "separate".equals(options.text(Option.OVERLAP))) {
+      return;
+    }
+    // A heartbeat repeats one line, and the later lines of a live producer follow a pause.
+    boolean isBacklog =
+        isPlainPipe
+            && !isLive
+            && atOnce
+            && rows.stream().map(row -> hashes.hash(row.line.fields())).distinct().count() > 1;
+    TimeCoverage time = new TimeCoverage();
+    rows.forEach(row -> time.see(row.line.fields()));
+    // Equal lines of JSON without a time are common, and are different events.
+    boolean isRecord = hashes.input.format().isTable() || !time.isEmpty() || isBacklog;
+    boolean meetsExport = (isPlainPipe ? !isRecord : isNewLog) && meetsExport(time);
+    if (meetsExport && !isRecord && !isLive) {
+      if (live == null) {
+        live = new StreamedRows(target, bookmarks, hashes.input, run, planned, isNewLog, true);
+        live.recent = recent;
+      }
+      live.match(batch, full, corrections);
+      return;
+    }
+    boolean isStrict = isPlainPipe || meetsExport;
+    if (!(isStrict || options.has(Option.ID_FIELD)) || !(isRecord || isLive || options.hasIds())) {
       return;
     }
     PossibleIds unnamed = possibleIds == null ? possibleIdsOf(rows) : possibleIds;
@@ -95,22 +148,10 @@ final class StreamedRows {
     if (seen <= Plan.MAX_READ) {
       rows.forEach(row -> unnamed.see(row.line.fields()));
     }
-    // A heartbeat repeats one line, and the later lines of a live producer follow a pause.
-    boolean isBacklog =
-        isPlainPipe
-            && atOnce
-            && rows.stream().map(row -> hashes.hash(row.line.fields())).distinct().count() > 1;
-    TimeCoverage time = new TimeCoverage();
-    rows.forEach(row -> time.see(row.line.fields()));
-    // Equal lines of JSON without a time are common, and are different events.
-    boolean isRecord = hashes.input.format().isTable() || !time.isEmpty() || isBacklog;
-    if (!isRecord && !options.hasIds()) {
-      return;
-    }
-    boolean mayRepeat = readStreamFor(rows, time, isRecord, isBacklog, unnamed);
+    boolean mayRepeat = readStreamFor(rows, time, isRecord && isStrict, isBacklog, unnamed);
     Map<Row, Boolean> sameValues = new LinkedHashMap<>();
     for (Row row : rows) {
-      Partner partner = partnerOf(row);
+      Partner partner = partnerOf(row, isStrict);
       if (partner != null) {
         row.event = partner.event;
         row.standing = Standing.CHANGED;
@@ -119,12 +160,47 @@ final class StreamedRows {
     }
     List<Row> fresh = rows.stream().filter(Row::needsAppending).toList();
     requireNoneChanged(fresh, unnamed);
-    if (isRecord && !options.restores()) {
+    if ((isRecord || isLive) && !options.restores()) {
       requireNoneErased(fresh, time, mayRepeat);
     }
     corrections.lookUp(List.copyOf(sameValues.keySet()));
     sameValues.forEach(
         (row, same) -> row.compareCells(same, same && row.standing == Standing.CHANGED));
+  }
+
+  private RecentFiles recent() {
+    if (recent == null) {
+      // A pipe needs no right to registers.
+      recent =
+          new RecentFiles(
+              Target.Failure.ignoring(Set.of(403), bookmarks::recent)
+                  .orElse(JsonValue.EMPTY_JSON_OBJECT));
+    }
+    return recent;
+  }
+
+  private boolean meetsExport(TimeCoverage time) {
+    return recent()
+        .exportsOf(time, run, hashes.input)
+        .anyMatch(
+            source -> bookmarks.cached(Bookmarks.id(source)).filter(this::isExport).isPresent());
+  }
+
+  /** A source that the user has named has no marks. */
+  private boolean isExport(Stored file) {
+    return !file.bookmark().marks().isEmpty()
+        && !file.source().equals(run)
+        && !recent().isLog(file.source());
+  }
+
+  /**
+   * An erased entry does not show whose it was, so only a count tells if an export has lost one.
+   */
+  private boolean areExportsIntact() {
+    List<History> all = files.all().stream().filter(this::isExport).map(Stored::history).toList();
+    return all.stream().noneMatch(History::hasForgottenLoads)
+        && intact
+            >= all.stream().flatMap(one -> one.loads().stream()).mapToLong(Load::entries).sum();
   }
 
   /** In lines of JSON, a code such as a host's name recurs with each run of a live producer. */
@@ -162,24 +238,14 @@ final class StreamedRows {
    * may repeat an export whose erased rows the node does not know by these ids.
    */
   private boolean readStreamFor(
-      List<Row> rows, TimeCoverage time, boolean isRecord, boolean isBacklog, PossibleIds unnamed) {
+      List<Row> rows, TimeCoverage time, boolean needsAll, boolean isBacklog, PossibleIds unnamed) {
     hashes.findIdColumns(rows.getFirst().line.fields());
-    if (recent == null) {
-      // A pipe needs no right to registers.
-      recent =
-          new RecentFiles(
-              Target.Failure.ignoring(Set.of(403), bookmarks::recent)
-                  .orElse(JsonValue.EMPTY_JSON_OBJECT));
-    }
-    ErasedRows gone =
-        erased == null
-            ? new ErasedRows(hashes.input, new CurrentFiles(bookmarks), recent, run)
-            : erased;
+    ErasedRows gone = erased == null ? new ErasedRows(hashes.input, files, recent(), run) : erased;
     erased = gone;
-    boolean mayBeInFile = recent.mayHaveRowsOf(time, run, options);
+    boolean mayBeInFile = recent().mayHaveRowsOf(time, run, options);
     // A single line of JSON is mostly a live event, which must not wait for a read of the stream.
-    boolean isExport = isPlainPipe && (rows.size() > 1 || hashes.input.format().isTable());
-    if (!mayBeInFile && !isExport && rows.stream().noneMatch(this::hasPlaceholder)) {
+    boolean mayBeExport = isPlainPipe && (rows.size() > 1 || hashes.input.format().isTable());
+    if (!mayBeInFile && !mayBeExport && rows.stream().noneMatch(this::hasPlaceholder)) {
       return false;
     }
     StoredRows events = stored == null ? new StoredRows(target) : stored;
@@ -187,17 +253,24 @@ final class StreamedRows {
     boolean passed = false;
     for (Event event;
         !passed && events.count() <= Plan.MAX_READ && (event = events.next()) != null; ) {
-      add(event, unnamed);
-      if (isPlainPipe && !event.entry().containsKey("from")) {
+      boolean isExported = isLive && files.of(event).filter(this::isExport).isPresent();
+      intact += isExported && !event.isErased() ? 1 : 0;
+      if (!isLive || isExported || options.hasIds()) {
+        add(event, unnamed);
+      }
+      if ((isPlainPipe || isNewLog) && !event.entry().containsKey("from")) {
         Event next = event;
         ifPermitted(() -> gone.see(next));
       }
       passed = events.hasPassed(event, time);
     }
     boolean hasGap = !passed && (events.gap() != null || events.count() > Plan.MAX_READ);
-    if (hasGap && mayBeInFile && isRecord && isPlainPipe) {
+    if (hasGap && mayBeInFile && needsAll) {
       throw question(
           "not-compared", rows.getFirst(), "it cannot be compared with all rows of earlier files");
+    }
+    if (isLive) {
+      return !areExportsIntact();
     }
     // The recent files do not include those that are undone, superseded or old, nor any pipe.
     return mayBeInFile
@@ -230,7 +303,8 @@ final class StreamedRows {
                     "rows-erased",
                     row.line.place(),
                     "it lies in a time of which rows have expired or were erased, and may be one of them",
-                    "To leave such rows out, save the input as a file, and load that. To store them, add --removed-rows restore")
+                    "To leave such rows out, %s. To store them, add --removed-rows restore"
+                        .formatted(wayToCompare()))
                 .or("Store them", Option.REMOVED_ROWS, "restore"));
       }
     }
@@ -246,7 +320,9 @@ final class StreamedRows {
     if (row.isEmpty()
         || event.entry().containsKey("from")
         || !hashes.hasRelatedKey(event)
-        || (id != null && id.startsWith(run + "#"))) {
+        || (id == null
+            ? isNewLog && run.equals(event.entry().getString("source", null))
+            : id.startsWith(run + "#"))) {
       return;
     }
     unnamed.seeStored(event);
@@ -268,7 +344,7 @@ final class StreamedRows {
     return options.has(Option.ROW_IDS, Option.LINES);
   }
 
-  private @Nullable Partner partnerOf(Row row) {
+  private @Nullable Partner partnerOf(Row row, boolean isStrict) {
     long hash = hashes.hash(row.line.fields());
     long number = hashes.number(row.line.fields());
     if (number != 0 && !sharesIds()) {
@@ -284,19 +360,28 @@ final class StreamedRows {
       long nth = hashed.group(1) == null ? 1 : Long.parseLong(hashed.group(1));
       return nth <= counts.get(hash) && !equal.isEmpty() ? equal.removeLast() : null;
     }
-    if (isPlainPipe && counts.get(hash) > 0) {
+    if (isStrict && counts.get(hash) > 0) {
       throw question("overlap-unclear", row, "the stream already has an equal row");
     }
     return null;
   }
 
-  private static LoadException question(String code, Row row, String fact) {
+  private String wayToCompare() {
+    if (hashes.input.isFile()) {
+      return "add --overlap same";
+    }
+    return "save the input as a file, and load that" + (isPlainPipe ? "" : " without --source");
+  }
+
+  private LoadException question(String code, Row row, String fact) {
     return LoadException.refusal(
         Problem.question(
                 code,
                 row.line.place(),
-                fact + ", and a pipe does not show whether this one is new",
-                "To skip the rows that the stream has, save the input as a file, and load that. If all its rows are new, add --overlap separate")
+                "%s, and a %s does not show whether this one is new"
+                    .formatted(fact, hashes.input.isFile() ? "growing file" : "pipe"),
+                "To skip the rows that the stream has, %s. If all its rows are new, add --overlap separate"
+                    .formatted(wayToCompare()))
             .or("All its rows are new", Option.OVERLAP, "separate")
             .showing(List.of(RowSet.shown(row.line, Map.of()))));
   }
