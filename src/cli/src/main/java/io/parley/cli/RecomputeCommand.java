@@ -148,7 +148,8 @@ final class RecomputeCommand implements Callable<Integer> {
       }
       Exit exit = recomputation.run(periods, number);
       if (exit == Exit.UNPROVED && !partial) {
-        terminal.error("To accept that, add --accept with the causes in brackets, or --partial");
+        terminal.error(
+            "To accept that, add --accept if each doubt names a cause in brackets, or --partial in any case");
       }
       return exit.code;
     } catch (Http.ForbiddenException e) {

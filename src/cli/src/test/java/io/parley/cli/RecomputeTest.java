@@ -102,7 +102,7 @@ class RecomputeTest extends AuditFixture {
 
     sample.call("acme", null, "x", 1);
     sample.publish();
-    byDefault(archive).expect(5, "a supplement is due");
+    byDefault(archive).expect(5, "a supplement is due", "--partial in any case");
     at(archive, "--accept=erased").expect(2, "either --accept or --partial");
     byDefault(archive, "--accept=all").expect(2, "got \"all\", want filtered, rejected");
     at(archive, 1, "--require-complete").expect(2, "leave NUMBER out");

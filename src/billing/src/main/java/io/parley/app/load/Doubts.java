@@ -41,8 +41,8 @@ record Doubts(FileRows file, Overlap overlap, LoadOptions options, @Nullable Str
       return Problem.question(
               "columns-lacking",
               "",
-              "nothing was changed, because the file lacks the column %s of the rows that it replaces, so totals that read it would lose them. If it has another name now, give it its old name in the file"
-                  .formatted(JsonText.listed(lacked.stream().limit(Problem.MAX_ROWS))),
+              "nothing was changed, because the file lacks the %s of the rows that it replaces, so totals that read it would lose them. If a column has another name now, give it its old name in the file"
+                  .formatted(Plural.columns(lacked)),
               "To replace them anyway, add --force")
           .or("Replace the rows anyway", Option.FORCE, true);
     }
@@ -181,10 +181,10 @@ record Doubts(FileRows file, Overlap overlap, LoadOptions options, @Nullable Str
                             : ""))
             .settledBy(Option.MISSING)
             .or(
-                "They were: void the rows that it lacks",
+                "Void the rows that the file lacks",
                 JsonText.object("overlap", overlaps, "missing", "void"))
             .or(
-                "They still count: keep them",
+                "Keep the rows that the file lacks",
                 JsonText.object("overlap", overlaps, "missing", "keep"))
             .showing(overlap.missing.shown)
             .showing(overlap.inserted.shown);

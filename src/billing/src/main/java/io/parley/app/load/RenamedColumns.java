@@ -1,13 +1,11 @@
 package io.parley.app.load;
 
-import io.parley.app.load.option.JsonText;
 import io.parley.app.load.option.LoadException;
 import io.parley.app.load.option.LoadOptions;
 import io.parley.app.load.option.Option;
 import io.parley.app.load.option.Problem;
 import io.parley.app.load.read.Input;
 import io.parley.app.load.table.ColumnNames;
-import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -45,8 +43,8 @@ record RenamedColumns(Target target, Bookmarks bookmarks, Input input) {
           Problem.question(
               "columns-changed",
               "",
-              "the file lacks the column %s, which the stream leaves out, and has the new column %s. Is that the same data? Nothing was appended"
-                  .formatted(listed(gone), listed(added)),
+              "the file lacks the %s, which the stream leaves out, and has the new %s. Is that the same data? Nothing was appended"
+                  .formatted(Plural.columns(gone), Plural.columns(added)),
               "If it is, name it with --leave-out. To store it, add --force");
       for (String name : added.stream().limit(Problem.MAX_ROWS).toList()) {
         question = question.or("Leave out " + name, Option.LEAVE_OUT, List.of(name));
@@ -72,9 +70,5 @@ record RenamedColumns(Target target, Bookmarks bookmarks, Input input) {
     } else if (paths.size() < RowHashes.MAX_COLUMNS) {
       paths.add(path);
     }
-  }
-
-  private static String listed(Collection<String> names) {
-    return JsonText.listed(names.stream().limit(Problem.MAX_ROWS));
   }
 }

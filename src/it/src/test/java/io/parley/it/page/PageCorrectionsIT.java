@@ -170,7 +170,7 @@ class PageCorrectionsIT extends ApiTest {
     page.see(keyed("/plan"), "7.25 hours now");
     page.seeMatch(".load-answers", ".*void.*7.50 hours.*keep.*8.25 hours.*");
     assertFalse(page.text("main").matches("(?s).*(--[a-z]|[0-9a-f]{16}).*"), page.text("main"));
-    page.press("They were: void the rows that it lacks");
+    page.press("Void the rows that the file lacks");
     page.see(keyed("/verdict"), "Ready to load into hours. This voids 1 entry");
     page.press("Load");
     page.seeMatch(keyed("/loaded"), ".*1 new, 2 known.*Voided 1 entry.*7.50 hours after.*");

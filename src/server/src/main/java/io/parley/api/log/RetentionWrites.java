@@ -137,10 +137,11 @@ public final class RetentionWrites {
   }
 
   private static String dropped(RetentionPreview due, List<String> streams) {
-    return "This would drop %s%d entries with %d bytes from stream \"%s\"%s%s."
+    return "This would drop %s%d %s with %d bytes from stream \"%s\"%s%s."
         .formatted(
             due.exact() ? "" : "at least ",
             due.entries(),
+            due.entries() == 1 ? "entry" : "entries",
             due.bytes(),
             streams.get(0),
             streams.size() == 1 ? "" : " and " + (streams.size() - 1) + " more",
