@@ -1,6 +1,7 @@
 package io.parley.run.dist;
 
 import io.parley.run.Database;
+import io.parley.run.Directories;
 import io.parley.run.Installation;
 import io.parley.run.ServerProduct;
 import java.io.IOException;
@@ -45,5 +46,7 @@ public final class Preconfigure {
     if (cli.inheritIO().start().waitFor() != 0) {
       throw new IOException("WildFly has refused " + removals);
     }
+    // The earlier versions name the removed modules, which would then count as used.
+    Directories.delete(server.resolve("standalone/configuration/standalone_xml_history"));
   }
 }
