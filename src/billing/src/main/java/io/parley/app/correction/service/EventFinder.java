@@ -239,7 +239,7 @@ final class EventFinder {
   private boolean lacksOriginal(Version version) {
     Stream<Version> originals =
         known.with(List.of(version.event().subject())).stream().filter(version::isOfEventOf);
-    return erases && version.isCorrection()
+    return (erases && version.isCorrection())
         ? originals.allMatch(one -> one.state() == State.EXPIRED)
         : version.event().original() == null && originals.findAny().isEmpty();
   }
