@@ -8,6 +8,7 @@ import io.parley.client.internal.call.Outcome;
 import io.parley.client.internal.call.RepeatableCall;
 import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.http.Request;
+import io.parley.client.internal.http.Versions;
 import io.parley.client.internal.write.Append;
 import io.parley.client.internal.write.Lane;
 import java.net.URI;
@@ -48,8 +49,16 @@ import javax.sql.DataSource;
 public final class Parley implements AutoCloseable {
   private final Nodes nodes;
 
+  /** Whether it belongs to another client, which alone can close it. */
+  private final boolean isView;
+
   Parley(Nodes nodes) {
+    this(nodes, false);
+  }
+
+  private Parley(Nodes nodes, boolean isView) {
     this.nodes = nodes;
+    this.isView = isView;
   }
 
   /**
@@ -59,6 +68,40 @@ public final class Parley implements AutoCloseable {
    */
   public static Connection at(URI nearest, URI... others) {
     return new Connection(nearest, List.of(others));
+  }
+
+  /**
+   * A cursor for {@link #after}, with which another client sees what this one has written and read
+   * so far. It has at most 200 characters, which need no escaping in a cookie or a URL. This makes
+   * no request.
+   *
+   * <p>A write stands for all that its node had seen, so the cursor names only the latest writes of
+   * a few nodes: first those that this client has called last. It has room for about nine nodes
+   * with short ids, and always for two.
+   *
+   * @since 2.0.0
+   */
+  public String cursor() {
+    return nodes.cursor();
+  }
+
+  /**
+   * A view of this client whose reads also see what a {@link #cursor} covers. Its own cursor covers
+   * that too. Writes, watches, live maps and processors do not wait for the cursor.
+   *
+   * <p>A view is cheap enough for each web request: it shares the client's connections, queues and
+   * threads, and needs no {@link #close}.
+   *
+   * <p>A read never returns less than the cursor covers. It fails with {@link UnavailableException}
+   * if no reachable node catches up in time, and with {@link RefusedException} once a node knows
+   * that those writes are lost or never existed. Other views and the client are not affected.
+   *
+   * @param cursor may come from an untrusted source, such as a cookie
+   * @throws IllegalArgumentException if it is malformed
+   * @since 2.0.0
+   */
+  public Parley after(String cursor) {
+    return new Parley(nodes.after(Versions.parse(cursor)), true);
   }
 
   /** The log that all nodes share: it reads all streams, and appends to {@code default}. */
@@ -369,9 +412,13 @@ public final class Parley implements AutoCloseable {
   /**
    * Stops accepting writes. Open calls finish or time out. Processors end without a checkpoint, so
    * close them first.
+   *
+   * <p>Closing a client closes its views too. Closing a view does nothing.
    */
   @Override
   public void close() {
-    nodes.close();
+    if (!isView) {
+      nodes.close();
+    }
   }
 }

@@ -5,12 +5,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.parley.client.internal.http.Versions;
 import io.parley.client.internal.json.Json;
 import io.parley.client.internal.json.JsonObject;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.http.HttpHeaders;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -88,6 +90,12 @@ public final class UnreliableNode implements AutoCloseable {
   private final List<JsonObject> stored = new CopyOnWriteArrayList<>();
   private final Queue<String> pages = new ConcurrentLinkedQueue<>();
 
+  /** The versions of other origins that it has, the latest first; null if it ignores cursors. */
+  private volatile @Nullable String replicated;
+
+  private volatile boolean hidesVersions;
+  private volatile boolean writesAreLost;
+
   /**
    * @param faults the percentage of requests that fail
    */
@@ -134,6 +142,38 @@ public final class UnreliableNode implements AutoCloseable {
                         .formatted(
                             node.id, advertised ? ",\"address\":\"" + node.uri() + "\"" : ""))
             .collect(Collectors.joining(","));
+  }
+
+  /** From now on it sends and checks cursors, and has these versions besides its own. */
+  void has(String versions) {
+    replicated = versions;
+  }
+
+  /** Still checks cursors, but no longer sends any. */
+  void hideVersions() {
+    hidesVersions = true;
+  }
+
+  /** Says that no node has the writes that it lacks. */
+  void knowsOfLoss() {
+    writesAreLost = true;
+  }
+
+  /** Its versions, as in the header {@code Parley-Cursor}. Each of its entries is a version. */
+  String versions() {
+    int own = entries().size();
+    return ((own == 0 ? "" : origin() + "=" + own) + " " + replicated).strip();
+  }
+
+  private boolean isBehind(HttpExchange exchange) {
+    return replicated != null
+        && !versionsIn(List.of(versions()))
+            .covers(
+                versionsIn(exchange.getRequestHeaders().getOrDefault("Parley-Cursor", List.of())));
+  }
+
+  private static Versions versionsIn(List<String> header) {
+    return Versions.of(HttpHeaders.of(Map.of("Parley-Cursor", header), (_, _) -> true));
   }
 
   /** Loses its keys. The entries stay, as they would at its peers. */
@@ -292,6 +332,11 @@ public final class UnreliableNode implements AutoCloseable {
       send(exchange, 421, PROBLEM, problem("wrong-node"));
       return;
     }
+    if (isBehind(exchange)) {
+      String detail = writesAreLost ? "no node has 1 of these writes any more" : "this node lacks";
+      send(exchange, 503, PROBLEM, problem("behind", "Parley-Cursor: " + detail));
+      return;
+    }
     if (exchange.getRequestURI().getPath().endsWith("/feed")) {
       String page = pages.poll();
       if (page == null) {
@@ -444,10 +489,13 @@ public final class UnreliableNode implements AutoCloseable {
         .formatted(type, Json.quoted(detail));
   }
 
-  private static void send(HttpExchange exchange, int status, String type, String body)
+  private void send(HttpExchange exchange, int status, String type, String body)
       throws IOException {
     byte[] bytes = body.getBytes(UTF_8);
     exchange.getResponseHeaders().set("Content-Type", type);
+    if (replicated != null && !hidesVersions) {
+      exchange.getResponseHeaders().set("Parley-Cursor", versions());
+    }
     exchange.sendResponseHeaders(status, bytes.length);
     exchange.getResponseBody().write(bytes);
     exchange.close();

@@ -16,9 +16,11 @@ import java.math.BigInteger;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -85,6 +87,21 @@ class SharedReadsTest {
     assertEquals(List.of(BigInteger.valueOf(7)), readManyTimes("visits"));
     assertTrue(paths.size() < 100, paths.size() + " requests");
     assertTrue(cursors.stream().allMatch(cursor -> cursor.endsWith("=1")), cursors::toString);
+  }
+
+  @Test
+  void readsAfterACursorShareRequestsUnlessItIsAheadOfTheSession() {
+    Parley ahead = parley.after("n9~1~1~1");
+    paths.clear();
+    List<CompletableFuture<BigInteger>> reads =
+        IntStream.range(0, 200)
+            .mapToObj(i -> (i % 50 == 0 ? ahead : parley.after(parley.cursor())).counter("visits"))
+            .map(Counter::valueAsync)
+            .toList();
+    reads.forEach(read -> assertEquals(BigInteger.valueOf(7), read.join()));
+    assertTrue(paths.size() < 100, paths.size() + " requests");
+    assertTrue(Collections.frequency(paths, "counters/visits") >= 4, paths::toString);
+    assertEquals(Set.of("n1~0000000000000001=1"), Set.copyOf(cursors));
   }
 
   @Test

@@ -43,7 +43,7 @@ public final class Download implements BodySubscriber<byte[]> {
               (lane, time) -> {
                 Download attempt = new Download();
                 attempts.add(attempt);
-                return nodes.calls().stream(lane.node(), path, attempt, time);
+                return nodes.calls().stream(lane.node(), path, nodes.demanded(), attempt, time);
               }));
       attempts.getLast().transferTo(out, nodes.timeout());
     } finally {

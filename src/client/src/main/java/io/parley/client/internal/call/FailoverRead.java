@@ -46,10 +46,8 @@ record FailoverRead(Nodes nodes, String path, String body, boolean large, long e
                         "no node has answered in time", nodes.lanes(), read.reason()));
               }
               boolean roundEnded = (attempt + 1) % choice.size() == 0;
-              // No node has served the read, and the last one lacks writes that this client has
-              // seen. Those may be lost or out of reach, so the client stops demanding them.
               if (roundEnded && read.isBehind()) {
-                nodes.calls().resetSession();
+                nodes.allBehind();
               }
               return nodes
                   .calls()
@@ -72,7 +70,13 @@ record FailoverRead(Nodes nodes, String path, String body, boolean large, long e
         path.startsWith("log/") ? probeIfSlow(lane, timeout, ended) : () -> false;
     return nodes
         .calls()
-        .read(lane.node(), path, body, timeout, large ? Duration.ofNanos(left) : timeout)
+        .read(
+            lane.node(),
+            path,
+            body,
+            nodes.demanded(),
+            timeout,
+            large ? Duration.ofNanos(left) : timeout)
         .handle(
             (answer, failure) -> {
               ended.set(true);
@@ -82,7 +86,7 @@ record FailoverRead(Nodes nodes, String path, String body, boolean large, long e
               } else if ((left >= turn && !ready.getAsBoolean()) || Calls.neverArrived(failure)) {
                 // A timeout counts against the node only if it had its whole turn, and did not
                 // respond to the probe either. A failure to connect always counts.
-                lane.failedToAnswer();
+                nodes.failedToAnswer(lane);
               }
               return new Attempt(nodes.calls(), answer, failure);
             });

@@ -9,6 +9,7 @@ import io.parley.client.internal.http.Attempt;
 import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.http.Request;
 import io.parley.client.internal.http.Route;
+import io.parley.client.internal.http.Versions;
 import io.parley.client.internal.watch.Watches;
 import io.parley.client.internal.write.AtLeastOnce;
 import io.parley.client.internal.write.Lane;
@@ -40,8 +41,8 @@ import java.util.stream.Stream;
  * Lane}, and shares a batch request with concurrent writes. Any other change is a {@link
  * SingleCall}, with a request of its own. A read is a {@link FailoverRead}.
  *
- * <p>{@link #withLevel} and {@link #at} return copies that differ only in their lanes, and share
- * everything else.
+ * <p>{@link #withLevel}, {@link #at} and {@link #after} return <b>views</b>, which differ in one
+ * setting and share everything else.
  */
 public final class Nodes {
   /** A longer cursor travels in a body, because servers limit the size of headers. */
@@ -65,6 +66,15 @@ public final class Nodes {
   private final Calls calls;
   private final Lanes lanes;
   private final Duration timeout;
+
+  /** What reads must see besides the session's versions. */
+  private final Versions after;
+
+  /** The client of which this is a view, or else this. */
+  private final Nodes client;
+
+  /** Whether a {@link #check} is under way. */
+  private final AtomicBoolean checking;
 
   /** Has a permit for each further byte that may wait to be written. */
   private final Semaphore room;
@@ -95,6 +105,9 @@ public final class Nodes {
     this.calls = calls;
     this.lanes = lanes;
     this.timeout = timeout;
+    this.after = Versions.NONE;
+    this.client = this;
+    this.checking = new AtomicBoolean();
     this.capacity = capacity;
     this.room = new Semaphore(capacity);
     this.watches = Watches.forCallbacks(calls, this::choose);
@@ -107,7 +120,10 @@ public final class Nodes {
     this.sharedReads = new SharedReads(this);
   }
 
-  private Nodes(Nodes client, Lanes lanes) {
+  private Nodes(Nodes client, Lanes lanes, Versions after) {
+    this.client = client;
+    this.after = after;
+    this.checking = client.checking;
     this.addresses = client.addresses;
     this.calls = client.calls;
     this.lanes = lanes;
@@ -131,7 +147,7 @@ public final class Nodes {
     if (isClosed()) {
       ofLevel.close();
     }
-    return new Nodes(this, ofLevel);
+    return new Nodes(client, ofLevel, after);
   }
 
   /** The same client, whose writes go only to the node with this id. */
@@ -145,7 +161,64 @@ public final class Nodes {
       // The other nodes tell where it is, if its address was not given.
       lanes().forEach(lane -> lane.route().refresh());
     }
-    return new Nodes(this, only);
+    return new Nodes(client, only, after);
+  }
+
+  /** The same client, whose reads see these versions too. */
+  public Nodes after(Versions versions) {
+    return new Nodes(client, lanes, versions.merge(after));
+  }
+
+  /** What reads must see besides the session's versions. */
+  Versions demanded() {
+    return after;
+  }
+
+  /** A cursor for another process, which covers what reads see here. */
+  public String cursor() {
+    return calls.cursor(after);
+  }
+
+  /** Records that a node has not responded to a call. */
+  void failedToAnswer(Lane lane) {
+    if (mayFailAlone()) {
+      client.check(lane);
+    } else {
+      lane.failedToAnswer();
+    }
+  }
+
+  /**
+   * Records that no node has served a call, and that one lacked the writes that it demanded. Those
+   * may be lost or out of reach, so the client stops demanding what it has seen.
+   */
+  public void allBehind() {
+    if (mayFailAlone()) {
+      client.check(choice().getFirst());
+    } else {
+      calls.resetSession();
+    }
+  }
+
+  /**
+   * Whether this view's calls may fail where the client's succeed, because a node waits for a
+   * forged cursor. Such a failure must not mark a node as down or reset the session for everyone.
+   */
+  private boolean mayFailAlone() {
+    return !after.isEmpty();
+  }
+
+  /**
+   * Finds out in the background whether a view's failure concerns the client too. An ordinary read
+   * does that, because it marks silent nodes as down, and resets a session that no node can serve.
+   */
+  private void check(Lane suspect) {
+    if (!isClosed() && checking.compareAndSet(false, true)) {
+      List<Lane> order = Stream.concat(Stream.of(suspect), choice().stream()).distinct().toList();
+      var _ =
+          readUntil("status", order, read -> read.isFinal() || isClosed())
+              .whenComplete((_, _) -> checking.set(false));
+    }
   }
 
   public Calls calls() {
@@ -166,8 +239,8 @@ public final class Nodes {
   }
 
   /** Reads counters, maxima and registers. */
-  public SharedReads sharedReads() {
-    return sharedReads;
+  public SharedReads.Caller sharedReads() {
+    return sharedReads.caller(this);
   }
 
   /** Returns the stream that serves the live maps, which no callback can hold up. */

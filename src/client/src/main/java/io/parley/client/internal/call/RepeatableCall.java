@@ -84,14 +84,15 @@ public final class RepeatableCall {
             nodes,
             Kind.READ,
             VIEW_WAIT,
-            (lane, time) -> nodes.calls().read(lane.node(), path, "", time, time))
+            (lane, time) -> nodes.calls().read(lane.node(), path, "", nodes.demanded(), time, time))
         .start()
         .thenApply(Calls::object);
   }
 
   /** As {@link #read(Nodes, String)}, by a request with a body that changes nothing. */
   public static CompletableFuture<JsonObject> read(Nodes nodes, Request request) {
-    return ofView(nodes, (lane, time) -> nodes.calls().read(lane.node(), request, time))
+    return ofView(
+            nodes, (lane, time) -> nodes.calls().read(lane.node(), request, nodes.demanded(), time))
         .thenApply(Calls::object);
   }
 
@@ -107,7 +108,7 @@ public final class RepeatableCall {
             nodes,
             Kind.READ,
             Duration.ZERO,
-            (lane, time) -> nodes.calls().read(lane.node(), request, time))
+            (lane, time) -> nodes.calls().read(lane.node(), request, nodes.demanded(), time))
         .start()
         .thenApply(Calls::object);
   }
@@ -118,7 +119,7 @@ public final class RepeatableCall {
             nodes,
             Kind.CLOSING,
             CLOSING_WAIT,
-            (lane, time) -> nodes.calls().read(lane.node(), request, time))
+            (lane, time) -> nodes.calls().read(lane.node(), request, nodes.demanded(), time))
         .start()
         .thenApply(Calls::object);
   }
@@ -199,10 +200,8 @@ public final class RepeatableCall {
     if (!rest.isEmpty()) {
       return attempt(rest, round, behind);
     }
-    // No node has served the call, and one lacked writes that this client has seen. Only
-    // unreachable nodes may have those, so the client stops demanding them.
     if (behind) {
-      nodes.calls().resetSession();
+      nodes.allBehind();
     }
     return nodes
         .calls()
@@ -224,7 +223,7 @@ public final class RepeatableCall {
             lane.hasRead();
           } else if (!cutShort || hasTime()) {
             // A request that merely ran into the call's deadline is not held against the node.
-            lane.failedToAnswer();
+            nodes.failedToAnswer(lane);
           }
           return new Attempt(nodes.calls(), response, failure);
         });

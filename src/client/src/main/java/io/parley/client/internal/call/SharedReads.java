@@ -2,6 +2,7 @@ package io.parley.client.internal.call;
 
 import io.parley.client.internal.http.Attempt;
 import io.parley.client.internal.http.Calls;
+import io.parley.client.internal.http.Versions;
 import io.parley.client.internal.json.Json;
 import io.parley.client.internal.json.JsonObject;
 import io.parley.client.internal.write.Lane;
@@ -29,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * writes.
  *
  * <p>A shared request gets one attempt, and settles only values and unknown names. Every other read
- * is repeated alone, so that each caller has its own errors, retries and timeout.
+ * is repeated alone, so that each caller has its own errors, retries and timeout. A read that
+ * demands more than the session goes alone from the start, because a node may wait for it in vain.
  */
 public final class SharedReads {
   /** Up to this many callers read in parallel, and none of them waits. */
@@ -108,9 +110,11 @@ public final class SharedReads {
   /**
    * A read that a caller waits for.
    *
+   * @param view the client or view that it was called on
    * @param end the deadline, by {@link System#nanoTime}
    */
-  private record Wanted(Item item, long end, CompletableFuture<Optional<Found>> result) {
+  private record Wanted(
+      Nodes view, Item item, long end, CompletableFuture<Optional<Found>> result) {
     Type type() {
       return item.type();
     }
@@ -128,33 +132,51 @@ public final class SharedReads {
     this.nodes = nodes;
   }
 
-  /** The item; empty if there is none of this name. */
-  public <T> Optional<T> read(Reader<T> reader, String name) {
-    return read(reader, name, "");
+  Caller caller(Nodes view) {
+    return new Caller(view);
   }
 
-  /** The same for an element of a set or map. */
-  public <T> Optional<T> read(Reader<T> reader, String name, String key) {
-    return Outcome.of(add(reader.type(), name, key)).map(found -> found.by(reader));
+  /** Reads for the client or for one of its views. */
+  public final class Caller {
+    private final Nodes view;
+
+    private Caller(Nodes view) {
+      this.view = view;
+    }
+
+    /** The item; empty if there is none of this name. */
+    public <T> Optional<T> read(Reader<T> reader, String name) {
+      return read(reader, name, "");
+    }
+
+    /** The same for an element of a set or map. */
+    public <T> Optional<T> read(Reader<T> reader, String name, String key) {
+      return Outcome.of(add(view, reader.type(), name, key)).map(found -> found.by(reader));
+    }
+
+    /** As {@link #read}. Each result gets its own thread, because a callback may block. */
+    public <T> CompletableFuture<Optional<T>> readAsync(Reader<T> reader, String name) {
+      return readAsync(reader, name, "");
+    }
+
+    public <T> CompletableFuture<Optional<T>> readAsync(Reader<T> reader, String name, String key) {
+      return add(view, reader.type(), name, key)
+          .thenApplyAsync(item -> item.map(found -> found.by(reader)), nodes.calls().threads());
+    }
   }
 
-  /** As {@link #read}. Each result gets its own thread, because a callback may block. */
-  public <T> CompletableFuture<Optional<T>> readAsync(Reader<T> reader, String name) {
-    return readAsync(reader, name, "");
-  }
-
-  public <T> CompletableFuture<Optional<T>> readAsync(Reader<T> reader, String name, String key) {
-    return add(reader.type(), name, key)
-        .thenApplyAsync(item -> item.map(found -> found.by(reader)), nodes.calls().threads());
-  }
-
-  private CompletableFuture<Optional<Found>> add(Type type, String name, String key) {
-    long end = System.nanoTime() + nodes.timeout().toNanos();
+  private CompletableFuture<Optional<Found>> add(Nodes view, Type type, String name, String key) {
+    long end = System.nanoTime() + view.timeout().toNanos();
     Wanted wanted =
         new Wanted(
+            view,
             new Item(type, Objects.requireNonNull(name, "name"), key),
             end,
             new CompletableFuture<>());
+    if (!nodes.calls().hasSeen(view.demanded())) {
+      sendAlone(wanted, nodes.choice(), 0, () -> {});
+      return wanted.result();
+    }
     List<Wanted> due;
     synchronized (this) {
       waiting.add(wanted);
@@ -229,7 +251,7 @@ public final class SharedReads {
    */
   private void sendAlone(Wanted one, List<Lane> choice, int attempts, Runnable ended) {
     var _ =
-        Nodes.ifKnown(nodes.read(one.item().path(), choice, attempts, one.end()))
+        Nodes.ifKnown(one.view().read(one.item().path(), choice, attempts, one.end()))
             .whenComplete(
                 (response, failure) -> {
                   ended.run();
@@ -276,7 +298,12 @@ public final class SharedReads {
 
   private void settle(List<Wanted> reads, HttpResponse<byte[]> response) {
     List<String> items = Calls.object(response).items("items");
+    Versions demanded = Versions.of(response.request().headers());
     for (int i = 0; items.size() == reads.size() && i < items.size(); i++) {
+      // The session may have been reset while the read waited.
+      if (!demanded.covers(reads.get(i).view().demanded())) {
+        continue;
+      }
       LineResult item = LineResult.of(nodes.calls(), items.get(i), response);
       if (item.refusal() == null) {
         reads.get(i).result().complete(Optional.of(new Found(null, item.body())));

@@ -11,12 +11,17 @@ import org.jspecify.annotations.Nullable;
  *
  * @param calls has sent the request, and reads the refusal in its response
  * @param answer the response, or null if there was none
- * @param failure why there was no response, or null if there was one
+ * @param failure why there was no response, or null if there was one. A refusal here is final
  */
 public record Attempt(
     Calls calls, @Nullable HttpResponse<byte[]> answer, @Nullable Throwable failure) {
   public @Nullable RefusedException refusal() {
-    return answer == null ? null : calls.refusal(answer).orElse(null);
+    if (answer != null) {
+      return calls.refusal(answer).orElse(null);
+    }
+    return failure != null && Calls.cause(failure) instanceof RefusedException refusal
+        ? refusal
+        : null;
   }
 
   /**
@@ -50,7 +55,7 @@ public record Attempt(
   /** Whether the result is final, so that asking another node would not help. */
   public boolean isFinal() {
     RefusedException refusal = refusal();
-    return isSuccess() || (refusal != null && !Calls.isTemporary(refusal));
+    return isSuccess() || (refusal != null && (answer == null || !Calls.isTemporary(refusal)));
   }
 
   /** The answer or the refusal of a final result. */

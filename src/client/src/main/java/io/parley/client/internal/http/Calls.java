@@ -39,7 +39,8 @@ import javax.net.ssl.SSLHandshakeException;
  * #isDoubtful}, {@link #neverArrived}, {@link #isStoppedBeforeParley}).
  *
  * <p>A request <b>in the session</b> carries the {@link SessionCursor}, so that a node refuses it
- * if it lacks writes that this client has already seen.
+ * if it lacks writes that this client has already seen. A read may demand further versions, which
+ * another process has seen. They are untrusted, and never become part of the session.
  */
 public final class Calls {
   static final String UNCONFIRMED = "urn:parley:problem:unconfirmed";
@@ -56,6 +57,7 @@ public final class Calls {
   public static final Duration PAUSE = Duration.ofMillis(100);
 
   private static final String WRONG_NODE = "urn:parley:problem:wrong-node";
+  private static final String LOST = Versions.HEADER + ": no node has";
   private static final String PARLEY_PROBLEM = "urn:parley:problem:";
   private static final String PROBLEM = "application/problem+json";
   private static final int INTERNAL = 500;
@@ -168,30 +170,66 @@ public final class Calls {
   /**
    * Reads in the session: by GET, or by POST if the body is not empty. The body is a cursor of the
    * feed or a JSON object.
+   *
+   * @param after what the node must have besides the session's versions. The read fails with a
+   *     {@link RefusedException} if no node has that any more
    */
   public CompletableFuture<HttpResponse<byte[]>> read(
-      URI node, String path, String body, Duration forHeaders, Duration forAll) {
+      URI node, String path, String body, Versions after, Duration forHeaders, Duration forAll) {
     HttpRequest.Builder request = request(node, path, forHeaders);
     if (!body.isEmpty()) {
       String mediaType = body.startsWith("{") ? "application/json" : "text/plain";
       request.header("Content-Type", mediaType).POST(BodyPublishers.ofString(body));
     }
-    return inSession(request, forAll);
+    return failIfLost(node, after, forAll, within(forAll, send(inSession(request, after))));
   }
 
-  /** As {@link #read(URI, String, String, Duration, Duration)}, with any method and body. */
-  public CompletableFuture<HttpResponse<byte[]>> read(URI node, Request call, Duration timeout) {
-    return inSession(request(node, call, timeout), timeout);
+  /** As the other {@code read}, with any method and body. */
+  public CompletableFuture<HttpResponse<byte[]>> read(
+      URI node, Request call, Versions after, Duration timeout) {
+    HttpRequest.Builder request = inSession(request(node, call, timeout), after);
+    return failIfLost(node, after, timeout, within(timeout, send(request)));
   }
 
-  /** Reads in this session, and gives a successful response's body to {@code body}. */
+  /** As {@code read}, but gives a successful response's body to {@code body}. */
   public CompletableFuture<HttpResponse<byte[]>> stream(
-      URI node, String path, BodySubscriber<byte[]> body, Duration forHeaders) {
-    return within(
-        forHeaders,
+      URI node, String path, Versions after, BodySubscriber<byte[]> body, Duration forHeaders) {
+    CompletableFuture<HttpResponse<byte[]>> read =
         send(
-            withSession(HttpRequest.newBuilder(Addresses.url(node, path))),
-            response -> response.statusCode() == 200 ? body : BodySubscribers.ofByteArray()));
+            inSession(HttpRequest.newBuilder(Addresses.url(node, path)), after),
+            response -> response.statusCode() == 200 ? body : BodySubscribers.ofByteArray());
+    return failIfLost(node, after, forHeaders, within(forHeaders, read));
+  }
+
+  /**
+   * Fails a read if no node has the given versions any more, so that it does not wait for them. The
+   * lost writes may be the session's instead, so the node is asked again about these alone.
+   */
+  private CompletableFuture<HttpResponse<byte[]>> failIfLost(
+      URI node, Versions after, Duration timeout, CompletableFuture<HttpResponse<byte[]>> read) {
+    if (after.isEmpty()) {
+      return read;
+    }
+    long end = System.nanoTime() + timeout.toNanos();
+    return read.thenCompose(
+        response -> {
+          Duration left = Duration.ofNanos(end - System.nanoTime());
+          if (loss(response).isEmpty() || !left.isPositive()) {
+            return read;
+          }
+          return within(left, send(demanding(after, request(node, "status", left))))
+              .thenCompose(
+                  status ->
+                      loss(status)
+                          .map(CompletableFuture::<HttpResponse<byte[]>>failedFuture)
+                          .orElse(read));
+        });
+  }
+
+  /** The refusal of a request that demands writes which no node has any more. */
+  private Optional<RefusedException> loss(HttpResponse<byte[]> response) {
+    return refusal(response)
+        .filter(refusal -> refusal.type().equals(BEHIND) && refusal.detail().startsWith(LOST));
   }
 
   /** Appends entries with identities at whichever node responds, even one behind this session. */
@@ -210,7 +248,7 @@ public final class Calls {
       request.header(Route.TARGET, target.name()).header("Idempotency-Key", key);
     }
     askFor(level, () -> timeout, request);
-    return inSession(request, timeout);
+    return within(timeout, send(inSession(request, Versions.NONE)));
   }
 
   /** Sends a request that is safe to repeat to one node, even if that is behind this session. */
@@ -219,14 +257,12 @@ public final class Calls {
     return within(timeout, send(only(target.name(), request(target.address(), call, timeout))));
   }
 
-  private CompletableFuture<HttpResponse<byte[]>> inSession(
-      HttpRequest.Builder request, Duration timeout) {
-    return within(timeout, send(withSession(request)));
+  private HttpRequest.Builder inSession(HttpRequest.Builder request, Versions after) {
+    return demanding(session.versions().merge(after), request);
   }
 
-  private HttpRequest.Builder withSession(HttpRequest.Builder request) {
-    String seen = session.text();
-    return seen.isEmpty() ? request : request.header(SessionCursor.HEADER, seen);
+  private static HttpRequest.Builder demanding(Versions versions, HttpRequest.Builder request) {
+    return versions.isEmpty() ? request : request.header(Versions.HEADER, versions.header());
   }
 
   /** Applies a timeout to the whole response. Java's own timeout ends with the headers. */
@@ -249,7 +285,17 @@ public final class Calls {
 
   /** Records an answer's cursor. Call this before the application gets the answer. */
   public void recordCursor(HttpResponse<byte[]> answer) {
-    session.recordCursor(answer.headers());
+    session.record(Versions.of(answer.headers()), Route.servedBy(answer).orElse(""));
+  }
+
+  /** Whether requests in the session demand these versions anyway. */
+  public boolean hasSeen(Versions versions) {
+    return versions.isEmpty() || session.versions().covers(versions);
+  }
+
+  /** A cursor for another process, which covers the session and the given versions. */
+  public String cursor(Versions given) {
+    return session.ranked(given).cursor();
   }
 
   /** Gives the lines of a stream to {@code lines}; ends when the stream does. */
@@ -310,13 +356,14 @@ public final class Calls {
     return Json.members(json(answer));
   }
 
-  /** Whether a request that failed cannot have reached the node. */
+  /** Whether a request that failed cannot have reached the node, or was refused there. */
   public static boolean neverArrived(Throwable failure) {
     Throwable cause = cause(failure);
     return cause instanceof ConnectException
         || cause instanceof HttpConnectTimeoutException
         || cause instanceof SSLHandshakeException
-        || cause instanceof NoTokenException;
+        || cause instanceof NoTokenException
+        || cause instanceof RefusedException;
   }
 
   public static Throwable cause(Throwable failure) {

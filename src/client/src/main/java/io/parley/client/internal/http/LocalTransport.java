@@ -58,7 +58,7 @@ final class LocalTransport {
           "mediaType",
           "Content-Type",
           "cursor",
-          SessionCursor.HEADER,
+          Versions.HEADER,
           "nodes",
           Levels.HEADER,
           "servedBy",

@@ -112,10 +112,8 @@ final class OutboxRoutes {
       }
     }
     behind = result.isBehind() ? behind + 1 : 0;
-    // As many responses as there are nodes have lacked writes that this client has seen. Those may
-    // be lost or out of reach, so the client stops demanding them.
     if (behind >= nodes.choice().size()) {
-      nodes.calls().resetSession();
+      nodes.allBehind();
     }
     if (result.isSuccess()) {
       succeeded.put(route, System.nanoTime());
