@@ -1,5 +1,6 @@
 package io.parley.client;
 
+import io.parley.client.internal.Arguments;
 import io.parley.client.internal.call.Nodes;
 import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.write.Lanes;
@@ -72,12 +73,12 @@ public final class Connection {
     return this;
   }
 
-  /** Sets the timeout of each call, 1 ms to 1 h. The default is 30 s. */
+  /**
+   * Sets the timeout of each call, 1 ms to 1 h. The default is 30 s. {@link Parley#withTimeout}
+   * gives some calls another.
+   */
   public Connection timeout(Duration max) {
-    if (max.toMillis() < 1 || max.compareTo(Duration.ofHours(1)) > 0) {
-      throw new IllegalArgumentException("timeout: got " + max + ", want PT0.001S to PT1H");
-    }
-    timeout = max;
+    timeout = Arguments.timeout(max);
     return this;
   }
 

@@ -12,6 +12,7 @@ import io.parley.client.internal.http.Versions;
 import io.parley.client.internal.write.Append;
 import io.parley.client.internal.write.Lane;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -30,7 +31,7 @@ import javax.sql.DataSource;
  * }</pre>
  *
  * <p>Blocking methods have non-blocking forms whose names end in {@code Async}. Both fail with a
- * {@link ParleyException} no later than {@link Connection#timeout}:
+ * {@link ParleyException} no later than {@link Connection#timeout} or {@link #withTimeout}:
  *
  * <ul>
  *   <li>{@link RefusedException}: the node refused the call; nothing has changed.
@@ -102,6 +103,17 @@ public final class Parley implements AutoCloseable {
    */
   public Parley after(String cursor) {
     return new Parley(nodes.after(Versions.parse(cursor)), true);
+  }
+
+  /**
+   * A view of this client whose calls have another timeout, 1 ms to 1 h. Like the view of {@link
+   * #after}, it is cheap, and needs no {@link #close}. A short timeout does not make other calls
+   * give up a node or a replication level sooner.
+   *
+   * @since 2.0.0
+   */
+  public Parley withTimeout(Duration timeout) {
+    return new Parley(nodes.withTimeout(Arguments.timeout(timeout)), true);
   }
 
   /** The log that all nodes share: it reads all streams, and appends to {@code default}. */
@@ -352,16 +364,19 @@ public final class Parley implements AutoCloseable {
   }
 
   /**
-   * Asks the nodes in turn whether they are ready, and returns whether one is.
+   * Asks the nodes in turn whether they are ready, and returns whether one is within the timeout.
    *
    * @throws RefusedException if none is, and one has refused the credentials
    * @since 1.1.0
    */
   public boolean isReady() {
     RefusedException refusal = null;
-    for (Lane lane : nodes.lanes()) {
+    long end = System.nanoTime() + nodes.timeout().toNanos();
+    List<Lane> lanes = nodes.lanes();
+    for (int i = 0; i < lanes.size(); i++) {
+      Duration turn = Duration.ofNanos((end - System.nanoTime()) / (lanes.size() - i));
       try {
-        if (lane.route().probe().join()) {
+        if (lanes.get(i).route().probe(turn).join()) {
           return true;
         }
       } catch (CompletionException e) {

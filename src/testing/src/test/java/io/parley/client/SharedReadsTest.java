@@ -105,6 +105,29 @@ class SharedReadsTest {
   }
 
   @Test
+  void aHastyReadLeavesASlowRequestAndTheOthersStay() {
+    CompletableFuture<Boolean> answered = new CompletableFuture<>();
+    shared =
+        exchange -> {
+          answered.join();
+          cluster.serve(exchange);
+        };
+    Counter hasty = parley.withTimeout(Duration.ofMillis(50)).counter("hanging");
+    paths.clear();
+    // So many reads fill a request, which is then sent at once.
+    List<CompletableFuture<BigInteger>> reads =
+        IntStream.range(0, 64)
+            .mapToObj(i -> (i == 0 ? hasty : parley.counter("visits")).valueAsync())
+            .toList();
+    assertInstanceOf(
+        UnavailableException.class,
+        assertThrows(CompletionException.class, reads.getFirst()::join).getCause());
+    answered.complete(true);
+    reads.stream().skip(1).forEach(read -> assertEquals(BigInteger.valueOf(7), read.join()));
+    assertTrue(Collections.frequency(paths, "counters/visits") < 32, paths::toString);
+  }
+
+  @Test
   void eachTypeGivesWhatASingleReadGives() {
     byte[] json = " {\n\"a\": 1 } ".getBytes(StandardCharsets.UTF_8);
     Codec<byte[]> raw = Codec.of("application/json", bytes -> bytes, bytes -> bytes);

@@ -131,4 +131,12 @@ public final class Arguments {
     }
     return name;
   }
+
+  /** Checks the timeout of a call. */
+  public static Duration timeout(Duration max) {
+    if (max.compareTo(Duration.ofMillis(1)) < 0 || max.compareTo(Duration.ofHours(1)) > 0) {
+      throw new IllegalArgumentException("timeout: got " + max + ", want PT0.001S to PT1H");
+    }
+    return max;
+  }
 }

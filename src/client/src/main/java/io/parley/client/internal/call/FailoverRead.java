@@ -51,7 +51,7 @@ record FailoverRead(Nodes nodes, String path, String body, boolean large, long e
               }
               return nodes
                   .calls()
-                  .after(roundEnded ? Calls.PAUSE : Duration.ZERO)
+                  .after(roundEnded ? nodes.pause() : Duration.ZERO)
                   .thenCompose(later -> until(isFinal, choice, attempt + 1));
             });
   }

@@ -41,8 +41,8 @@ import java.util.stream.Stream;
  * Lane}, and shares a batch request with concurrent writes. Any other change is a {@link
  * SingleCall}, with a request of its own. A read is a {@link FailoverRead}.
  *
- * <p>{@link #withLevel}, {@link #at} and {@link #after} return <b>views</b>, which differ in one
- * setting and share everything else.
+ * <p>{@link #withLevel}, {@link #at}, {@link #withTimeout} and {@link #after} return <b>views</b>,
+ * which differ in one setting and share everything else.
  */
 public final class Nodes {
   /** A longer cursor travels in a body, because servers limit the size of headers. */
@@ -120,14 +120,14 @@ public final class Nodes {
     this.sharedReads = new SharedReads(this);
   }
 
-  private Nodes(Nodes client, Lanes lanes, Versions after) {
+  private Nodes(Nodes client, Lanes lanes, Duration timeout, Versions after) {
     this.client = client;
     this.after = after;
     this.checking = client.checking;
     this.addresses = client.addresses;
     this.calls = client.calls;
     this.lanes = lanes;
-    this.timeout = client.timeout;
+    this.timeout = timeout;
     this.capacity = client.capacity;
     this.room = client.room;
     this.watches = client.watches;
@@ -147,7 +147,7 @@ public final class Nodes {
     if (isClosed()) {
       ofLevel.close();
     }
-    return new Nodes(client, ofLevel, after);
+    return new Nodes(client, ofLevel, timeout, after);
   }
 
   /** The same client, whose writes go only to the node with this id. */
@@ -161,12 +161,17 @@ public final class Nodes {
       // The other nodes tell where it is, if its address was not given.
       lanes().forEach(lane -> lane.route().refresh());
     }
-    return new Nodes(client, only, after);
+    return new Nodes(client, only, timeout, after);
   }
 
   /** The same client, whose reads see these versions too. */
   public Nodes after(Versions versions) {
-    return new Nodes(client, lanes, versions.merge(after));
+    return new Nodes(client, lanes, timeout, versions.merge(after));
+  }
+
+  /** The same client with another timeout for its calls. */
+  public Nodes withTimeout(Duration max) {
+    return new Nodes(client, lanes, max, after);
   }
 
   /** What reads must see besides the session's versions. */
@@ -201,11 +206,12 @@ public final class Nodes {
   }
 
   /**
-   * Whether this view's calls may fail where the client's succeed, because a node waits for a
-   * forged cursor. Such a failure must not mark a node as down or reset the session for everyone.
+   * Whether this view's calls may fail where the client's succeed, because they give a node less
+   * time, or make it wait for a forged cursor. Such a failure must not mark a node as down or reset
+   * the session for everyone.
    */
   private boolean mayFailAlone() {
-    return !after.isEmpty();
+    return !after.isEmpty() || timeout.compareTo(client.timeout) < 0;
   }
 
   /**
@@ -231,6 +237,16 @@ public final class Nodes {
 
   public Duration timeout() {
     return timeout;
+  }
+
+  /** The pause after all nodes have failed a call. A short timeout gets a shorter one. */
+  Duration pause() {
+    return Duration.ofNanos(Math.min(Calls.PAUSE.toNanos(), timeout.toNanos() / 10));
+  }
+
+  /** Whether there is time before a deadline for a pause, and as much again for an attempt. */
+  boolean hasTime(long end) {
+    return end - System.nanoTime() >= 2 * pause().toNanos();
   }
 
   /** Returns the stream that serves the application's callbacks. */
@@ -318,8 +334,7 @@ public final class Nodes {
         ? CompletableFuture.failedFuture(
             new UnavailableException(
                 "this client is closed. Create a new client with Parley.at(...)", null))
-        : new SingleCall(
-                calls, request, SendQueue.newKey(), lanes, System.nanoTime() + timeout.toNanos())
+        : new SingleCall(this, request, SendQueue.newKey(), System.nanoTime() + timeout.toNanos())
             .make()
             .thenApply(warnings::logged);
   }

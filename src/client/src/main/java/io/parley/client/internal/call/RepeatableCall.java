@@ -205,7 +205,7 @@ public final class RepeatableCall {
     }
     return nodes
         .calls()
-        .after(Calls.PAUSE)
+        .after(nodes.pause())
         .thenCompose(later -> attempt(nodes.choice(), round + 1, false));
   }
 
@@ -288,8 +288,7 @@ public final class RepeatableCall {
         lastRefusal == null ? last.reason() : lastRefusal);
   }
 
-  /** Whether there is time for a pause, and as much again for another attempt. */
   private boolean hasTime() {
-    return end - System.nanoTime() >= 2 * Calls.PAUSE.toNanos();
+    return nodes.hasTime(end);
   }
 }

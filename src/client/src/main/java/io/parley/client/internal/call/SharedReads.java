@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -112,9 +113,14 @@ public final class SharedReads {
    *
    * @param view the client or view that it was called on
    * @param end the deadline, by {@link System#nanoTime}
+   * @param alone whether it has got a request of its own
    */
   private record Wanted(
-      Nodes view, Item item, long end, CompletableFuture<Optional<Found>> result) {
+      Nodes view,
+      Item item,
+      long end,
+      AtomicBoolean alone,
+      CompletableFuture<Optional<Found>> result) {
     Type type() {
       return item.type();
     }
@@ -172,6 +178,7 @@ public final class SharedReads {
             view,
             new Item(type, Objects.requireNonNull(name, "name"), key),
             end,
+            new AtomicBoolean(),
             new CompletableFuture<>());
     if (!nodes.calls().hasSeen(view.demanded())) {
       sendAlone(wanted, nodes.choice(), 0, () -> {});
@@ -228,9 +235,16 @@ public final class SharedReads {
       sendAlone(due.getFirst(), choice, 0, () -> ended(1));
       return;
     }
-    // The first read is the oldest, so it has the earliest deadline. The sort puts the reads in the
-    // order of the response, whose items are matched by position.
-    long end = due.getFirst().end();
+    // The request has the client's own time. A read that has less leaves it when its turn is over.
+    long now = System.nanoTime();
+    long end = now + nodes.timeout().toNanos();
+    for (Wanted one : due) {
+      long turn = Math.min(one.view().turn(0).toNanos(), one.end() - now);
+      if (turn < nodes.turn(0).toNanos()) {
+        var _ = nodes.calls().after(Duration.ofNanos(turn)).thenRun(() -> repeat(one, choice, 1));
+      }
+    }
+    // The sort puts the reads in the order of the response, whose items are matched by position.
     List<Wanted> reads = due.stream().sorted(Comparator.comparing(Wanted::type)).toList();
     var _ =
         nodes
@@ -289,10 +303,15 @@ public final class SharedReads {
       }
     }
     for (Wanted one : reads) {
-      if (!one.result().isDone()) {
-        // A node that has failed or is behind is not asked again before the others.
-        sendAlone(one, choice, read.isFinal() ? 0 : 1, () -> {});
-      }
+      // A node that has failed or is behind is not asked again before the others.
+      repeat(one, choice, read.isFinal() ? 0 : 1);
+    }
+  }
+
+  /** Sends a read of a shared request again alone, unless it has ended or was repeated already. */
+  private void repeat(Wanted one, List<Lane> choice, int attempts) {
+    if (!one.result().isDone() && one.alone().compareAndSet(false, true)) {
+      sendAlone(one, choice, attempts, () -> {});
     }
   }
 

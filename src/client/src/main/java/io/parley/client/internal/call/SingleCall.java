@@ -22,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
  *
  * @param end the deadline, by {@link System#nanoTime}
  */
-public record SingleCall(Calls calls, Request request, String key, Lanes nodes, long end) {
+public record SingleCall(Nodes nodes, Request request, String key, long end) {
 
   /** Tries the nodes in rounds, until one takes or refuses it, or the time is over. */
   CompletableFuture<HttpResponse<byte[]>> make() {
@@ -61,20 +61,21 @@ public record SingleCall(Calls calls, Request request, String key, Lanes nodes, 
 
   private CompletableFuture<Attempt> send(Lane lane, Route.Target target) {
     Duration left = Duration.ofNanos(Math.max(1, end - System.nanoTime()));
-    return calls
+    return nodes
+        .calls()
         .call(target, request, key, nodes.level(), left)
         .handle(
             (response, failure) -> {
               if (response == null) {
-                lane.failedToAnswer();
+                nodes.failedToAnswer(lane);
               } else {
-                calls.recordCursor(response);
+                nodes.calls().recordCursor(response);
                 lane.route().refresh();
-                if (!calls.isWrongNode(response)) {
+                if (!nodes.calls().isWrongNode(response)) {
                   lane.route().hit();
                 }
               }
-              return new Attempt(calls, response, failure);
+              return new Attempt(nodes.calls(), response, failure);
             });
   }
 
@@ -91,8 +92,9 @@ public record SingleCall(Calls calls, Request request, String key, Lanes nodes, 
       return CompletableFuture.failedFuture(
           new UnconfirmedException(target.address(), last.reason()));
     }
-    return calls
-        .after(Calls.PAUSE)
+    return nodes
+        .calls()
+        .after(nodes.pause())
         .thenCompose(later -> send(lane, new Route.Target(lane.node(), target.name())))
         .thenCompose(result -> result.isSuccess() ? outcome(result) : retry(lane, target, result));
   }
@@ -109,7 +111,7 @@ public record SingleCall(Calls calls, Request request, String key, Lanes nodes, 
   }
 
   private boolean isWrongNode(Attempt result) {
-    return result.answer() != null && calls.isWrongNode(result.answer());
+    return result.answer() != null && nodes.calls().isWrongNode(result.answer());
   }
 
   /** Whether a failed attempt may have taken effect at the node nevertheless. */
@@ -124,23 +126,21 @@ public record SingleCall(Calls calls, Request request, String key, Lanes nodes, 
 
   /** An attempt without time for its response could only end unconfirmed. */
   private boolean hasTime() {
-    return end - System.nanoTime() >= 2 * Calls.PAUSE.toNanos();
+    return nodes.hasTime(end);
   }
 
   private CompletableFuture<HttpResponse<byte[]>> next(
       List<Lane> rest, Attempt last, boolean behind) {
     if (!hasTime()) {
       return CompletableFuture.failedFuture(
-          Lanes.unavailable("no node has taken the call in time", nodes.all(), last.reason()));
+          Lanes.unavailable("no node has taken the call in time", nodes.lanes(), last.reason()));
     }
     if (!rest.isEmpty()) {
       return to(rest, behind);
     }
-    // No node has taken the call, and one lacked writes that this client has seen. Only unreachable
-    // nodes may have those, so the client stops demanding them.
     if (behind) {
-      calls.resetSession();
+      nodes.allBehind();
     }
-    return calls.after(Calls.PAUSE).thenCompose(later -> make());
+    return nodes.calls().after(nodes.pause()).thenCompose(later -> make());
   }
 }

@@ -14,6 +14,9 @@ public interface BatchRequest {
   /** The idempotency key of the whole batch, if it has one. */
   Optional<String> key();
 
-  /** The time until the first of its open writes times out. */
+  /**
+   * The time until the first of its open writes times out. Only those with the longest timeout
+   * count, so that a hasty caller does not shorten the others' wait for peers.
+   */
   Duration timeLeft();
 }

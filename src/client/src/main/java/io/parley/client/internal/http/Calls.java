@@ -266,7 +266,7 @@ public final class Calls {
   }
 
   /** Applies a timeout to the whole response. Java's own timeout ends with the headers. */
-  private static <T> CompletableFuture<T> within(Duration timeout, CompletableFuture<T> request) {
+  static <T> CompletableFuture<T> within(Duration timeout, CompletableFuture<T> request) {
     return request
         .copy()
         .orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS)

@@ -5,6 +5,7 @@ import io.parley.client.internal.http.Route;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -45,7 +46,11 @@ record Batch(List<Line> lines, Optional<String> key) implements BatchRequest {
   @Override
   public Duration timeLeft() {
     return Duration.ofNanos(
-        lines.stream().filter(line -> !line.isDone()).mapToLong(Line::nanosLeft).min().orElse(0));
+        lines.stream()
+            .filter(line -> !line.isDone())
+            .min(Comparator.comparing(Line::timeout).reversed().thenComparingLong(Line::nanosLeft))
+            .map(Line::nanosLeft)
+            .orElse(0L));
   }
 
   /**

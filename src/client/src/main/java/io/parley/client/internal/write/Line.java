@@ -36,6 +36,7 @@ public final class Line {
   }
 
   private final Write write;
+  private final Duration timeout;
   private final long deadline;
   private final Lanes lanes;
 
@@ -66,6 +67,7 @@ public final class Line {
    */
   public Line(Write write, Duration timeout, Lanes lanes) {
     this.lanes = lanes;
+    this.timeout = timeout;
     this.deadline = System.nanoTime() + timeout.toNanos();
     this.write = write;
   }
@@ -100,6 +102,10 @@ public final class Line {
     doubtful = true;
     hedges.incrementAndGet();
     lanes.dispatch(this);
+  }
+
+  Duration timeout() {
+    return timeout;
   }
 
   long nanosLeft() {
