@@ -425,8 +425,8 @@ public final class Parley implements AutoCloseable {
   }
 
   /**
-   * Stops accepting writes. Open calls finish or time out. Processors end without a checkpoint, so
-   * close them first.
+   * Stops accepting writes. Open calls finish or time out, and then the client's threads and
+   * connections end. Processors end without a checkpoint, so close them first.
    *
    * <p>Closing a client closes its views too. Closing a view does nothing.
    */
@@ -434,6 +434,7 @@ public final class Parley implements AutoCloseable {
   public void close() {
     if (!isView) {
       nodes.close();
+      nodes.calls().close();
     }
   }
 }

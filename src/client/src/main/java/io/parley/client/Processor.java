@@ -1,6 +1,7 @@
 package io.parley.client;
 
 import io.parley.client.internal.HostServer;
+import io.parley.client.internal.call.Nodes;
 import io.parley.client.internal.call.Outcome;
 import io.parley.client.internal.group.Lease;
 import io.parley.client.internal.group.ProcessorContext;
@@ -228,12 +229,11 @@ public final class Processor implements AutoCloseable {
       return;
     }
     // Not interruptible: an interrupt is the usual reason for closing.
-    boolean inTime =
-        ended()
-            .handle((result, reported) -> true)
-            .completeOnTimeout(false, context.nodes().timeout().toNanos(), TimeUnit.NANOSECONDS)
-            .join();
-    if (!inTime) {
+    CompletableFuture<Boolean> inTime = ended().handle((result, reported) -> true);
+    Nodes nodes = context.nodes();
+    var _ =
+        nodes.calls().ifOpenAfter(nodes.timeout(), inTime).thenRun(() -> inTime.complete(false));
+    if (!inTime.join()) {
       loop.abort();
     }
   }

@@ -65,31 +65,30 @@ record FailoverRead(Nodes nodes, String path, String body, boolean large, long e
     long left = end - System.nanoTime();
     // At least 1 ms, because the deadline may have passed and HttpRequest needs a positive timeout.
     Duration timeout = Duration.ofNanos(Math.max(1_000_000, Math.min(turn, left)));
-    AtomicBoolean ended = new AtomicBoolean();
+    CompletableFuture<HttpResponse<byte[]>> request =
+        nodes
+            .calls()
+            .read(
+                lane.node(),
+                path,
+                body,
+                nodes.demanded(),
+                timeout,
+                large ? Duration.ofNanos(left) : timeout);
     BooleanSupplier ready =
-        path.startsWith("log/") ? probeIfSlow(lane, timeout, ended) : () -> false;
-    return nodes
-        .calls()
-        .read(
-            lane.node(),
-            path,
-            body,
-            nodes.demanded(),
-            timeout,
-            large ? Duration.ofNanos(left) : timeout)
-        .handle(
-            (answer, failure) -> {
-              ended.set(true);
-              if (answer != null) {
-                nodes.calls().recordCursor(answer);
-                lane.hasRead();
-              } else if ((left >= turn && !ready.getAsBoolean()) || Calls.neverArrived(failure)) {
-                // A timeout counts against the node only if it had its whole turn, and did not
-                // respond to the probe either. A failure to connect always counts.
-                nodes.failedToAnswer(lane);
-              }
-              return new Attempt(nodes.calls(), answer, failure);
-            });
+        path.startsWith("log/") ? probeIfSlow(lane, timeout, request) : () -> false;
+    return request.handle(
+        (answer, failure) -> {
+          if (answer != null) {
+            nodes.calls().recordCursor(answer);
+            lane.hasRead();
+          } else if ((left >= turn && !ready.getAsBoolean()) || Calls.neverArrived(failure)) {
+            // A timeout counts against the node only if it had its whole turn, and did not
+            // respond to the probe either. A failure to connect always counts.
+            nodes.failedToAnswer(lane);
+          }
+          return new Attempt(nodes.calls(), answer, failure);
+        });
   }
 
   /**
@@ -97,15 +96,15 @@ record FailoverRead(Nodes nodes, String path, String body, boolean large, long e
    * whether that probe has found the node ready so far. A read of the log may be slow because it
    * waits for the archive. Such a node still takes writes, so it must not be marked as down.
    */
-  private BooleanSupplier probeIfSlow(Lane lane, Duration limit, AtomicBoolean ended) {
+  private BooleanSupplier probeIfSlow(Lane lane, Duration limit, CompletableFuture<?> request) {
     AtomicBoolean ready = new AtomicBoolean();
     var _ =
         nodes
             .calls()
-            .after(limit.dividedBy(2))
+            .ifOpenAfter(limit.dividedBy(2), request)
             .thenCompose(
                 later ->
-                    ended.get() || nodes.isClosed()
+                    nodes.isClosed()
                         ? CompletableFuture.completedFuture(false)
                         : lane.route().probe())
             .thenAccept(ready::set);

@@ -238,10 +238,10 @@ public final class RepeatableCall {
     var _ =
         nodes
             .calls()
-            .after(PROBE_AFTER)
+            .ifOpenAfter(PROBE_AFTER, open)
             .thenCompose(
                 later ->
-                    open.isDone() || !hasAlternative(lane)
+                    !hasAlternative(lane)
                         ? CompletableFuture.completedFuture(true)
                         : lane.route().probe())
             .exceptionally(

@@ -241,7 +241,11 @@ public final class SharedReads {
     for (Wanted one : due) {
       long turn = Math.min(one.view().turn(0).toNanos(), one.end() - now);
       if (turn < nodes.turn(0).toNanos()) {
-        var _ = nodes.calls().after(Duration.ofNanos(turn)).thenRun(() -> repeat(one, choice, 1));
+        var _ =
+            nodes
+                .calls()
+                .ifOpenAfter(Duration.ofNanos(turn), one.result())
+                .thenRun(() -> repeat(one, choice, 1));
       }
     }
     // The sort puts the reads in the order of the response, whose items are matched by position.

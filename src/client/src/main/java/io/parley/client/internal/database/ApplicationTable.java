@@ -3,7 +3,7 @@ package io.parley.client.internal.database;
 import io.parley.client.Parley;
 import io.parley.client.internal.HostServer;
 import io.parley.client.internal.LossyDatabases;
-import io.parley.client.internal.http.Calls;
+import io.parley.client.internal.http.Threads;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -50,7 +50,7 @@ public enum ApplicationTable {
    */
   public void createIfMissing(DataSource database) throws SQLException {
     FutureTask<Boolean> task = new FutureTask<>(() -> create(database));
-    Calls.daemon(task).start();
+    Threads.daemon(task).start();
     try {
       task.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException e) {

@@ -14,8 +14,10 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandler;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpResponse.BodySubscriber;
 import java.net.http.HttpResponse.BodySubscribers;
+import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -23,9 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Flow;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLHandshakeException;
@@ -65,12 +65,7 @@ public final class Calls {
   private static final int TIMEOUT = 408;
   private static final int TOO_MANY = 429;
 
-  /**
-   * Replaces Java's default executor, which starts a thread for each task on two processors. Idle
-   * threads end by themselves, so it needs no shutdown.
-   */
-  private final Executor threads = Executors.newCachedThreadPool(Calls::daemon);
-
+  private final Threads threads = new Threads();
   private final Exchanges exchanges;
   private final Directory directory = new Directory();
   private final LocalTransport local;
@@ -86,14 +81,8 @@ public final class Calls {
     this.failures = failures;
   }
 
-  public static Thread daemon(Runnable work) {
-    Thread thread = new Thread(null, work, "parley-client", 0, false);
-    thread.setDaemon(true);
-    return thread;
-  }
-
   /** Runs the client's own work. */
-  public Executor threads() {
+  public Threads threads() {
     return threads;
   }
 
@@ -107,9 +96,23 @@ public final class Calls {
 
   /** Completes after a pause. */
   public CompletableFuture<Void> after(Duration pause) {
-    return CompletableFuture.runAsync(
-        () -> {},
-        CompletableFuture.delayedExecutor(pause.toNanos(), TimeUnit.NANOSECONDS, threads));
+    CompletableFuture<Void> over = new CompletableFuture<>();
+    threads.schedule(pause, () -> over.complete(null));
+    return over;
+  }
+
+  /** Completes after a pause, but only if the request is still open then. */
+  public CompletableFuture<Void> ifOpenAfter(Duration pause, CompletableFuture<?> request) {
+    CompletableFuture<Void> over = new CompletableFuture<>();
+    Threads.Timer timer = threads.schedule(pause, () -> over.complete(null));
+    var _ = request.whenComplete((_, _) -> timer.cancel());
+    return over;
+  }
+
+  /** Lets the client's threads and connections end as soon as no call needs them. */
+  public void close() {
+    exchanges.close();
+    threads.close();
   }
 
   /** Nothing was sent, because the application gave no usable token. */
@@ -148,8 +151,8 @@ public final class Calls {
                         answer ->
                             answer
                                 .map(CompletableFuture::completedFuture)
-                                .orElseGet(() -> exchanges.send(ready)))
-                : exchanges.send(ready));
+                                .orElseGet(() -> within(timeout, send(ready))))
+                : within(timeout, send(ready)));
   }
 
   /** Lets only this node or origin take the request; any node if the name is empty. */
@@ -195,7 +198,7 @@ public final class Calls {
   public CompletableFuture<HttpResponse<byte[]>> stream(
       URI node, String path, Versions after, BodySubscriber<byte[]> body, Duration forHeaders) {
     CompletableFuture<HttpResponse<byte[]>> read =
-        send(
+        stream(
             inSession(HttpRequest.newBuilder(Addresses.url(node, path)), after),
             response -> response.statusCode() == 200 ? body : BodySubscribers.ofByteArray());
     return failIfLost(node, after, forHeaders, within(forHeaders, read));
@@ -265,17 +268,17 @@ public final class Calls {
     return versions.isEmpty() ? request : request.header(Versions.HEADER, versions.header());
   }
 
-  /** Applies a timeout to the whole response. Java's own timeout ends with the headers. */
-  static <T> CompletableFuture<T> within(Duration timeout, CompletableFuture<T> request) {
-    return request
-        .copy()
-        .orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS)
-        // Async, to keep the single timeout thread free.
-        .exceptionallyComposeAsync(
-            failure -> {
-              request.cancel(true);
-              return CompletableFuture.failedFuture(cause(failure));
-            });
+  /**
+   * Fails a request, and so aborts it, unless its whole response arrives in time. Java's own
+   * timeout may end with the headers.
+   */
+  <T> CompletableFuture<T> within(Duration timeout, CompletableFuture<T> request) {
+    var _ = ifOpenAfter(timeout, request).thenRun(() -> request.completeExceptionally(timedOut()));
+    return request;
+  }
+
+  private static HttpTimeoutException timedOut() {
+    return new HttpTimeoutException("request timed out");
   }
 
   /** Asks a node for its status, even if the node is behind this session. */
@@ -301,7 +304,7 @@ public final class Calls {
   /** Gives the lines of a stream to {@code lines}; ends when the stream does. */
   public CompletableFuture<HttpResponse<byte[]>> events(
       URI node, String path, Flow.Subscriber<String> lines) {
-    return send(
+    return stream(
         HttpRequest.newBuilder(Addresses.url(node, path)),
         answer ->
             answer.statusCode() == 200
@@ -326,12 +329,16 @@ public final class Calls {
   }
 
   private CompletableFuture<HttpResponse<byte[]>> send(HttpRequest.Builder request) {
-    return authorised(request, exchanges::send);
+    return authorised(request, this::send);
   }
 
-  private CompletableFuture<HttpResponse<byte[]>> send(
+  private CompletableFuture<HttpResponse<byte[]>> send(HttpRequest request) {
+    return exchanges.send(request, BodyHandlers.ofByteArray());
+  }
+
+  private CompletableFuture<HttpResponse<byte[]>> stream(
       HttpRequest.Builder request, BodyHandler<byte[]> handler) {
-    return authorised(request, ready -> exchanges.send(ready, handler));
+    return authorised(request, ready -> exchanges.stream(ready, handler));
   }
 
   private CompletableFuture<HttpResponse<byte[]>> authorised(

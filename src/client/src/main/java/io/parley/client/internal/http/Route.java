@@ -99,7 +99,7 @@ public final class Route {
 
   /** As {@link #probe()}, but the result fails after this time, while the search goes on. */
   public CompletableFuture<Boolean> probe(Duration timeout) {
-    return Calls.within(timeout, probe().copy());
+    return calls.within(timeout, probe().copy());
   }
 
   /** Searches for the node. The result says whether it is ready; it fails if it is not found. */

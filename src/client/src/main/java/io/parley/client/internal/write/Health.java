@@ -3,11 +3,12 @@ package io.parley.client.internal.write;
 import io.parley.client.RefusedException;
 import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.http.Route;
+import io.parley.client.internal.http.Threads;
+import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks whether the node of a {@link Lane} takes new calls, and limits the lane's open requests. A
@@ -35,6 +36,7 @@ public final class Health {
   private static final int DOUBLINGS = 6;
 
   private final Route route;
+  private final Threads threads;
   private final boolean waitsForPeers;
   private final Runnable onFailure;
   private final Consumer<Optional<Throwable>> onRecovery;
@@ -55,8 +57,10 @@ public final class Health {
   private int failures;
 
   private boolean down;
-  private boolean watchScheduled;
   private boolean closed;
+
+  /** The next check for silence; null if none is scheduled. */
+  private Threads.@Nullable Timer nextWatch;
 
   /**
    * @param waitsForPeers whether a healthy node may be slow to respond; if so, silence only leads
@@ -67,10 +71,12 @@ public final class Health {
    */
   Health(
       Route route,
+      Threads threads,
       boolean waitsForPeers,
       Runnable onFailure,
       Consumer<Optional<Throwable>> onRecovery) {
     this.route = route;
+    this.threads = threads;
     this.waitsForPeers = waitsForPeers;
     this.onFailure = onFailure;
     this.onRecovery = onRecovery;
@@ -101,8 +107,7 @@ public final class Health {
    * @return the generation to pass to {@link #end}, or {@link #NOT_NOW}
    */
   synchronized int begin() {
-    if (!watchScheduled && !down) {
-      watchScheduled = true;
+    if (nextWatch == null && !down) {
       watchLater();
     }
     if (down || underWay == AT_ONCE) {
@@ -119,12 +124,20 @@ public final class Health {
       underWay--;
       heard = System.nanoTime();
     }
+    stopWatchingIfDone();
+  }
+
+  /** A pending check would keep a closed client's timer alive. */
+  private void stopWatchingIfDone() {
+    if (closed && underWay == 0 && nextWatch != null) {
+      nextWatch.cancel();
+      nextWatch = null;
+    }
   }
 
   /** Schedules a check, because all callers may be blocked on a silent node. */
   private void watchLater() {
-    CompletableFuture.delayedExecutor(Route.SILENT.toMillis(), TimeUnit.MILLISECONDS)
-        .execute(this::watch);
+    nextWatch = threads.schedule(Route.SILENT, this::watch);
   }
 
   /** Checks for silence, and repeats itself while the node is up and has open requests. */
@@ -142,8 +155,8 @@ public final class Health {
     }
     boolean up = isUp();
     synchronized (this) {
-      watchScheduled = up && underWay > 0;
-      if (watchScheduled) {
+      nextWatch = null;
+      if (up && underWay > 0) {
         watchLater();
       }
     }
@@ -170,7 +183,7 @@ public final class Health {
     if (!closed) {
       long pause = SHORTEST_PAUSE_MILLIS << Math.min(failures++, DOUBLINGS);
       long chosen = ThreadLocalRandom.current().nextLong(pause / 2, pause + 1);
-      CompletableFuture.delayedExecutor(chosen, TimeUnit.MILLISECONDS).execute(this::ask);
+      threads.schedule(Duration.ofMillis(chosen), this::ask);
     }
   }
 
@@ -211,5 +224,6 @@ public final class Health {
   /** Stops probing. */
   synchronized void close() {
     closed = true;
+    stopWatchingIfDone();
   }
 }

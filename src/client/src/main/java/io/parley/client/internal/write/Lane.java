@@ -14,7 +14,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -99,6 +98,7 @@ public final class Lane {
     this.health =
         new Health(
             route,
+            calls.threads(),
             Levels.needsPeers(level),
             () -> {
               handOver();
@@ -112,7 +112,7 @@ public final class Lane {
     // keeps sendNext from probing again, which would not help: a node that throttles logins would
     // not repeat that refusal so soon.
     boolean refused = refusal.isPresent() && identifying.compareAndSet(false, true);
-    giveUpLater(List.copyOf(underWay.values()));
+    giveUpLater();
     sendNext();
     lanes.unpark();
     if (refused) {
@@ -121,9 +121,8 @@ public final class Lane {
   }
 
   /** Cancels requests from before a failure after a grace period. They may never be answered. */
-  private static void giveUpLater(List<OpenRequest> requests) {
-    CompletableFuture.delayedExecutor(GRACE.toMillis(), TimeUnit.MILLISECONDS)
-        .execute(() -> requests.forEach(OpenRequest::cancel));
+  private void giveUpLater() {
+    underWay.values().forEach(request -> request.cancelAfter(calls, GRACE));
   }
 
   public URI node() {
@@ -265,8 +264,7 @@ public final class Lane {
     if (lingerTimerFor != begun) {
       lingerTimerFor = begun;
       int now = begun;
-      CompletableFuture.delayedExecutor(LINGER.toNanos(), TimeUnit.NANOSECONDS, calls.threads())
-          .execute(() -> lingerNoMore(now));
+      calls.threads().schedule(LINGER, () -> lingerNoMore(now));
     }
     return true;
   }
@@ -329,8 +327,9 @@ public final class Lane {
     queue.addFirst(lines);
   }
 
-  /** Stops probing the node. */
+  /** Stops probing the node, and waits for no response longer than its callers do. */
   void close() {
     health.close();
+    underWay.values().forEach(request -> request.cancelAfter(calls, request.timeLeft()));
   }
 }

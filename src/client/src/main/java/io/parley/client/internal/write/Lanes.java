@@ -5,6 +5,7 @@ import io.parley.client.UnavailableException;
 import io.parley.client.internal.HostServer;
 import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.http.Route;
+import io.parley.client.internal.http.Threads;
 import java.net.URI;
 import java.util.List;
 import java.util.Queue;
@@ -67,6 +68,10 @@ public final class Lanes {
     if (!known && !closed) {
       add(node, List.of(address), this::discover);
     }
+  }
+
+  Threads threads() {
+    return calls.threads();
   }
 
   public ReplicationLevel level() {

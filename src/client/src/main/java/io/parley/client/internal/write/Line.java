@@ -5,11 +5,10 @@ import io.parley.client.ParleyException;
 import io.parley.client.RefusedException;
 import io.parley.client.UnconfirmedException;
 import io.parley.client.internal.http.Route;
+import io.parley.client.internal.http.Threads;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +39,10 @@ public final class Line {
   private final long deadline;
   private final Lanes lanes;
 
-  /** Ends with the result or at the timeout. Callers get another future; see {@link #answer()}. */
+  /**
+   * Ends with the result, or is cancelled at the timeout. Callers get another future; see {@link
+   * #answer()}.
+   */
   private final CompletableFuture<String> answer = new CompletableFuture<>();
 
   /** The node that has or may have the write. */
@@ -126,20 +128,20 @@ public final class Line {
    */
   public CompletableFuture<String> answer() {
     CompletableFuture<String> ended = new CompletableFuture<>();
+    Threads.Timer timer =
+        lanes.threads().schedule(Duration.ofNanos(nanosLeft()), () -> answer.cancel(false));
     var _ =
-        answer
-            .orTimeout(nanosLeft(), TimeUnit.NANOSECONDS)
-            .whenComplete(
-                (body, failure) -> {
-                  if (failure == null) {
-                    ended.complete(body);
-                  } else if (failure instanceof TimeoutException) {
-                    // Application callbacks must not block the single timeout thread.
-                    var unusedLater = CompletableFuture.runAsync(() -> complete(ended));
-                  } else {
-                    ended.completeExceptionally(failure);
-                  }
-                });
+        answer.whenComplete(
+            (body, failure) -> {
+              timer.cancel();
+              if (failure == null) {
+                ended.complete(body);
+              } else if (answer.isCancelled()) {
+                complete(ended);
+              } else {
+                ended.completeExceptionally(failure);
+              }
+            });
     return ended;
   }
 

@@ -1,6 +1,8 @@
 package io.parley.client.internal.write;
 
+import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.http.Route;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -19,8 +21,18 @@ final class OpenRequest {
     this.response = response;
   }
 
-  void cancel() {
-    response.cancel(true);
+  void cancelAfter(Calls calls, Duration delay) {
+    var _ = calls.ifOpenAfter(delay, response).thenRun(() -> response.cancel(true));
+  }
+
+  /** The time after which all its writes have certainly ended. */
+  Duration timeLeft() {
+    return Calls.PAUSE.plusNanos(
+        batch.lines().stream()
+            .filter(line -> !line.isDone())
+            .mapToLong(Line::nanosLeft)
+            .max()
+            .orElse(0));
   }
 
   /**

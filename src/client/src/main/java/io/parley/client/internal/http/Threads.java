@@ -1,0 +1,75 @@
+package io.parley.client.internal.http;
+
+import java.time.Duration;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The threads and the timer of one client. The JVM's shared ones will not do, because an
+ * application that keeps them busy would delay the client's timeouts and responses. Thread-safe.
+ *
+ * <p>They are never shut down, because calls that are open when the client closes still need them.
+ * Instead, idle threads end: after a minute at first, and at once after {@link #close}.
+ */
+public final class Threads implements Executor {
+  private static final Duration IDLE = Duration.ofMinutes(1);
+
+  /** Not zero, because the timer's thread wakes this often while it waits for a task. */
+  private static final Duration IDLE_WHEN_CLOSED = Duration.ofMillis(50);
+
+  private final ThreadPoolExecutor pool =
+      new ThreadPoolExecutor(
+          0,
+          Integer.MAX_VALUE,
+          IDLE.toNanos(),
+          TimeUnit.NANOSECONDS,
+          new SynchronousQueue<>(),
+          Threads::daemon);
+
+  private final ScheduledThreadPoolExecutor timer =
+      new ScheduledThreadPoolExecutor(1, Threads::daemon);
+
+  Threads() {
+    timer.setRemoveOnCancelPolicy(true);
+    timer.setKeepAliveTime(IDLE.toNanos(), TimeUnit.NANOSECONDS);
+    timer.allowCoreThreadTimeOut(true);
+  }
+
+  /** Creates a thread that inherits no thread-local values of the caller that needs it first. */
+  public static Thread daemon(Runnable work) {
+    return Thread.ofPlatform()
+        .name("parley-client")
+        .daemon()
+        .inheritInheritableThreadLocals(false)
+        .unstarted(work);
+  }
+
+  /** Runs a task at once. It may block, as an application's callback does. */
+  @Override
+  public void execute(Runnable task) {
+    pool.execute(task);
+  }
+
+  /** As {@link #execute}, after a delay. Cancelling the result before then frees the task. */
+  public Timer schedule(Duration delay, Runnable task) {
+    Future<?> scheduled =
+        timer.schedule(() -> execute(task), delay.toNanos(), TimeUnit.NANOSECONDS);
+    return () -> scheduled.cancel(false);
+  }
+
+  /** A task that waits for its time. */
+  public interface Timer {
+    /** Drops the task, unless its time has come. */
+    void cancel();
+  }
+
+  /** Lets each thread end as soon as it has no work. */
+  void close() {
+    pool.setKeepAliveTime(IDLE_WHEN_CLOSED.toNanos(), TimeUnit.NANOSECONDS);
+    timer.setKeepAliveTime(IDLE_WHEN_CLOSED.toNanos(), TimeUnit.NANOSECONDS);
+  }
+}
