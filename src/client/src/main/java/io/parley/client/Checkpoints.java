@@ -3,6 +3,7 @@ package io.parley.client;
 import io.parley.client.internal.Arguments;
 import io.parley.client.internal.call.Nodes;
 import io.parley.client.internal.call.Outcome;
+import io.parley.client.internal.call.Pending;
 import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.http.Request;
 import io.parley.client.internal.json.Json;
@@ -193,7 +194,7 @@ public final class Checkpoints {
         "checkpoints?limit=100"
             + filter
             + (series == null ? "" : "&series=" + PathNames.encoded(series));
-    return pages(path, "", new ArrayList<>(), enough);
+    return Pending.read(nodes, pages(path, "", new ArrayList<>(), enough));
   }
 
   private CompletableFuture<List<Checkpoint>> pages(

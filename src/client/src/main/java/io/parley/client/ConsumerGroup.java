@@ -4,6 +4,7 @@ import io.parley.client.internal.Arguments;
 import io.parley.client.internal.call.Listing;
 import io.parley.client.internal.call.Nodes;
 import io.parley.client.internal.call.Outcome;
+import io.parley.client.internal.call.Pending;
 import io.parley.client.internal.group.Restores;
 import io.parley.client.internal.group.StoredPartition;
 import io.parley.client.internal.http.Calls;
@@ -125,7 +126,7 @@ public final class ConsumerGroup {
       if (System.nanoTime() - end > 0) {
         throw failure;
       }
-      nodes.calls().after(Calls.PAUSE).join();
+      Outcome.of(Pending.read(nodes, nodes.calls().after(Calls.PAUSE)));
     }
   }
 

@@ -185,9 +185,9 @@ public final class LogConsumer implements Runnable, AutoCloseable {
       try {
         page = read(cursor);
       } catch (UnavailableException e) {
-        failure = e;
         // No node answered within the timeout. Retry without limit.
         if (goesOn()) {
+          failure = e;
           LOG.log(HostServer.retryLevel(), "A consumer of the log waits: {0}", e.getMessage());
         }
         continue;

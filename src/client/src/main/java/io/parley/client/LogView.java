@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 
 /**
@@ -125,13 +126,14 @@ public class LogView {
   public CompletableFuture<Page> readAsync(String cursor, int max) {
     return feed(cursor, max, false, false)
         .thenApply(LogView::page)
-        .exceptionallyCompose(
-            failure ->
-                CompletableFuture.failedFuture(
-                    Calls.cause(failure) instanceof RefusedException refusal
-                            && !(refusal instanceof CursorExpiredException)
-                        ? ConsumerStops.reworded(refusal)
-                        : failure));
+        .exceptionally(
+            failure -> {
+              throw new CompletionException(
+                  Calls.cause(failure) instanceof RefusedException refusal
+                          && !(refusal instanceof CursorExpiredException)
+                      ? ConsumerStops.reworded(refusal)
+                      : Calls.cause(failure));
+            });
   }
 
   /** With {@code partial}, the page has the headers of unread entries that have expired. */

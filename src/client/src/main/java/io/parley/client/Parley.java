@@ -5,6 +5,7 @@ import io.parley.client.internal.call.Listing;
 import io.parley.client.internal.call.LogFilter;
 import io.parley.client.internal.call.Nodes;
 import io.parley.client.internal.call.Outcome;
+import io.parley.client.internal.call.Pending;
 import io.parley.client.internal.call.RepeatableCall;
 import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.http.Request;
@@ -15,7 +16,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import javax.sql.DataSource;
 
 /**
@@ -39,6 +39,10 @@ import javax.sql.DataSource;
  *   <li>{@link UnconfirmedException}: a node got the write but did not confirm it.
  *   <li>{@link NotReplicatedException}: the write is stored, but at too few nodes so far.
  * </ul>
+ *
+ * <p>An interrupt ends a blocking call at once, and the thread stays interrupted. The call fails
+ * with {@link UnconfirmedException} if a write may have taken effect or still may, and otherwise
+ * with {@link UnavailableException}.
  *
  * <p>An append carries an identity, so it fails over at once and reaches each consumer once. Any
  * other write is retried until its node responds. It takes effect only once, because it names that
@@ -365,6 +369,7 @@ public final class Parley implements AutoCloseable {
 
   /**
    * Asks the nodes in turn whether they are ready, and returns whether one is within the timeout.
+   * An interrupt makes it return false at once.
    *
    * @throws RefusedException if none is, and one has refused the credentials
    * @since 1.1.0
@@ -376,12 +381,14 @@ public final class Parley implements AutoCloseable {
     for (int i = 0; i < lanes.size(); i++) {
       Duration turn = Duration.ofNanos((end - System.nanoTime()) / (lanes.size() - i));
       try {
-        if (lanes.get(i).route().probe(turn).join()) {
+        if (Outcome.of(Pending.read(nodes, lanes.get(i).route().probe(turn)))) {
           return true;
         }
-      } catch (CompletionException e) {
-        if (e.getCause() instanceof RefusedException refused && !Calls.isTemporary(refused)) {
-          refusal = refused;
+      } catch (RefusedException e) {
+        refusal = Calls.isTemporary(e) ? refusal : e;
+      } catch (RuntimeException e) {
+        if (Thread.currentThread().isInterrupted()) {
+          return false;
         }
       }
     }

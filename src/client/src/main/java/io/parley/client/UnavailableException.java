@@ -3,7 +3,8 @@ package io.parley.client;
 import org.jspecify.annotations.Nullable;
 
 /**
- * No node has taken the call in time, and nothing has changed.
+ * No node has taken the call in time, or before its caller was interrupted, and nothing has
+ * changed.
  *
  * @since 1.0.0
  */

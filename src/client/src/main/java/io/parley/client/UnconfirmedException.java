@@ -5,8 +5,8 @@ import java.net.URI;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A write has gone to a node that did not answer in time: it may have taken effect, or may yet.
- * Check before you write again.
+ * A write has gone to a node that did not answer in time, or before the caller was interrupted: it
+ * may have taken effect, or may yet. Check before you write again.
  *
  * @since 1.0.0
  */

@@ -7,6 +7,7 @@ import io.parley.client.internal.write.Lanes;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -22,7 +23,13 @@ import java.util.function.Predicate;
  *     the node's turn
  * @param end the deadline, by {@link System#nanoTime}
  */
-record FailoverRead(Nodes nodes, String path, String body, boolean large, long end) {
+record FailoverRead(
+    Nodes nodes, String path, String body, boolean large, long end, Progress progress) {
+  /** As {@link #until}, for a caller that may be interrupted. */
+  CompletableFuture<HttpResponse<byte[]>> start(Predicate<Attempt> isFinal, List<Lane> choice) {
+    return Pending.of(nodes, until(isFinal, choice, 0), progress);
+  }
+
   /**
    * Asks the nodes until {@code isFinal} accepts a result.
    *
@@ -32,6 +39,9 @@ record FailoverRead(Nodes nodes, String path, String body, boolean large, long e
    */
   CompletableFuture<HttpResponse<byte[]>> until(
       Predicate<Attempt> isFinal, List<Lane> choice, int attempt) {
+    if (progress.isStopped()) {
+      return CompletableFuture.failedFuture(new CancellationException());
+    }
     // A node's turn doubles with each round. The limit keeps that shift from overflowing.
     int round = Math.min(attempt / choice.size(), Nodes.MAX_DOUBLINGS);
     return ask(choice.get(attempt % choice.size()), round)

@@ -22,7 +22,7 @@ public record Listing(Nodes nodes, String path) {
 
   /** As {@link #read}, for items that another field identifies. */
   public <T> CompletableFuture<Map<String, T>> readBy(String field, Function<String, T> value) {
-    return readFrom(field, "", value, new LinkedHashMap<>());
+    return Pending.read(nodes, readFrom(field, "", value, new LinkedHashMap<>()));
   }
 
   private <T> CompletableFuture<Map<String, T>> readFrom(

@@ -334,8 +334,13 @@ public final class Nodes {
         ? CompletableFuture.failedFuture(
             new UnavailableException(
                 "this client is closed. Create a new client with Parley.at(...)", null))
-        : new SingleCall(this, request, SendQueue.newKey(), System.nanoTime() + timeout.toNanos())
-            .make()
+        : new SingleCall(
+                this,
+                request,
+                SendQueue.newKey(),
+                System.nanoTime() + timeout.toNanos(),
+                new Progress())
+            .start()
             .thenApply(warnings::logged);
   }
 
@@ -359,7 +364,7 @@ public final class Nodes {
     CompletableFuture<String> answer = line.answer();
     var _ = answer.whenComplete((body, failure) -> room.release(size));
     lanes.dispatch(line);
-    return answer;
+    return Pending.of(this, answer, line::interrupt);
   }
 
   /** Encodes a name as a path segment. */
@@ -396,7 +401,7 @@ public final class Nodes {
 
   /** Reads from the first node that answers. */
   public CompletableFuture<HttpResponse<byte[]>> read(String path) {
-    return newRead(path, "", false).until(Attempt::isFinal, choice(), 0);
+    return newRead(path, "", false).start(Attempt::isFinal, choice());
   }
 
   /**
@@ -405,32 +410,33 @@ public final class Nodes {
    * @param attempts how many of the chosen nodes were asked already
    */
   CompletableFuture<HttpResponse<byte[]>> read(
-      String path, List<Lane> choice, int attempts, long end) {
-    return new FailoverRead(this, path, "", false, end).until(Attempt::isFinal, choice, attempts);
+      String path, List<Lane> choice, int attempts, long end, Progress progress) {
+    return new FailoverRead(this, path, "", false, end, progress)
+        .until(Attempt::isFinal, choice, attempts);
   }
 
   /** Asks one node once. */
   CompletableFuture<Attempt> attempt(Lane lane, String path, String body, long end) {
-    return new FailoverRead(this, path, body, false, end).ask(lane, 0);
+    return new FailoverRead(this, path, body, false, end, new Progress()).ask(lane, 0);
   }
 
   /** Like {@link #read(String)}, after a cursor of the feed. An empty one is the beginning. */
   public CompletableFuture<HttpResponse<byte[]>> readAfter(String path, String cursor) {
     if (cursor.length() > MAX_URL_CURSOR) {
-      return newRead(path, cursor, false).until(Attempt::isFinal, choice(), 0);
+      return newRead(path, cursor, false).start(Attempt::isFinal, choice());
     }
     return read(withParameter(path, "after", cursor));
   }
 
   /** Like {@link #read(String)}, but an answer that has begun may take the rest of the time. */
   public CompletableFuture<HttpResponse<byte[]>> download(String path) {
-    return newRead(path, "", true).until(Attempt::isFinal, choice(), 0);
+    return newRead(path, "", true).start(Attempt::isFinal, choice());
   }
 
   /** Like {@link #read(String)}, but the caller decides which result is final. */
   CompletableFuture<HttpResponse<byte[]>> readUntil(
       String path, List<Lane> choice, Predicate<Attempt> isFinal) {
-    return newRead(path, "", false).until(isFinal, choice, 0);
+    return newRead(path, "", false).start(isFinal, choice);
   }
 
   /**
@@ -442,7 +448,8 @@ public final class Nodes {
   }
 
   private FailoverRead newRead(String path, String body, boolean large) {
-    return new FailoverRead(this, path, body, large, System.nanoTime() + timeout.toNanos());
+    return new FailoverRead(
+        this, path, body, large, System.nanoTime() + timeout.toNanos(), new Progress());
   }
 
   public boolean isClosed() {
@@ -460,16 +467,16 @@ public final class Nodes {
 
   /** Turns the node's refusal of an incomplete result into a {@link PartialResultException}. */
   public static <T> CompletableFuture<T> ifIncomplete(CompletableFuture<T> call) {
-    return call.exceptionallyCompose(
-        failure ->
-            CompletableFuture.failedFuture(
-                Calls.cause(failure) instanceof RefusedException refusal
-                        && refusal.type().equals("urn:parley:problem:incomplete")
-                    ? new PartialResultException(
-                        refusal
-                            .detail()
-                            .replace(
-                                "repeat the request with ?partial=true", "call allowPartial()"))
-                    : failure));
+    return call.exceptionally(
+        failure -> {
+          throw new CompletionException(
+              Calls.cause(failure) instanceof RefusedException refusal
+                      && refusal.type().equals("urn:parley:problem:incomplete")
+                  ? new PartialResultException(
+                      refusal
+                          .detail()
+                          .replace("repeat the request with ?partial=true", "call allowPartial()"))
+                  : Calls.cause(failure));
+        });
   }
 }

@@ -8,10 +8,13 @@ import java.util.concurrent.ExecutionException;
 public final class Outcome {
   private Outcome() {}
 
-  /** The result; throws what a {@link CompletableFuture} would wrap. */
+  /**
+   * The result; throws what a {@link CompletableFuture} would wrap. An interrupt {@linkplain
+   * Pending stops the call}, and the thread stays interrupted.
+   */
   public static <T> T of(CompletableFuture<T> future) {
     try {
-      return future.join();
+      return waitFor(future);
     } catch (CompletionException e) {
       if (e.getCause() instanceof RuntimeException cause) {
         // Add the waiting caller's stack trace.
@@ -22,7 +25,19 @@ public final class Outcome {
     }
   }
 
-  /** Unlike {@link #of}, it ends when the thread is interrupted. */
+  private static <T> T waitFor(CompletableFuture<T> future) {
+    try {
+      return future.get();
+    } catch (ExecutionException e) {
+      throw new CompletionException(e.getCause());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      Pending.interrupt(future, e);
+      return future.join();
+    }
+  }
+
+  /** Unlike {@link #of}, it throws an interrupt, and lets the call go on. */
   public static <T> T await(CompletableFuture<T> future) throws InterruptedException {
     try {
       return future.get();

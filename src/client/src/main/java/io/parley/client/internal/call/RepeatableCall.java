@@ -17,6 +17,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +57,8 @@ public final class RepeatableCall {
 
   /** The deadline of the whole call, by {@link System#nanoTime}. */
   private final long end;
+
+  private final Progress progress = new Progress();
 
   /**
    * The latest reason that a node gave. It is kept for the final message, because the deadline may
@@ -141,7 +144,7 @@ public final class RepeatableCall {
         ? CompletableFuture.failedFuture(
             new UnavailableException(
                 "this client is closed. Create a new client with Parley.at(...)", null))
-        : attempt(nodes.choice(), 0, false);
+        : Pending.of(nodes, attempt(nodes.choice(), 0, false), progress);
   }
 
   /**
@@ -210,6 +213,9 @@ public final class RepeatableCall {
   }
 
   private CompletableFuture<Attempt> send(Lane lane, Duration limit) {
+    if (kind == Kind.READ ? progress.isStopped() : !progress.begin(lane.node())) {
+      return CompletableFuture.failedFuture(new CancellationException());
+    }
     // Even at the deadline, the request gets a positive timeout, of 1 ms.
     long left = Math.max(1_000_000, end - System.nanoTime());
     boolean cutShort = left < limit.toNanos();
@@ -225,7 +231,9 @@ public final class RepeatableCall {
             // A request that merely ran into the call's deadline is not held against the node.
             nodes.failedToAnswer(lane);
           }
-          return new Attempt(nodes.calls(), response, failure);
+          Attempt result = new Attempt(nodes.calls(), response, failure);
+          progress.end(SingleCall.mayBeTaken(result));
+          return result;
         });
   }
 

@@ -120,6 +120,7 @@ public final class SharedReads {
       Item item,
       long end,
       AtomicBoolean alone,
+      Progress progress,
       CompletableFuture<Optional<Found>> result) {
     Type type() {
       return item.type();
@@ -179,10 +180,13 @@ public final class SharedReads {
             new Item(type, Objects.requireNonNull(name, "name"), key),
             end,
             new AtomicBoolean(),
+            new Progress(),
             new CompletableFuture<>());
+    CompletableFuture<Optional<Found>> result =
+        Pending.of(view, wanted.result(), wanted.progress());
     if (!nodes.calls().hasSeen(view.demanded())) {
       sendAlone(wanted, nodes.choice(), 0, () -> {});
-      return wanted.result();
+      return result;
     }
     List<Wanted> due;
     synchronized (this) {
@@ -190,7 +194,7 @@ public final class SharedReads {
       due = take(false);
     }
     send(due);
-    return wanted.result();
+    return result;
   }
 
   /**
@@ -269,7 +273,8 @@ public final class SharedReads {
    */
   private void sendAlone(Wanted one, List<Lane> choice, int attempts, Runnable ended) {
     var _ =
-        Nodes.ifKnown(one.view().read(one.item().path(), choice, attempts, one.end()))
+        Nodes.ifKnown(
+                one.view().read(one.item().path(), choice, attempts, one.end(), one.progress()))
             .whenComplete(
                 (response, failure) -> {
                   ended.run();

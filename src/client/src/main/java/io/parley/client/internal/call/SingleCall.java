@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -22,10 +23,14 @@ import java.util.concurrent.CompletableFuture;
  *
  * @param end the deadline, by {@link System#nanoTime}
  */
-public record SingleCall(Nodes nodes, Request request, String key, long end) {
+public record SingleCall(Nodes nodes, Request request, String key, long end, Progress progress) {
+
+  CompletableFuture<HttpResponse<byte[]>> start() {
+    return Pending.of(nodes, make(), progress);
+  }
 
   /** Tries the nodes in rounds, until one takes or refuses it, or the time is over. */
-  CompletableFuture<HttpResponse<byte[]>> make() {
+  private CompletableFuture<HttpResponse<byte[]>> make() {
     return to(nodes.choice(), false);
   }
 
@@ -60,6 +65,9 @@ public record SingleCall(Nodes nodes, Request request, String key, long end) {
   }
 
   private CompletableFuture<Attempt> send(Lane lane, Route.Target target) {
+    if (!progress.begin(target.address())) {
+      return CompletableFuture.failedFuture(new CancellationException());
+    }
     Duration left = Duration.ofNanos(Math.max(1, end - System.nanoTime()));
     return nodes
         .calls()
@@ -75,7 +83,9 @@ public record SingleCall(Nodes nodes, Request request, String key, long end) {
                   lane.route().hit();
                 }
               }
-              return new Attempt(nodes.calls(), response, failure);
+              Attempt result = new Attempt(nodes.calls(), response, failure);
+              progress.end(mayBeTaken(result));
+              return result;
             });
   }
 

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 
 /**
  * Finds ready nodes for an {@link OrderedSender}, and makes single attempts at them. For one
@@ -73,11 +72,14 @@ final class OutboxRoutes {
       return true;
     }
     try {
-      if (route.probe().join()) {
+      if (Outcome.await(route.probe())) {
         return true;
       }
       lastFailure = route.description() + " is not ready";
-    } catch (CompletionException e) {
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    } catch (RuntimeException e) {
       lastFailure = route.description() + ": " + Calls.cause(e);
     }
     skip(route, (System.nanoTime() - start) * BACKOFF_FACTOR);

@@ -8,6 +8,7 @@ import io.parley.client.Outbox;
 import io.parley.client.RefusedException;
 import io.parley.client.internal.HostServer;
 import io.parley.client.internal.call.Nodes;
+import io.parley.client.internal.call.Outcome;
 import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.http.Route;
 import io.parley.client.internal.write.Lane;
@@ -281,7 +282,12 @@ public final class OutboxSender {
   }
 
   private static boolean isReady(Route route) {
-    return route.probe().exceptionally(failure -> false).join();
+    try {
+      return Outcome.await(route.probe().exceptionally(failure -> false));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
   }
 
   private static String name(Route route) {

@@ -3,6 +3,7 @@ package io.parley.client.internal.write;
 import io.parley.client.NotReplicatedException;
 import io.parley.client.ParleyException;
 import io.parley.client.RefusedException;
+import io.parley.client.UnavailableException;
 import io.parley.client.UnconfirmedException;
 import io.parley.client.internal.http.Route;
 import io.parley.client.internal.http.Threads;
@@ -40,8 +41,8 @@ public final class Line {
   private final Lanes lanes;
 
   /**
-   * Ends with the result, or is cancelled at the timeout. Callers get another future; see {@link
-   * #answer()}.
+   * Ends with the result, or is cancelled at the timeout or by an interrupt. Callers get another
+   * future; see {@link #answer()}.
    */
   private final CompletableFuture<String> answer = new CompletableFuture<>();
 
@@ -57,6 +58,8 @@ public final class Line {
 
   /** Why the latest attempt has failed. */
   private volatile @Nullable Throwable lastFailure;
+
+  private volatile @Nullable InterruptedException interrupt;
 
   /** The node's answer, recorded before the application gets it. */
   private volatile @Nullable String responseBody;
@@ -162,6 +165,11 @@ public final class Line {
    */
   private ParleyException late() {
     Route.Target taker = node;
+    if (interrupt != null) {
+      return taker == null
+          ? new UnavailableException("the write was interrupted before a node took it", interrupt)
+          : new UnconfirmedException(taker.address(), interrupt);
+    }
     return taker == null
         ? Lanes.unavailable("no node has taken the write in time", lanes.all(), lastFailure)
         : new UnconfirmedException(taker.address(), lastFailure);
@@ -199,6 +207,12 @@ public final class Line {
   boolean mayGoTo(Route.Target target) {
     Route.Target taker = node;
     return !isPinned() || taker == null || taker.name().equals(target.name());
+  }
+
+  /** Ends the write as its timeout would, because its caller no longer waits. */
+  public void interrupt(InterruptedException why) {
+    interrupt = why;
+    answer.cancel(false);
   }
 
   /** Ends a write whose outcome will stay unknown. */
