@@ -92,13 +92,19 @@ record FailoverRead(
           if (answer != null) {
             nodes.calls().recordCursor(answer);
             lane.hasRead();
-          } else if ((left >= turn && !ready.getAsBoolean()) || Calls.neverArrived(failure)) {
+          } else if ((left >= turn && !ready.getAsBoolean() && !isSlowBody(left > turn))
+              || Calls.neverArrived(failure)) {
             // A timeout counts against the node only if it had its whole turn, and did not
             // respond to the probe either. A failure to connect always counts.
             nodes.failedToAnswer(lane);
           }
           return new Attempt(nodes.calls(), answer, failure);
         });
+  }
+
+  /** Whether a download has lasted until the deadline, which it can only after its headers. */
+  private boolean isSlowBody(boolean deadlineWasAfterTurn) {
+    return large && deadlineWasAfterTurn && System.nanoTime() - end >= 0;
   }
 
   /**

@@ -179,12 +179,36 @@ public final class Calls {
    */
   public CompletableFuture<HttpResponse<byte[]>> read(
       URI node, String path, String body, Versions after, Duration forHeaders, Duration forAll) {
-    HttpRequest.Builder request = request(node, path, forHeaders);
+    HttpRequest.Builder request = request(node, path, forAll);
     if (!body.isEmpty()) {
       String mediaType = body.startsWith("{") ? "application/json" : "text/plain";
       request.header("Content-Type", mediaType).POST(BodyPublishers.ofString(body));
     }
-    return failIfLost(node, after, forAll, within(forAll, send(inSession(request, after))));
+    CompletableFuture<HttpResponse<byte[]>> read =
+        authorised(
+            inSession(request, after),
+            ready -> forHeaders.compareTo(forAll) < 0 ? download(ready, forHeaders) : send(ready));
+    return failIfLost(node, after, forAll, within(forAll, read));
+  }
+
+  /**
+   * Sends a request whose headers must arrive in time. {@link HttpRequest#timeout} cannot say that,
+   * because it covers the body too from JDK 26 on.
+   */
+  private CompletableFuture<HttpResponse<byte[]>> download(
+      HttpRequest request, Duration forHeaders) {
+    CompletableFuture<Void> headers = new CompletableFuture<>();
+    CompletableFuture<HttpResponse<byte[]>> response =
+        exchanges.send(
+            request,
+            _ -> {
+              headers.complete(null);
+              return BodySubscribers.ofByteArray();
+            });
+    var _ =
+        ifOpenAfter(forHeaders, CompletableFuture.anyOf(headers, response))
+            .thenRun(() -> response.completeExceptionally(timedOut()));
+    return response;
   }
 
   /** As the other {@code read}, with any method and body. */
