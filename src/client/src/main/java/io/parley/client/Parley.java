@@ -46,8 +46,7 @@ import javax.sql.DataSource;
  *
  * <p>An append carries an identity, so it fails over at once and reaches each consumer once. Any
  * other write is retried until its node responds. It takes effect only once, because it names that
- * node and carries a key that the node remembers for a day. Writes without a key are retried only
- * if the node certainly did not take them.
+ * node and carries a key that the node remembers for a day.
  *
  * @since 1.0.0
  */

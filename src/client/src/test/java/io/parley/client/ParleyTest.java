@@ -352,8 +352,8 @@ class ParleyTest {
               UnreliableNode other = new UnreliableNode(1, 0)) {
             UnreliableNode gone = new UnreliableNode(1, 0);
             gone.close();
-            frozen.freeze();
             try (Parley parley = connect(timeout, gone, frozen, other)) {
+              freezeInUse(frozen, parley);
               UnconfirmedException doubt =
                   assertThrows(
                       UnconfirmedException.class,

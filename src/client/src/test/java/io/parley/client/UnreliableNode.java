@@ -95,6 +95,7 @@ public final class UnreliableNode implements AutoCloseable {
 
   private volatile boolean hidesVersions;
   private volatile boolean writesAreLost;
+  private volatile Runnable beforeLoss = () -> {};
 
   /**
    * @param faults the percentage of requests that fail
@@ -180,6 +181,11 @@ public final class UnreliableNode implements AutoCloseable {
   synchronized void wipe() {
     keys.clear();
     incarnation.incrementAndGet();
+  }
+
+  /** Runs this after a write has taken effect, and before its connection breaks. */
+  void beforeLoss(Runnable action) {
+    beforeLoss = action;
   }
 
   synchronized void failNext(Fault fault) {
@@ -360,7 +366,8 @@ public final class UnreliableNode implements AutoCloseable {
           events != null ? events : page(item.formatted(entries().size())));
       return;
     }
-    if (exchange.getRequestMethod().equals("PUT") && fault() != Fault.NONE) {
+    if (List.of("PUT", "DELETE").contains(exchange.getRequestMethod()) && fault() != Fault.NONE) {
+      beforeLoss.run();
       exchange.close();
       return;
     }
@@ -408,6 +415,7 @@ public final class UnreliableNode implements AutoCloseable {
       case LOST_BEFORE -> exchange.close();
       case LOST_AFTER -> {
         done(lines, key, false);
+        beforeLoss.run();
         exchange.close();
       }
       case BUSY -> send(exchange, 503, PROBLEM, problem("replication"));

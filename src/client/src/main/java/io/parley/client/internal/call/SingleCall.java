@@ -1,5 +1,6 @@
 package io.parley.client.internal.call;
 
+import io.parley.client.RefusedException;
 import io.parley.client.UnconfirmedException;
 import io.parley.client.internal.http.Attempt;
 import io.parley.client.internal.http.Calls;
@@ -15,11 +16,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A write that has a request of its own instead of a line in a batch, such as the definition of a
  * view. It goes to the next node only if the previous one has certainly not taken it. Otherwise it
- * is retried at that node with the same idempotency key, if a probe has found its origin.
+ * is retried at that node with the same idempotency key.
  *
  * @param end the deadline, by {@link System#nanoTime}
  */
@@ -42,10 +44,10 @@ public record SingleCall(Nodes nodes, Request request, String key, long end, Pro
    */
   private CompletableFuture<HttpResponse<byte[]>> to(List<Lane> lanes, boolean behind) {
     Lane lane = lanes.get(0);
-    // If no probe has found the node yet, the call names no origin and has no key, so it will not
-    // be retried there.
-    Route.Target target =
-        Objects.requireNonNullElse(lane.route().target(), new Route.Target(lane.node(), ""));
+    Route.Target target = lane.route().target();
+    if (target == null) {
+      return identify(lanes, behind);
+    }
     return send(lane, target)
         .thenCompose(
             result -> {
@@ -60,7 +62,35 @@ public record SingleCall(Nodes nodes, Request request, String key, long end, Pro
               } else if (mayBeTaken(result)) {
                 return retry(lane, target, result);
               }
-              return next(lanes.subList(1, lanes.size()), result, behind || result.isBehind());
+              return next(
+                  lanes.subList(1, lanes.size()), result.reason(), behind || result.isBehind());
+            });
+  }
+
+  /**
+   * Finds out which node the first of these is, and then goes on. Even a first attempt must name
+   * its node, because the HTTP client may repeat it, and a load balancer pass that to another.
+   */
+  private CompletableFuture<HttpResponse<byte[]>> identify(List<Lane> lanes, boolean behind) {
+    if (progress.isStopped()) {
+      return CompletableFuture.failedFuture(new CancellationException());
+    }
+    Lane lane = lanes.getFirst();
+    Duration turn = Duration.ofNanos(Math.min(nodes.turn(0).toNanos(), end - System.nanoTime()));
+    return lane.route()
+        .probe(turn)
+        .handle((ready, failure) -> Optional.ofNullable(failure).map(Calls::cause))
+        .thenCompose(
+            failure -> {
+              if (failure.isEmpty()) {
+                return to(lanes, behind);
+              }
+              if (failure.get() instanceof RefusedException refusal
+                  && !Calls.isTemporary(refusal)) {
+                return CompletableFuture.failedFuture(nodes.calls().failures().copy(refusal));
+              }
+              nodes.failedToAnswer(lane);
+              return next(lanes.subList(1, lanes.size()), failure.get(), behind);
             });
   }
 
@@ -92,7 +122,7 @@ public record SingleCall(Nodes nodes, Request request, String key, long end, Pro
   /**
    * Repeats a call that this target may have taken. Only a success settles the outcome, because a
    * later refusal does not show that the first attempt had no effect. The call ends unconfirmed if
-   * it had no key, if the node has a new incarnation or refuses it for good, or if the time is up.
+   * the node has a new incarnation or refuses it for good, or if the time is up.
    */
   private CompletableFuture<HttpResponse<byte[]>> retry(
       Lane lane, Route.Target target, Attempt last) {
@@ -140,10 +170,10 @@ public record SingleCall(Nodes nodes, Request request, String key, long end, Pro
   }
 
   private CompletableFuture<HttpResponse<byte[]>> next(
-      List<Lane> rest, Attempt last, boolean behind) {
+      List<Lane> rest, @Nullable Throwable last, boolean behind) {
     if (!hasTime()) {
       return CompletableFuture.failedFuture(
-          Lanes.unavailable("no node has taken the call in time", nodes.lanes(), last.reason()));
+          Lanes.unavailable("no node has taken the call in time", nodes.lanes(), last));
     }
     if (!rest.isEmpty()) {
       return to(rest, behind);

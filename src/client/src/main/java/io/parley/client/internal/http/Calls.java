@@ -134,7 +134,7 @@ public final class Calls {
     HttpRequest.Builder request =
         only(target.name(), request(node, "batch?atomic=" + batch.isAtomic(), timeout))
             .header("Content-Type", "application/x-ndjson")
-            .POST(BodyPublishers.ofByteArray(body));
+            .POST(new CountedBody(BodyPublishers.ofByteArray(body)));
     askFor(level, batch::timeLeft, request);
     if (batch.key().isPresent()) {
       request.header("Idempotency-Key", batch.key().get());
@@ -270,10 +270,10 @@ public final class Calls {
   /** Writes to a node that has what this application has seen. */
   public CompletableFuture<HttpResponse<byte[]>> call(
       Route.Target target, Request call, String key, ReplicationLevel level, Duration timeout) {
-    HttpRequest.Builder request = request(target.address(), call, timeout);
-    if (!target.name().isEmpty()) {
-      request.header(Route.TARGET, target.name()).header("Idempotency-Key", key);
-    }
+    HttpRequest.Builder request =
+        request(target.address(), call, timeout)
+            .header(Route.TARGET, target.name())
+            .header("Idempotency-Key", key);
     askFor(level, () -> timeout, request);
     return within(timeout, send(inSession(request, Versions.NONE)));
   }
@@ -345,7 +345,9 @@ public final class Calls {
   private HttpRequest.Builder request(URI node, Request call, Duration timeout) {
     return request(node, call.path(), timeout)
         .header("Content-Type", call.mediaType())
-        .method(call.method(), call.body());
+        .method(
+            call.method(),
+            call.method().equals("GET") ? call.body() : new CountedBody(call.body()));
   }
 
   private HttpRequest.Builder request(URI node, String path, Duration timeout) {

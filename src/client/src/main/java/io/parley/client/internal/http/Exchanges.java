@@ -87,7 +87,8 @@ final class Exchanges {
       many = ++open > MAX_THREADS;
     }
     CompletableFuture<HttpResponse<byte[]>> response = new CompletableFuture<>();
-    FutureTask<HttpResponse<byte[]>> task = new FutureTask<>(() -> http.send(request, handler));
+    FutureTask<HttpResponse<byte[]>> task =
+        new FutureTask<>(() -> CountedBody.send(http, request, handler));
     var _ = response.whenComplete((_, _) -> task.cancel(true));
     if (many) {
       Thread.startVirtualThread(
