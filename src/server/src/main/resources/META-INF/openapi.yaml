@@ -117,6 +117,7 @@ paths:
       description: Writes to the stream `default`. `ce-` headers are refused.
       parameters:
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
@@ -869,6 +870,7 @@ paths:
       parameters:
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
       - $ref: '#/components/parameters/prefer'
@@ -970,6 +972,7 @@ paths:
       - {name: keepCredits, in: query, deprecated: true, description: 'Not with `confirm`. Every unconfirmed erasure keeps credits', schema: {type: boolean, default: false}}
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/prefer'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
@@ -1015,6 +1018,7 @@ paths:
       - {name: keepCredits, in: query, deprecated: true, description: 'Not with `confirm`. Every unconfirmed erasure keeps credits', schema: {type: boolean, default: false}}
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/prefer'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
@@ -1416,6 +1420,7 @@ paths:
       - $ref: '#/components/parameters/confirm'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/prefer'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
@@ -1457,6 +1462,7 @@ paths:
       - $ref: '#/components/parameters/confirm'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/prefer'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
@@ -1502,6 +1508,7 @@ paths:
       parameters:
       - $ref: '#/components/parameters/streamName'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
@@ -1633,6 +1640,7 @@ paths:
       parameters:
       - $ref: '#/components/parameters/streamName'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/prefer'
       - $ref: '#/components/parameters/target'
@@ -1883,6 +1891,7 @@ paths:
       parameters:
       - $ref: '#/components/parameters/streamName'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
@@ -2306,6 +2315,7 @@ paths:
       - $ref: '#/components/parameters/group'
       - $ref: '#/components/parameters/member'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/prefer'
       - $ref: '#/components/parameters/target'
@@ -2378,6 +2388,7 @@ paths:
       parameters:
       - $ref: '#/components/parameters/group'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/prefer'
       - $ref: '#/components/parameters/target'
@@ -2422,6 +2433,7 @@ paths:
       parameters:
       - $ref: '#/components/parameters/group'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/prefer'
       - $ref: '#/components/parameters/target'
@@ -2466,6 +2478,7 @@ paths:
       parameters:
       - $ref: '#/components/parameters/group'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/prefer'
       - $ref: '#/components/parameters/target'
@@ -2542,6 +2555,7 @@ paths:
       - $ref: '#/components/parameters/group'
       - {name: discardExpired, in: query, description: 'Gives up parked entries that have expired, and entries that are lost', schema: {type: boolean, default: false}}
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/prefer'
       - $ref: '#/components/parameters/target'
@@ -3027,6 +3041,7 @@ paths:
       parameters:
       - {name: name, in: path, required: true, description: Percent-encoded UTF-8, schema: {type: string, minLength: 1, maxLength: 200}}
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/prefer'
       - $ref: '#/components/parameters/target'
@@ -3073,6 +3088,7 @@ paths:
           maxLength: 200
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
       - $ref: '#/components/parameters/prefer'
@@ -3140,6 +3156,7 @@ paths:
           maxLength: 200
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
       - $ref: '#/components/parameters/prefer'
@@ -3225,6 +3242,7 @@ paths:
       - {name: prefix, in: path, required: true, description: "The prefix of the counters' names, percent-encoded", schema: {type: string, minLength: 1, maxLength: 200}}
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/prefer'
       - $ref: '#/components/parameters/confirm'
       - $ref: '#/components/parameters/target'
@@ -3271,6 +3289,7 @@ paths:
       - {name: prefix, in: path, required: true, description: "The prefix of the counters' names, percent-encoded", schema: {type: string, minLength: 1, maxLength: 200}}
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/prefer'
       - $ref: '#/components/parameters/confirm'
       - $ref: '#/components/parameters/target'
@@ -3356,9 +3375,10 @@ paths:
       - batch
       summary: Write many things in one request
       description: 'Each line, or each element of a JSON array, is one write. It is answered as the same write alone would be, in the same order. If a line is not a write, the whole
-        request is refused and nothing is written. With an Idempotency-Key the batch is one commit, and a repeat gets the first result of every line. If it then has only appends without a `key`, it is atomic.'
+        request is refused and nothing is written. With an Idempotency-Key or a Parley-Lane the batch is one commit, and a repeat gets the first result of every line. If it then has only appends without a `key`, it is atomic.'
       parameters:
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - name: atomic
         in: query
         description: 'By default all lines are written, or none, and the first line that cannot be written is the answer. `false`: each line succeeds or fails on its own, so check the status of each item'
@@ -3545,6 +3565,7 @@ paths:
           maxLength: 200
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
       - $ref: '#/components/parameters/prefer'
@@ -3602,6 +3623,7 @@ paths:
       parameters:
       - {name: name, in: path, required: true, description: Percent-encoded UTF-8, schema: {type: string, minLength: 1, maxLength: 200}}
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/prefer'
       - $ref: '#/components/parameters/target'
@@ -3815,6 +3837,7 @@ paths:
           type: string
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
       - $ref: '#/components/parameters/prefer'
@@ -3911,6 +3934,7 @@ paths:
           type: string
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
       - $ref: '#/components/parameters/prefer'
@@ -4063,6 +4087,7 @@ paths:
       - $ref: '#/components/parameters/elementExpires'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/prefer'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
@@ -4113,6 +4138,7 @@ paths:
       - $ref: '#/components/parameters/replaces'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/prefer'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
@@ -4259,6 +4285,7 @@ paths:
       - $ref: '#/components/parameters/elementExpires'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/prefer'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
@@ -4315,6 +4342,7 @@ paths:
       - $ref: '#/components/parameters/replaces'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/prefer'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
@@ -4411,6 +4439,7 @@ paths:
       description: The other nodes learn of it by gossip. Nobody coordinates it; each node may die at any moment. Equal openings of one id count as one. In a series, a writer may open it whose `writeNames` cover the series. Without a series, it needs `parley-admin`. An id that exists in another series gets 409. A series can have 300 checkpoints, collecting or kept, and callers can have 1,000 without a series. Further ones are refused until some are ended or removed (507, `limit-reached`).
       parameters:
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
@@ -4628,6 +4657,7 @@ paths:
       parameters:
       - $ref: '#/components/parameters/checkpointSeries'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/confirm'
       - $ref: '#/components/parameters/target'
@@ -4741,6 +4771,7 @@ paths:
         schema:
           $ref: '#/components/schemas/CheckpointId'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
@@ -5894,6 +5925,7 @@ paths:
       - {name: issuer, in: query, required: true, schema: {type: string}, description: 'A user, `sso:NAME` or `token:SUBJECT`'}
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/prefer'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
@@ -5925,6 +5957,7 @@ paths:
       - {name: id, in: path, required: true, schema: {type: string}}
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/prefer'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
@@ -6978,6 +7011,7 @@ paths:
       - {name: limit, in: query, description: 'The entries of a dry run; 20 by default', schema: {type: integer, minimum: 1, maximum: 1000}}
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/prefer'
       - $ref: '#/components/parameters/confirm'
       - $ref: '#/components/parameters/target'
@@ -7032,6 +7066,7 @@ paths:
       - $ref: '#/components/parameters/view'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/prefer'
       - $ref: '#/components/parameters/confirm'
       - $ref: '#/components/parameters/target'
@@ -7259,6 +7294,7 @@ paths:
       - {name: threshold, in: path, required: true, description: The threshold's name, schema: {type: string, example: allowance}}
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/prefer'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
@@ -7313,6 +7349,7 @@ paths:
       - {name: threshold, in: path, required: true, description: The threshold's name, schema: {type: string, example: allowance}}
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/prefer'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
@@ -7342,6 +7379,7 @@ paths:
       - {name: formula, in: path, required: true, description: The formula's name, schema: {type: string, example: rate}}
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/prefer'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
@@ -7374,6 +7412,7 @@ paths:
       - {name: formula, in: path, required: true, description: The formula's name, schema: {type: string, example: rate}}
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/prefer'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
@@ -7738,6 +7777,7 @@ paths:
       - $ref: '#/components/parameters/confirm'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/prefer'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
@@ -7789,6 +7829,7 @@ paths:
       - $ref: '#/components/parameters/confirm'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/prefer'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
@@ -7818,6 +7859,7 @@ paths:
       - $ref: '#/components/parameters/sink'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/prefer'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
@@ -7859,6 +7901,7 @@ paths:
       - $ref: '#/components/parameters/sink'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/prefer'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
@@ -7900,6 +7943,7 @@ paths:
       - $ref: '#/components/parameters/sink'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/prefer'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
@@ -8031,6 +8075,7 @@ paths:
       - $ref: '#/components/parameters/sink'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/prefer'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
@@ -8075,6 +8120,7 @@ paths:
       - $ref: '#/components/parameters/sink'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/prefer'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
@@ -8119,6 +8165,7 @@ paths:
       - $ref: '#/components/parameters/sink'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/prefer'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
@@ -8215,6 +8262,7 @@ paths:
       - $ref: '#/components/parameters/confirm'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/prefer'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
@@ -8265,6 +8313,7 @@ paths:
       - $ref: '#/components/parameters/site'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/prefer'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
@@ -8294,6 +8343,7 @@ paths:
       - $ref: '#/components/parameters/site'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/prefer'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
@@ -8335,6 +8385,7 @@ paths:
       - $ref: '#/components/parameters/site'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/prefer'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
@@ -8376,6 +8427,7 @@ paths:
       - $ref: '#/components/parameters/site'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/prefer'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
@@ -8417,6 +8469,7 @@ paths:
       - $ref: '#/components/parameters/site'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/prefer'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
@@ -8595,6 +8648,7 @@ paths:
       - $ref: '#/components/parameters/confirm'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/prefer'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
@@ -8645,6 +8699,7 @@ paths:
       - $ref: '#/components/parameters/template'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/prefer'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
@@ -8699,6 +8754,7 @@ paths:
       parameters:
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/prefer'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
@@ -8739,6 +8795,7 @@ paths:
       parameters:
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/lane'
       - $ref: '#/components/parameters/prefer'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
@@ -12855,7 +12912,7 @@ components:
         `confirmation-required`: the change would lose what `loss` says; repeat with `confirm=true`.
         A write to a set or map also gets it if too many values would stay. `below-floor`: a decrement would take the counter below `atLeast`.
         `stale-state`: the checkpoint is not open any more, or not complete yet, or the logical time is behind that
-        of the node''s last complete one.'
+        of the node''s last complete one, or the number in Parley-Lane is below the lane''s last. `unknown-lane`: the node does not know the lane.'
       content:
         application/problem+json:
           schema:
@@ -13140,6 +13197,14 @@ components:
       schema:
         type: string
         pattern: ^[!-~]{1,255}$
+    lane:
+      name: Parley-Lane
+      in: header
+      description: '`ID/NUMBER`, in place of an Idempotency-Key. The id is random, and the numbers rise from 1. The node keeps only the last number''s response, for a day, and gives it again to the same request.
+        It refuses a lower number with 409 `stale-state`, and a number above 1 in a lane that it does not know with 409 `unknown-lane`'
+      schema:
+        type: string
+        pattern: ^[A-Za-z0-9_-]{1,64}/[1-9][0-9]{0,17}$
     target:
       name: Parley-Target
       in: header

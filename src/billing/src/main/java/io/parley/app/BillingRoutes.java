@@ -4,6 +4,7 @@ import static io.parley.access.Role.ADMIN;
 import static io.parley.access.Role.AUDITOR;
 import static io.parley.access.Role.READER;
 import static io.parley.access.Role.WRITER;
+import static io.parley.api.route.ParleyHeader.LANE;
 import static io.parley.api.route.ParleyHeader.NODES;
 import static io.parley.api.route.RouteRow.log;
 import static io.parley.api.route.RouteRow.path;
@@ -30,19 +31,19 @@ public final class BillingRoutes implements PluginRoutes {
         path("views/*/deletion", ADMIN).cells().uncached(),
         // No Parley-Nodes: closing a period can answer 202, which would also mean too few nodes.
         path("views/*/periods/**", READER).cells().uncached(),
-        path("views/**", READER).accepts(NODES).cells().uncached().indexed(),
+        path("views/**", READER).accepts(NODES, LANE).cells().uncached().indexed(),
         // Neither a test nor a check is a single write that could wait for other nodes.
         path("sinks/*/check", READER),
         path("sinks/*/test", READER),
-        path("sinks/**", READER).accepts(NODES).cells().uncached().indexed(),
+        path("sinks/**", READER).accepts(NODES, LANE).cells().uncached().indexed(),
         path("sites/*/keys", AUDITOR).cells().uncached(),
         path("sites/*/policy", AUDITOR).cells().uncached(),
-        path("sites/**", READER).accepts(NODES).cells().uncached().indexed(),
-        path("site-templates/**", READER).accepts(NODES).cells().uncached().indexed(),
+        path("sites/**", READER).accepts(NODES, LANE).cells().uncached().indexed(),
+        path("site-templates/**", READER).accepts(NODES, LANE).cells().uncached().indexed(),
         path("link/enrol", ADMIN).forSites(),
         path("link/up", ADMIN).forSites(),
         path("link/down", ADMIN).forSites().readOnly(),
-        path("link/**", READER).accepts(NODES).cells().uncached().indexed());
+        path("link/**", READER).accepts(NODES, LANE).cells().uncached().indexed());
   }
 
   @Override

@@ -5,16 +5,18 @@ import io.parley.node.admin.ClusterUsers;
 import io.parley.node.admin.PeerRegistry;
 import io.parley.node.state.EventLog;
 import io.parley.persistence.JpaStore;
+import io.parley.replica.StoreException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Schedules a node's small periodic tasks: storing the peers and the time, reloading the users,
- * flushing the audit trail, maintaining the database, and expiring uploads and idempotency keys.
- * Thread-safe.
+ * flushing the audit trail, maintaining the database, counting the stored responses, and expiring
+ * uploads, idempotency keys and lanes. Thread-safe.
  */
 final class Housekeeping {
   private static final System.Logger LOG = System.getLogger(Housekeeping.class.getName());
@@ -39,6 +41,9 @@ final class Housekeeping {
   private final SerialTask indexing;
   private final SerialTask expiringUploads;
   private final AtomicLong beats = new AtomicLong();
+
+  /** Whether a step of {@link #countAnswers} waits for the writer. */
+  private final AtomicBoolean counting = new AtomicBoolean();
 
   Housekeeping(
       RunningNode node,
@@ -72,6 +77,7 @@ final class Housekeeping {
       long before = node.clock.surelyPassed() - TimeUnit.MICROSECONDS.convert(EventLog.REMEMBERED);
       node.writer.tell(gossip -> forget(before));
     }
+    countAnswers();
     if (beat % SAVE_CLOCK_EVERY_BEATS == 1) {
       savingClock.ask();
     }
@@ -86,7 +92,24 @@ final class Housekeeping {
     }
   }
 
-  /** Deletes expired idempotency keys in steps, so that writes can run in between. */
+  /** Counts the stored responses in steps, so that writes can run in between. */
+  private void countAnswers() {
+    if (!store.answers().isCounted() && counting.compareAndSet(false, true)) {
+      node.writer.tell(
+          gossip -> {
+            counting.set(false);
+            try {
+              store.answers().countMore();
+              countAnswers();
+            } catch (StoreException e) {
+              // Readiness reports an unavailable store.
+              LOG.log(Level.DEBUG, "The count of responses will go on later", e);
+            }
+          });
+    }
+  }
+
+  /** Deletes expired idempotency keys and lanes in steps, so that writes can run in between. */
   private void forget(long before) {
     if (store.answers().forget(before, FORGET_AT_ONCE) == FORGET_AT_ONCE) {
       node.writer.tell(gossip -> forget(before));

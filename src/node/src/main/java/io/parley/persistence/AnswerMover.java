@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * <p>If the removed entries were written again under another origin, the response is pointed at
  * those copies. If they were not, the key is deleted, so that a client's retry writes them again. A
  * key whose entries were erased or have expired stays, because a retry must not bring them back.
+ * The last response of a lane is treated alike.
  */
 final class AnswerMover {
   /** Few, because a response may be large. */
@@ -188,6 +189,7 @@ final class AnswerMover {
         answer.count(),
         start.timestamp(),
         answer.createdMicros(),
-        response);
+        response,
+        answer.number());
   }
 }

@@ -5,7 +5,7 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 
-/** The answer to a write with an idempotency key. */
+/** The answer to a write with an idempotency key, or to the last one of a lane. */
 @Entity
 @Table(name = "parley_idempotent_answer")
 class IdempotentAnswerRow {

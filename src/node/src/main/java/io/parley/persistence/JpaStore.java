@@ -203,7 +203,7 @@ public final class JpaStore implements Store, StreamNames {
       throw StoreFailure.of("read the origins", e);
     }
     indexWriter.committed();
-    answers.resetCount();
+    answers.reset();
     summaries.clear();
     visible.loaded(contents[0].states());
     purgedTombstones.advance(contents[0].origins());
@@ -350,11 +350,11 @@ public final class JpaStore implements Store, StreamNames {
     purgedTombstones.add(changes);
     frozen.forEach(past -> past.deleting(changes.removed()));
     visible.writing(changes);
-    keeper.write(changes, () -> commits.write(new Commit(changes, answers, checkpoints)));
+    Commit commit = new Commit(changes, answers, checkpoints);
+    this.answers.write(answers, () -> keeper.write(changes, () -> commits.write(commit)));
     versions.committed(changes.origins());
     visible.written();
     summaries.written(changes);
-    this.answers.addToCount(answers.size());
   }
 
   /**
@@ -384,11 +384,13 @@ public final class JpaStore implements Store, StreamNames {
 
   @Override
   public void reissue(Reissue reissue) {
+    answers.reset();
     rewrites.reissue(reissue);
   }
 
   @Override
   public void truncate(Truncation truncation) {
+    answers.reset();
     rewrites.truncate(truncation);
   }
 

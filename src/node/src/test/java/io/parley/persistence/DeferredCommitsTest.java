@@ -155,6 +155,23 @@ class DeferredCommitsTest {
   }
 
   @Test
+  void theResponsesOfALaneReplaceEachOtherWithoutAFlush() throws SQLException {
+    for (int i = 1; i <= 100; i++) {
+      IdempotentAnswer answer =
+          new IdempotentAnswer("lane x", Hash.sha256(), OWN, 0, 1, 0, 0, "{}", i);
+      Replicas.write(
+          replica,
+          batch -> {
+            batch.increment("c", 1);
+            batch.attach(answer);
+          });
+    }
+
+    assertEquals(1, lastRowOfCells());
+    assertEquals(100, store.answers().find("lane x").orElseThrow().number());
+  }
+
+  @Test
   void aRetryAListAndAnEvictedNameSeeWhatOnlyTheRedoLogHad() {
     count(3);
     assertTrue(store.answers().find("k4").isPresent());
@@ -178,7 +195,7 @@ class DeferredCommitsTest {
     assertEquals(before, replica.state());
     assertEquals(300, store.only(CounterCell.KIND, "c").orElseThrow().share().increments());
     assertEquals(600, store.only(RegisterCell.KIND, "r").orElseThrow().version());
-    assertEquals(300, store.answers().count());
+    assertEquals(300, store.answers().count().keys());
   }
 
   @Test

@@ -41,6 +41,17 @@ class PostgresTest {
   }
 
   @Nested
+  class Lanes extends LanesTest {
+    @Override
+    Database create() throws SQLException {
+      return Database.postgres();
+    }
+
+    @Override
+    void crash(Database running) {}
+  }
+
+  @Nested
   class ChunkStore extends JpaChunkStoreContract {
     @Override
     Database database() throws SQLException {

@@ -15,6 +15,7 @@ import io.parley.merkle.Hash;
 import io.parley.node.DataServices;
 import io.parley.node.config.Settings;
 import io.parley.node.state.Appended;
+import io.parley.node.state.LaneRequest;
 import io.parley.node.writer.Operation;
 import io.parley.node.writer.Write;
 import io.parley.node.writer.Writes;
@@ -191,6 +192,21 @@ class SuffixRemovalTest {
   }
 
   @Test
+  void aLaneFollowsRestampedEntriesAndKeepsItsNumber() {
+    append(lane(1), "0");
+    now += HOUR;
+    append(lane(2), "1");
+    reissue();
+    assertEquals(NEW, stored("1").origin());
+    assertEquals(List.of(place("1", false)), append(lane(2), "1"));
+    assertEquals(1, append(lane(3), "2").size());
+  }
+
+  private static String lane(long number) {
+    return LaneRequest.of("id", number, "ann").key();
+  }
+
+  @Test
   void keysFollowTheCopiesOfAForkAlsoIfTheyAreNotConsecutive() {
     request();
     write(batch -> batch.startIncarnation(2));
@@ -229,7 +245,7 @@ class SuffixRemovalTest {
     request();
     write(batch -> batch.startIncarnation(2));
     truncate(1);
-    assertEquals(1, node.store.answers().count());
+    assertEquals(1, node.store.answers().count().keys());
     request();
   }
 

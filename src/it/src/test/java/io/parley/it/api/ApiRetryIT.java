@@ -15,10 +15,11 @@ import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Idempotency keys, binding to a node, and the headers that a route refuses. */
+/** Idempotency keys, lanes, binding to a node, and the headers that a route refuses. */
 @Tag(Tier.DEFAULT)
 class ApiRetryIT extends ApiTest {
   private static final String KEY = "Idempotency-Key";
+  private static final String LANE = "Parley-Lane";
   private static final String TARGET = "Parley-Target";
 
   private final String name = "retry-" + UUID.randomUUID();
@@ -136,6 +137,18 @@ class ApiRetryIT extends ApiTest {
             .getValuesAs((JsonObject item) -> item.getInt("status")));
     send("POST", "/batch?atomic=false", lines + lines, "all").is(409);
     assertEquals("1", count());
+  }
+
+  @Test
+  void aLaneRepeatsOnlyItsLastResponse() {
+    String path = counter + "/increments";
+    assertNull(fault(api.post(path, JSON, "{}", LANE, name + "/2"), 409, "unknown-lane"));
+    api.post(path, JSON, "{}", LANE, name + "/1").is(200);
+    Answer second = api.post(path, JSON, "{}", LANE, name + "/2").is(200);
+    assertEquals(second.text(), api.post(path, JSON, "{}", LANE, name + "/2").is(200).text());
+    assertNull(fault(api.post(path, JSON, "{}", LANE, name + "/1"), 409, "stale-state"));
+    api.post(path, JSON, "{}", LANE, name + "/3", KEY, name).is(400);
+    assertEquals("2", count());
   }
 
   @Test

@@ -22,6 +22,7 @@ public abstract sealed class ParleyException extends RuntimeException
         StateMissingException,
         TooLargeException,
         UnconfirmedException,
+        UnknownLaneException,
         UnknownNameException {
   private static final long serialVersionUID = 1;
 

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * request get its first response.
  */
 public final class EventLog {
-  /** The minimum time for which an idempotency key's answer is kept. */
+  /** The minimum time for which the answer under an idempotency key or in a lane is kept. */
   public static final Duration REMEMBERED = Duration.ofDays(1);
 
   /** Payload bytes that one page of the feed reads into memory. */

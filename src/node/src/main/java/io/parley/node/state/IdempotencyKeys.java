@@ -5,22 +5,38 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.parley.merkle.Hash;
 import io.parley.node.config.Limit;
 import io.parley.node.error.MergeConflictException;
+import io.parley.node.error.StaleStateException;
+import io.parley.node.error.UnknownLaneException;
 import io.parley.node.writer.Operation;
 import io.parley.node.writer.Write;
+import io.parley.persistence.AnswerUsage;
 import io.parley.persistence.IdempotentAnswer;
+import io.parley.persistence.LanePosition;
 import io.parley.persistence.StoredKeys;
 import io.parley.persistence.wipe.RequestHash;
+import io.parley.persistence.wipe.StoredResponses;
 import io.parley.replica.WriteBatch;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Makes a write happen once for each key. The answer commits with the write, and a repeated request
  * gets it again. A refused write leaves its key unused. Thread-safe.
+ *
+ * <p>A key may stand for a {@link LaneRequest}. All requests of a lane are stored under one name,
+ * so each answer replaces the one before. The last number tells a repeat from a late copy of an
+ * earlier request, and from the next one.
  */
 public final class IdempotencyKeys {
+  /** How a request's number relates to its lane. */
+  private enum Place {
+    FIRST,
+    NEXT,
+    REPEAT
+  }
+
   private final StoredKeys stored;
   private final Limit limit;
 
@@ -42,7 +58,12 @@ public final class IdempotencyKeys {
    * fixed and it does not show the user.
    */
   static String name(String key) {
-    return key.indexOf(' ') < 0 ? key : "user " + Hash.sha256(key.getBytes(UTF_8)).hex();
+    if (key.indexOf(' ') < 0) {
+      return key;
+    }
+    return LaneRequest.ofKey(key)
+        .map(LaneRequest::lane)
+        .orElseGet(() -> "user " + Hash.sha256(key.getBytes(UTF_8)).hex());
   }
 
   /** The key as the client sent it, without the user that {@link #scoped} has appended. */
@@ -65,9 +86,14 @@ public final class IdempotencyKeys {
         write.bytes());
   }
 
-  /** Whether a request has succeeded under a key. Call it on the writer. */
-  public boolean isUsed(String key) {
-    return stored.find(name(key)).isPresent();
+  /**
+   * Whether a request has succeeded under a key. It throws as the write would if a lane does not
+   * take the request's number.
+   */
+  public boolean isUsed(WriteBatch batch, String key) {
+    return LaneRequest.ofKey(key)
+        .map(next -> placeOf(batch, next) == Place.REPEAT)
+        .orElseGet(() -> find(batch, name(key)).isPresent());
   }
 
   private static IdempotentAnswer stage(
@@ -81,29 +107,106 @@ public final class IdempotencyKeys {
   /** The earlier answer under the key, or else that of {@code write}. Runs on the writer. */
   IdempotentAnswer once(
       WriteBatch batch, String key, Hash request, Supplier<IdempotentAnswer> write) {
-    Map<String, IdempotentAnswer> pending = batch.attached(IdempotentAnswer.class);
-    Optional<IdempotentAnswer> earlier =
-        Optional.ofNullable(pending.get(name(key)))
-            .or(() -> stored.find(name(key)))
-            .or(() -> unscoped(key, request));
-    if (earlier.isPresent()) {
-      if (!RequestHash.matches(earlier.get().request(), request)) {
-        if (RequestHash.isWiped(earlier.get().request())) {
-          throw new MergeConflictException(
-              "Idempotency-Key: got \"%s\", which wrote an entry that has since been erased or has expired, want a fresh key for each request"
-                  .formatted(sent(key)));
-        }
-        throw new MergeConflictException(
-            "Idempotency-Key: got \""
-                + sent(key)
-                + "\" with another request than before, want a fresh key for each request");
-      }
-      return earlier.get();
+    Optional<LaneRequest> inLane = LaneRequest.ofKey(key);
+    if (inLane.isPresent()) {
+      return onceInLane(batch, inLane.get(), request, write);
     }
-    limit.require(stored.count() + pending.size(), 1);
+    Optional<IdempotentAnswer> earlier = find(batch, name(key)).or(() -> unscoped(key, request));
+    if (earlier.isPresent()) {
+      return repeated(earlier.get(), request, "Idempotency-Key: got \"" + sent(key) + "\"", "key");
+    }
+    requireRoom(batch, false);
     IdempotentAnswer answer = write.get();
     batch.attach(answer);
     return answer;
+  }
+
+  private IdempotentAnswer onceInLane(
+      WriteBatch batch, LaneRequest next, Hash request, Supplier<IdempotentAnswer> write) {
+    Place place = placeOf(batch, next);
+    if (place == Place.REPEAT) {
+      IdempotentAnswer earlier = find(batch, next.lane()).orElseThrow(() -> unknownLane(next));
+      return repeated(earlier, request, "Parley-Lane: got the number " + next.number(), "number");
+    }
+    if (place == Place.FIRST) {
+      requireRoom(batch, true);
+    }
+    IdempotentAnswer answer = write.get().numbered(next.number());
+    batch.attach(answer);
+    return answer;
+  }
+
+  /** Throws if the lane does not take the number. It may skip the numbers of refused requests. */
+  private Place placeOf(WriteBatch batch, LaneRequest next) {
+    LanePosition last =
+        pending(batch, next.lane())
+            .map(LanePosition::of)
+            .or(() -> stored.lane(next.lane()))
+            .orElse(null);
+    if (last == null) {
+      if (next.number() > 1) {
+        throw unknownLane(next);
+      }
+      return Place.FIRST;
+    }
+    if (next.number() == last.number()) {
+      return Place.REPEAT;
+    }
+    if (next.number() < last.number()) {
+      throw new StaleStateException(
+          "Parley-Lane: got the number %d, want at least the lane's last number, %d. This request wrote nothing"
+              .formatted(next.number(), last.number()));
+    }
+    // A new incarnation means that the database has gone back. The node may have committed later
+    // requests of this lane, and its peers may bring their writes back.
+    if (!last.origin().equals(batch.current())) {
+      throw unknownLane(next);
+    }
+    return Place.NEXT;
+  }
+
+  private static UnknownLaneException unknownLane(LaneRequest next) {
+    return new UnknownLaneException(
+        "Parley-Lane: got the number %d in a lane that this node does not know, want 1 in a new lane. This request wrote nothing, but an earlier attempt may have"
+            .formatted(next.number()));
+  }
+
+  private Optional<IdempotentAnswer> find(WriteBatch batch, String name) {
+    return pending(batch, name).or(() -> stored.find(name));
+  }
+
+  private static Optional<IdempotentAnswer> pending(WriteBatch batch, String name) {
+    return Optional.ofNullable(batch.attached(IdempotentAnswer.class).get(name));
+  }
+
+  /** The earlier answer, if it was to the same request. */
+  private static IdempotentAnswer repeated(
+      IdempotentAnswer earlier, Hash request, String got, String unit) {
+    if (RequestHash.matches(earlier.request(), request)) {
+      return earlier;
+    }
+    String reason =
+        RequestHash.isWiped(earlier.request())
+            ? ", which wrote an entry that has since been erased or has expired"
+            : " with another request than before";
+    throw new MergeConflictException(got + reason + ", want a fresh " + unit + " for each request");
+  }
+
+  /** Checks the limits for a new key or lane. Neither kind takes room from the other. */
+  private void requireRoom(WriteBatch batch, boolean lane) {
+    AnswerUsage usage = stored.count();
+    Limit limit = lane ? new Limit("lanes", this.limit.max(), this.limit.setting()) : this.limit;
+    long present = lane ? usage.lanes() : usage.keys();
+    Set<String> pending = batch.attached(IdempotentAnswer.class).keySet();
+    // The batch's new names are looked at only near the limit, because there may be thousands.
+    if (!limit.admits(present + pending.size(), 1)) {
+      long added =
+          pending.stream()
+              .filter(name -> StoredResponses.isLane(name) == lane)
+              .filter(name -> !lane || stored.lane(name).isEmpty())
+              .count();
+      limit.require(present + added, 1);
+    }
   }
 
   /** Looks for the key without its user, as it was stored before an upgrade or a restriction. */

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Holds the commits that are durable in the redo log, but not yet in H2's tables. They are later
  * <b>flushed</b> to the tables in one transaction, because a transaction costs as much as dozens of
- * rows. A cell that is replaced before the flush never gets a row.
+ * rows. A cell or a lane's response that is replaced before the flush never gets a row.
  *
  * <p>Any thread may ask what is waiting; changes need the lock of {@link H2Transactions}.
  */
@@ -59,13 +59,12 @@ final class DeferredCommits {
   private final Map<Origin, OriginState> states = new LinkedHashMap<>();
   private final Map<Stamp, NamedCell> put = new LinkedHashMap<>();
   private final List<NamedCell> removed = new ArrayList<>();
-  private final List<Attachment> answers = new ArrayList<>();
+
+  /** The responses, by idempotency key or lane. Readers ask it without the lock. */
+  private final Map<String, Attachment> answers = new ConcurrentHashMap<>();
 
   /** The names whose cells the deferred commits change. Readers ask it without the lock. */
   private final Set<CellKey> names = ConcurrentHashMap.newKeySet();
-
-  /** The idempotency keys of the deferred responses. Readers ask it without the lock. */
-  private final Set<String> keys = ConcurrentHashMap.newKeySet();
 
   private long bytes;
 
@@ -101,7 +100,7 @@ final class DeferredCommits {
   }
 
   boolean answers(String key) {
-    return keys.contains(key);
+    return answers.containsKey(key);
   }
 
   /** Whether a commit is small enough to gain from waiting. */
@@ -131,12 +130,10 @@ final class DeferredCommits {
    * @return false if a flush has failed and the tables may lack commits
    */
   boolean add(Position before, Changes commit, Transactions transactions) {
-    // The names are limited too, because they stay when a cell is replaced before the flush. A
-    // repeated idempotency key needs a flush, because one transaction cannot insert a key twice.
+    // The names are limited too, because they stay when a cell is replaced before the flush.
     if (entries.size() >= MAX_ENTRIES
         || bytes >= MAX_BYTES
-        || Math.max(names.size(), put.size() + removed.size()) + answers.size() >= MAX_ROWS
-        || commit.attachments().stream().anyMatch(answer -> answers(answer.key()))) {
+        || Math.max(names.size(), put.size() + removed.size()) + answers.size() >= MAX_ROWS) {
       flush(transactions);
     }
     if (failed) {
@@ -146,8 +143,8 @@ final class DeferredCommits {
     bytes += weight(commit);
     addCells(commit);
     for (Attachment answer : commit.attachments()) {
-      answers.add(answer);
-      keys.add(answer.key());
+      Attachment unwritten = answers.put(answer.key(), answer);
+      bytes -= unwritten == null ? 0 : unwritten.weight();
     }
     commit.origins().forEach(state -> states.put(state.origin(), state));
     Span open = span;
@@ -187,7 +184,7 @@ final class DeferredCommits {
             entries,
             List.copyOf(put.values()),
             removed,
-            answers,
+            List.copyOf(answers.values()),
             CheckpointCells.EMPTY,
             CheckpointCells.EMPTY);
     boolean[] begun = {false};
@@ -227,7 +224,6 @@ final class DeferredCommits {
       removed.clear();
       answers.clear();
       names.clear();
-      keys.clear();
       removable = false;
       bytes = 0;
       span = null;

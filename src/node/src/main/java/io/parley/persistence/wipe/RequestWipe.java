@@ -64,7 +64,7 @@ final class RequestWipe {
   /**
    * The row of an idempotency key.
    *
-   * @param content the request's hash, then the response
+   * @param content the request's hash, its number if it is in a lane, and the response
    * @param range the entries that the request appended, if the response is empty
    */
   private record Row(String key, byte[] content, Range range) {
@@ -73,9 +73,10 @@ final class RequestWipe {
     }
 
     String response() {
-      return content.length <= Hash.SIZE
+      int start = StoredResponses.offset(key);
+      return content.length <= start
           ? ""
-          : new String(content, Hash.SIZE, content.length - Hash.SIZE, UTF_8);
+          : new String(content, start, content.length - start, UTF_8);
     }
 
     List<Range> entries() {
@@ -94,9 +95,11 @@ final class RequestWipe {
     byte[] wiped() {
       // Earlier releases stored the identities.
       byte[] response = StoredResponses.withoutIdentities(response()).getBytes(UTF_8);
-      return ByteBuffer.allocate(Hash.SIZE + response.length)
-          .put(RequestHash.wiped(request()).bytes())
+      int start = StoredResponses.offset(key);
+      return ByteBuffer.allocate(start + response.length)
+          .put(Arrays.copyOf(content, start))
           .put(response)
+          .put(0, RequestHash.wiped(request()).bytes())
           .array();
     }
   }
@@ -114,10 +117,13 @@ final class RequestWipe {
   /** The last idempotency key that the current pass has checked. */
   private String after = "";
 
+  /** Whether the current pass has checked the row of a lane. */
+  private boolean metLane;
+
   /**
    * Creates the wipe without starting a pass.
    *
-   * @param changed runs in each transaction that wipes a hash
+   * @param changed runs in each transaction that wipes a hash, and after a pass that has met a lane
    */
   RequestWipe(
       Reads reads, Origins origins, Transactions transactions, Consumer<EntityManager> changed) {
@@ -136,6 +142,7 @@ final class RequestWipe {
       // nothing.
       token = WipeMark.REQUESTS.token(reads).orElse(passes.isAwaited() ? "" : null);
       after = "";
+      metLane = false;
     }
     if (token == null) {
       return;
@@ -154,6 +161,11 @@ final class RequestWipe {
     if (reached.isPresent()) {
       after = reached.get();
     } else {
+      if (metLane) {
+        // A lane's next request may have replaced a hash before the pass came to it, and after the
+        // files were wiped. The old row is then still in them.
+        transactions.write("note a wipe of the files", changed);
+      }
       WipeMark.REQUESTS.clear(transactions, token);
       token = null;
       passes.end();
@@ -170,6 +182,7 @@ final class RequestWipe {
       page = Statements.query(em, PAGE, RequestWipe::row, last, ROWS_AT_ONCE);
       for (Row row : page) {
         last = row.key();
+        metLane |= StoredResponses.isLane(last);
         if (isDue(em, row)) {
           due.add(row);
           // Each row counts as at least 1 KiB, which limits a step to about a thousand updates.

@@ -1,9 +1,16 @@
 package io.parley.persistence.wipe;
 
+import io.parley.merkle.Hash;
 import java.util.regex.Pattern;
 
-/** Keeps the ids and sources of entries out of the responses that idempotency keys remember. */
+/**
+ * Says where a response is in the row of an idempotency key or a lane, and keeps the ids and
+ * sources of entries out of it.
+ */
 public final class StoredResponses {
+  /** Begins the name of a lane's row. A key that a client sends has no space. */
+  public static final String LANE_PREFIX = "lane ";
+
   /**
    * Matches the problem that a batch's response reports when an id or sequence number was used for
    * other content. It quotes that identity, but does not name the earlier entry.
@@ -15,6 +22,15 @@ public final class StoredResponses {
       "\"detail\":\"$1: got one that was used for other content, want the first content again\"";
 
   private StoredResponses() {}
+
+  public static boolean isLane(String name) {
+    return name.startsWith(LANE_PREFIX);
+  }
+
+  /** Where a row's response begins: after the request's hash, and after its number in a lane. */
+  public static int offset(String name) {
+    return Hash.SIZE + (isLane(name) ? Long.BYTES : 0);
+  }
 
   /** The JSON of a response without the identities that its problems quote. */
   public static String withoutIdentities(String json) {

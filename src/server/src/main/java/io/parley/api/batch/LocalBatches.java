@@ -48,10 +48,10 @@ import org.jspecify.annotations.Nullable;
  * strings cross it, so the applications share no class.
  *
  * <p>A call has {@code origin}, {@code authorization}, {@code body}, {@code atomic}, which must be
- * false, and perhaps {@code key}, {@code target}, {@code nodes} and {@code prefer}, which are as
- * the headers. The answer has {@code status}, {@code mediaType}, {@code cursor}, {@code servedBy},
- * {@code body} and, for a level, {@code nodes}. It is empty if the call is for another node or is
- * not admitted. The client then uses HTTP, where a refusal is explained.
+ * false, and perhaps {@code key}, {@code lane}, {@code target}, {@code nodes} and {@code prefer},
+ * which are as the headers. The answer has {@code status}, {@code mediaType}, {@code cursor},
+ * {@code servedBy}, {@code body} and, for a level, {@code nodes}. It is empty if the call is for
+ * another node or is not admitted. The client then uses HTTP, where a refusal is explained.
  */
 @Singleton
 @ConcurrencyManagement(ConcurrencyManagementType.BEAN)
@@ -94,7 +94,10 @@ public class LocalBatches {
       return write(
           caller,
           body,
-          call.get("key") instanceof String key ? IdempotencyKey.of(key, caller) : null,
+          IdempotencyKey.of(
+              call.get("key") instanceof String key ? key : null,
+              call.get("lane") instanceof String lane ? lane : null,
+              caller),
           Preferences.minimal(List.of(prefer)),
           ReplicationLevel.of(call.get("nodes") instanceof String nodes ? nodes : null, prefer));
     } catch (RuntimeException e) {

@@ -17,6 +17,7 @@ import io.parley.node.error.StaleStateException;
 import io.parley.node.error.StateMissingException;
 import io.parley.node.error.TooLargeException;
 import io.parley.node.error.UnconfirmedException;
+import io.parley.node.error.UnknownLaneException;
 import io.parley.node.error.UnknownNameException;
 import io.parley.outbound.ExchangeException;
 import io.parley.persistence.transaction.FullDisk;
@@ -62,6 +63,7 @@ public final class Problems {
           Map.entry(StateMissingException.class, ProblemKind.STATE_MISSING),
           Map.entry(TooLargeException.class, ProblemKind.TOO_LARGE),
           Map.entry(UnconfirmedException.class, ProblemKind.UNCONFIRMED),
+          Map.entry(UnknownLaneException.class, ProblemKind.UNKNOWN_LANE),
           Map.entry(UnknownNameException.class, ProblemKind.UNKNOWN_NAME));
 
   private Problems() {}

@@ -13,6 +13,7 @@ public enum ParleyHeader {
   EXPIRES("Parley-Expires", "only on a PUT of a register, a set's member or a map's entry"),
   ID("Parley-Id", ParleyHeader.ON_APPENDS),
   KEY("Parley-Key", ParleyHeader.ON_APPENDS),
+  LANE("Parley-Lane", "only on writes that remember an Idempotency-Key"),
   NODES("Parley-Nodes", "only on writes of replicated data"),
   REPLACES("Parley-Replaces", "only on a PUT or DELETE of a set's member or a map's entry"),
   ROOT("Parley-Root", "only with a checkpoint's state"),

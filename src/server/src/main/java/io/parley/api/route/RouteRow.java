@@ -47,7 +47,9 @@ public final class RouteRow {
 
   /** A row that readers may read, and to which writers may post. */
   public static RouteRow log(String pattern) {
-    return path(pattern, Role.READER).allow(Role.WRITER, "POST").accepts(ParleyHeader.NODES);
+    return path(pattern, Role.READER)
+        .allow(Role.WRITER, "POST")
+        .accepts(ParleyHeader.NODES, ParleyHeader.LANE);
   }
 
   /** Sets the role for these methods. Unlisted methods need {@link Role#ADMIN}. */

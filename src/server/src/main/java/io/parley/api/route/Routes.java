@@ -8,6 +8,7 @@ import static io.parley.access.Role.WRITER;
 import static io.parley.api.route.ParleyHeader.EXPIRES;
 import static io.parley.api.route.ParleyHeader.ID;
 import static io.parley.api.route.ParleyHeader.KEY;
+import static io.parley.api.route.ParleyHeader.LANE;
 import static io.parley.api.route.ParleyHeader.NODES;
 import static io.parley.api.route.ParleyHeader.REPLACES;
 import static io.parley.api.route.ParleyHeader.ROOT;
@@ -54,7 +55,7 @@ public final class Routes {
           path("log/entries/*/*/receipt", AUDITOR).uncached(),
           // A payload can be erased, so no cache may keep it.
           log("log/entries/*/*").uncached(),
-          path("log/erasures/**", ADMIN).accepts(NODES).cells().indexed(),
+          path("log/erasures/**", ADMIN).accepts(NODES, LANE).cells().indexed(),
           log("log/**"),
           path("tlog/*/tile/bodies/**", READER).uncached(),
           path("tlog/**", AUDITOR).uncached().indexed(),
@@ -70,13 +71,16 @@ public final class Routes {
           // An invalid name may hold slashes. A writer gets the resource's 400 for it, not a 403.
           appends("streams/**"),
           group("groups/*/members/*/poll", "POST").readOnly(),
+          // Most writes of a group are idempotent, and so use neither keys nor lanes.
+          group("groups/*/members/*/failures", "PUT", "DELETE", "POST").accepts(NODES, LANE),
           group("groups/*/members/**", "PUT", "DELETE", "POST").accepts(NODES),
           group("groups/*/partitions/*/states", "POST")
               .with(Trait.STREAMED_BODY, "v1/groups/*/partitions/*/states"),
           group("groups/*/partitions/*/checkpoints", "POST").accepts(NODES),
+          group("groups/*/partitions/**").accepts(NODES),
           group("groups/*/savepoint")
               .allow(ADMIN, "POST")
-              .accepts(NODES)
+              .accepts(NODES, LANE)
               .uncached()
               .with(Trait.STREAMED_BODY, "v1/groups/*/savepoint")
               .with(Trait.UNLIMITED_BODY, "v1/groups/*/savepoint"),
@@ -86,9 +90,9 @@ public final class Routes {
               .audited("DELETE")
               .accepts(NODES)
               .risks(SplitRisk.GROUP, "PUT"),
-          group("groups/**").accepts(NODES).indexed(),
+          group("groups/**").accepts(NODES, LANE).indexed(),
           dataType("counters/**", "POST", "DELETE"),
-          path("counter-expiries/**", READER).accepts(NODES).cells().indexed(),
+          path("counter-expiries/**", READER).accepts(NODES, LANE).cells().indexed(),
           dataType("registers/**", "PUT", "DELETE")
               .accepts("PUT", EXPIRES)
               .with(Trait.CONDITIONAL, "v1/registers/*"),
@@ -104,11 +108,14 @@ public final class Routes {
           path("conflicts/**", READER).cells().indexed(),
           path("reads", READER).allow(READER, "POST").readOnly().cells().indexed(),
           path("watch/**", READER).with(Trait.EVENT_STREAM, "v1/watch").indexed(),
-          path("batch/**", ADMIN).allow(WRITER, "POST").accepts(NODES).gzip().indexed(),
+          path("batch/**", ADMIN).allow(WRITER, "POST").accepts(NODES, LANE).gzip().indexed(),
           // An application opens checkpoints so often that they would drown the audit log.
-          path("checkpoints", READER).partlyAdmin(WRITER, "POST").accepts(NODES).indexed(),
-          path("checkpoints/policy", READER).accepts(NODES).cells(),
-          path("checkpoints/*", READER).allow(WRITER, "DELETE").audited("DELETE").accepts(NODES),
+          path("checkpoints", READER).partlyAdmin(WRITER, "POST").accepts(NODES, LANE).indexed(),
+          path("checkpoints/policy", READER).accepts(NODES, LANE).cells(),
+          path("checkpoints/*", READER)
+              .allow(WRITER, "DELETE")
+              .audited("DELETE")
+              .accepts(NODES, LANE),
           path("checkpoints/*/nodes/*", READER)
               .allow(WRITER, "PUT")
               .accepts(NODES, ROOT)
@@ -139,7 +146,7 @@ public final class Routes {
           // would displace all others.
           path("tokens", MONITOR)
               .allow(MONITOR, "POST")
-              .accepts("DELETE", NODES)
+              .accepts("DELETE", NODES, LANE)
               .risks(SplitRisk.ACCESS, "DELETE")
               .cells()
               .uncached()
@@ -147,7 +154,7 @@ public final class Routes {
           path("tokens/*", MONITOR)
               .allow(MONITOR, "DELETE")
               .audited("DELETE")
-              .accepts(NODES)
+              .accepts(NODES, LANE)
               .risks(SplitRisk.ACCESS, "DELETE"),
           path("audit", ADMIN).indexed(),
           path("metrics", MONITOR).indexed());
@@ -190,7 +197,7 @@ public final class Routes {
   }
 
   private static RouteRow dataType(String pattern, String... writes) {
-    return path(pattern, READER).allow(WRITER, writes).accepts(NODES).cells().indexed();
+    return path(pattern, READER).allow(WRITER, writes).accepts(NODES, LANE).cells().indexed();
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.parley.api.route;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.parley.access.Role;
@@ -80,7 +81,10 @@ class RoutesTest {
   @Test
   void aRouteRefusesParleyHeadersThatItCannotHonour() {
     Set<ParleyHeader> accepted = route("POST", "v1/batch").headers();
-    assertEquals(Set.of(ParleyHeader.CURSOR, ParleyHeader.NODES, ParleyHeader.TARGET), accepted);
+    assertEquals(
+        Set.of(ParleyHeader.CURSOR, ParleyHeader.LANE, ParleyHeader.NODES, ParleyHeader.TARGET),
+        accepted);
+    assertFalse(route("POST", "v1/groups/g/members/m/acks").headers().contains(ParleyHeader.LANE));
     ParleyHeader.require("parley-nodes", accepted);
     ParleyHeader.require("Prefer", accepted);
     for (String header : List.of("Parley-Root", "PARLEY-Unknown")) {

@@ -11,11 +11,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.api.log.Appends;
 import io.parley.api.response.DataWrite;
+import io.parley.concurrent.Passes;
 import io.parley.it.Tier;
 import io.parley.merkle.Hash;
 import io.parley.node.error.MergeConflictException;
+import io.parley.node.error.StaleStateException;
+import io.parley.node.state.LaneRequest;
 import io.parley.persistence.Address;
+import io.parley.persistence.h2.FileWipe;
+import io.parley.persistence.h2.H2Transactions;
 import io.parley.persistence.lookup.LookupKeeper;
+import io.parley.persistence.transaction.WipeMark;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.NewEntry;
 import jakarta.json.JsonObject;
@@ -210,6 +216,52 @@ class WipeTest {
           MergeConflictException.class,
           () -> node.append("a0", new NewEntry("a/b", new byte[400])));
     }
+  }
+
+  @Test
+  void aLaneForgetsTheHashButKeepsItsNumberAndResponse() throws Exception {
+    try (WipingNode node = new WipingNode(Address.h2(folder))) {
+      node.append(lane(1), kept());
+      List<?> response = node.append(lane(2), secret(0, 1));
+      String hash = hashInLane(node);
+      node.erase(SECRETS[1]);
+      assertWiped(node);
+      assertEquals(List.of(), FileSearch.find(folder, hash));
+
+      node.store.load();
+      assertEquals(response, node.append(lane(2), secret(0, 1)));
+      assertThrows(StaleStateException.class, () -> node.append(lane(1), kept()));
+      node.append(lane(3), kept());
+      assertEquals(2, node.bodies());
+    }
+  }
+
+  @Test
+  void aHashThatALaneReplacesBetweenTheTwoWipesLeavesTheFiles() throws Exception {
+    try (WipingNode node = new WipingNode(Address.h2(folder))) {
+      node.append(lane(1), secret(0, 1));
+      String hash = hashInLane(node);
+      node.erase(SECRETS[1]);
+      FileWipe files =
+          new FileWipe((H2Transactions) node.transactions, node.store.reads(), new Passes());
+      IntStream.range(0, 60).forEach(_ -> files.step());
+      assertEquals(Optional.empty(), WipeMark.FILES.token(node.store.reads()));
+      assertFalse(FileSearch.find(folder, hash).isEmpty());
+
+      node.append(lane(2), kept());
+      assertWiped(node);
+      assertEquals(List.of(), FileSearch.find(folder, hash));
+    }
+  }
+
+  private static String lane(long number) {
+    return LaneRequest.of("id", number, "ann").key();
+  }
+
+  private static String hashInLane(WipingNode node) {
+    String name = LaneRequest.of("id", 1, "ann").lane();
+    byte[] hash = node.store.answers().find(name).orElseThrow().request().bytes();
+    return new String(hash, 0, 8, ISO_8859_1);
   }
 
   private static List<?> requests(WipingNode node) {

@@ -71,8 +71,7 @@ record Call(HttpRequest request, byte[] body) {
   }
 
   @Nullable String idempotencyKey() {
-    String key = header("Idempotency-Key");
-    return key == null ? null : IdempotencyKey.require(key);
+    return IdempotencyKey.of(header("Idempotency-Key"), header("Parley-Lane"), Routes.CALLER);
   }
 
   Map<String, List<String>> query() {

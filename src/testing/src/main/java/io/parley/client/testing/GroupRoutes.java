@@ -7,7 +7,6 @@ import io.parley.api.group.GroupRequest;
 import io.parley.api.group.GroupResponse;
 import io.parley.api.group.GroupWrites;
 import io.parley.api.group.MemberWrites;
-import io.parley.api.session.IdempotencyKey;
 import io.parley.api.text.Json;
 import jakarta.json.JsonObjectBuilder;
 import java.util.List;
@@ -76,13 +75,12 @@ final class GroupRoutes {
   }
 
   private static GroupRequest request(MemoryNode node, Call call) {
-    String key = call.header("Idempotency-Key");
     return new GroupRequest(
         node.data(),
         Rights.ALL,
         call.segment(1),
         GroupFields.body(call.body()),
-        key == null ? null : IdempotencyKey.require(key));
+        call.idempotencyKey());
   }
 
   private static Reply reply(CompletionStage<GroupResponse> committed) {

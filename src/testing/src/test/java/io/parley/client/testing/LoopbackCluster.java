@@ -130,7 +130,7 @@ public final class LoopbackCluster implements AutoCloseable {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create(MemoryNodes.address(parts[1]) + "/" + parts[2]))
             .method(exchange.getRequestMethod(), BodyPublishers.noBody());
-    for (String name : List.of("Content-Type", "Parley-Nodes", "Idempotency-Key")) {
+    for (String name : List.of("Content-Type", "Parley-Nodes", "Idempotency-Key", "Parley-Lane")) {
       Optional.ofNullable(exchange.getRequestHeaders().getFirst(name))
           .ifPresent(value -> request.header(name, value));
     }

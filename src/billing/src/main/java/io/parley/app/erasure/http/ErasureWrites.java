@@ -124,7 +124,7 @@ public final class ErasureWrites {
       Write<Integer> once =
           new Write<>(
               batch ->
-                  key != null && data.log().keys().isUsed(key)
+                  key != null && data.log().keys().isUsed(batch, key)
                       ? 0
                       : write.operation().stage(batch).entries(),
               write.bytes());
