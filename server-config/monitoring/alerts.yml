@@ -152,6 +152,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has used 80 % of parley.max-bytes, parley.max-names or parley.max-log-streams. Beyond it new writes get 507."
 
+      - alert: ParleyKeysFullSoon
+        expr: parley_used_keys > 0.8 * parley_max_keys or parley_used_lanes > 0.8 * parley_max_keys
+        for: 10m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }} has used 80 % of parley.max-keys. Beyond it writes with a new key or lane get 507."
+
       # Every node reports every group. A node that is cut off has old cursors, so the least lag counts.
       # A site's group stays behind by parley.link.margin.
       - alert: ParleyGroupLag

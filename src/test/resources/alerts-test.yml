@@ -16,6 +16,27 @@ tests:
           - exp_labels: {severity: page, instance: n1}
             exp_annotations: {summary: "n1 is not ready. GET /status says why."}
 
+  - name: keys that pile up at one node, and lanes at another
+    interval: 1m
+    input_series:
+      - series: parley_max_keys{instance="n1"}
+        values: 1000x40
+      - series: parley_used_keys{instance="n1"}
+        values: 700+10x30
+      - series: parley_max_keys{instance="n2"}
+        values: 1000x40
+      - series: parley_used_lanes{instance="n2"}
+        values: 700+10x30
+    alert_rule_test:
+      - {eval_time: 20m, alertname: ParleyKeysFullSoon, exp_alerts: []}
+      - eval_time: 22m
+        alertname: ParleyKeysFullSoon
+        exp_alerts:
+          - exp_labels: {severity: ticket, instance: n1}
+            exp_annotations: {summary: "n1 has used 80 % of parley.max-keys. Beyond it writes with a new key or lane get 507."}
+          - exp_labels: {severity: ticket, instance: n2}
+            exp_annotations: {summary: "n2 has used 80 % of parley.max-keys. Beyond it writes with a new key or lane get 507."}
+
   - name: a running node
     interval: 1m
     input_series:

@@ -7090,6 +7090,7 @@ paths:
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '500': {$ref: '#/components/responses/Internal'}
         '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
   /api/v1/views/{view}/deletion:
     get:
       operationId: previewViewDeletion
@@ -7368,6 +7369,7 @@ paths:
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '500': {$ref: '#/components/responses/Internal'}
         '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
   /api/v1/views/{view}/formulas/{formula}:
     put:
       operationId: putFormula
@@ -7431,6 +7433,7 @@ paths:
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '500': {$ref: '#/components/responses/Internal'}
         '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
   /api/v1/views/{view}/usage:
     get:
       operationId: getUsage

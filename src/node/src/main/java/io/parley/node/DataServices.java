@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** The services of the replicated data, on a server or in the in-memory cluster. */
 public record DataServices(
     Settings settings,
+    StorageLimits limits,
     EventLog log,
     WholeLog wholeLog,
     FeedService feed,
@@ -65,11 +66,12 @@ public record DataServices(
       @Nullable ArchiveReader archive) {
     Writes appends = archive == null ? writer : new ArchivedRepeats(writer, index, archive);
     WholeLog whole = new WholeLog(writer, store, index, archive);
-    StorageLimits limits = StorageLimits.of(settings);
+    StorageLimits limits = StorageLimits.of(settings).counting(keys);
     CellService cells = new CellService(writer, store, limits);
     EventLog log = new EventLog(appends, index, keys, limits);
     return new DataServices(
         settings,
+        limits,
         log,
         whole,
         new FeedService(writer, store, whole),

@@ -52,10 +52,13 @@ final class NodeComponents {
             .stop(deadline -> node.database.close()),
         new Component("the waiting writes").stop(deadline -> node.replication.stop()),
         new Component("the writer")
-            .metrics(all -> NodeGauges.registerWriter(all, node.settings, node.writer))
+            .metrics(all -> NodeGauges.registerWriter(all, node.data, node.writer))
             .tick(node.writer::retryDue)
             .stop(node.writer::stop),
         new Component("the log").metrics(all -> NodeGauges.registerLog(all, node.data)),
+        new Component("idempotency keys")
+            .metrics(all -> NodeGauges.registerKeys(all, node.data))
+            .warnings("keys-near-limit", () -> node.data.log().keys().warnings()),
         new Component("the journal").stop(deadline -> node.monitor.stopped()),
         new Component("the Hazelcast member")
             .metrics(all -> NodeGauges.registerTransport(all, node.transport))

@@ -16,6 +16,7 @@ import io.parley.node.state.AppendCounts;
 import io.parley.node.token.TokenId;
 import io.parley.node.token.Tokens;
 import io.parley.node.writer.Writer;
+import io.parley.persistence.AnswerUsage;
 import io.parley.persistence.cell.CellCache;
 import io.parley.replica.Usage;
 import io.parley.retention.internal.CounterExpiryStatus;
@@ -181,7 +182,8 @@ final class NodeGauges {
         all -> all.get(LimitSettings.MAX_LOG_STREAMS));
   }
 
-  static void registerWriter(Metrics metrics, Settings settings, Writer writer) {
+  static void registerWriter(Metrics metrics, DataServices data, Writer writer) {
+    Settings settings = data.settings();
     metrics.watch(writer::state, writer::status);
     metrics.gauge(
         "parley.peers.incompatible",
@@ -195,9 +197,9 @@ final class NodeGauges {
         Usage::names);
     metrics.gauge(
         "parley.used.bytes",
-        "What the log, counters, registers and the states of checkpoints hold",
+        "What the log, counters, registers, the states of checkpoints and stored responses hold",
         () -> writer.state().usage(),
-        Usage::bytes);
+        usage -> usage.bytes() + data.log().keys().usage().bytes());
     metrics.gauge(
         "parley.max.names",
         "How many names this node lets callers make (parley.max-names)",
@@ -219,6 +221,23 @@ final class NodeGauges {
         "1 while the store cannot be written",
         () -> writer,
         w -> w.failure() == null ? 0 : 1);
+  }
+
+  static void registerKeys(Metrics metrics, DataServices data) {
+    Supplier<AnswerUsage> usage = data.log().keys()::usage;
+    metrics.gauge(
+        "parley.used.keys", "Idempotency keys that this node remembers", usage, AnswerUsage::keys);
+    metrics.gauge("parley.used.lanes", "Lanes that this node remembers", usage, AnswerUsage::lanes);
+    metrics.gauge(
+        "parley.responses.bytes",
+        "The part of the used bytes that the responses for keys and lanes take",
+        usage,
+        AnswerUsage::bytes);
+    metrics.gauge(
+        "parley.max.keys",
+        "How many keys, and how many lanes, this node remembers at most (parley.max-keys)",
+        data::settings,
+        all -> all.get(LimitSettings.MAX_KEYS));
   }
 
   static void registerMonitor(Metrics metrics, NodeMonitor monitor) {

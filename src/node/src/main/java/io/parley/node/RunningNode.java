@@ -270,6 +270,7 @@ public final class RunningNode implements AutoCloseable {
     this.exports =
         new NodeExports(
             settings,
+            data.limits(),
             new NodeExports.Parts(
                 replica,
                 core.committer,
@@ -288,6 +289,7 @@ public final class RunningNode implements AutoCloseable {
     this.partitionStates =
         new PartitionStates(
             settings,
+            data.limits().bytes(),
             data.groups(),
             data.batches(),
             writer::state,

@@ -9,6 +9,7 @@ import io.parley.merkle.Hash;
 import io.parley.node.DataServices;
 import io.parley.node.config.Settings;
 import io.parley.node.state.FeedService;
+import io.parley.node.state.Staging;
 import io.parley.node.writer.Operation;
 import io.parley.node.writer.Writes;
 import io.parley.replica.CounterCell;
@@ -228,7 +229,8 @@ final class ForkWorld {
     }
 
     DataServices data() {
-      return DataServices.of(SETTINGS, this, disk.store, disk.store.index(), null, gossip::time);
+      return DataServices.of(
+          SETTINGS, this, disk.store, disk.store.index(), Staging.NO_KEYS, gossip::time);
     }
 
     FeedService feed() {

@@ -7,14 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.merkle.Hash;
+import io.parley.node.DataServices;
 import io.parley.node.config.Settings;
+import io.parley.node.error.LimitReachedException;
 import io.parley.node.error.MergeConflictException;
 import io.parley.node.error.StaleStateException;
 import io.parley.node.error.UnknownLaneException;
 import io.parley.node.state.EventLog;
 import io.parley.node.state.LaneRequest;
 import io.parley.node.state.Staging;
-import io.parley.node.state.StorageLimits;
 import io.parley.node.writer.Write;
 import io.parley.replica.NewEntry;
 import io.parley.replica.Replica;
@@ -35,7 +36,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Numbered requests take effect once, and leave one row for each lane. */
+/** Numbered requests take effect once, and leave one row for each lane. All rows are counted. */
 class LanesTest {
   private final Map<String, String> settings = new HashMap<>();
 
@@ -70,7 +71,9 @@ class LanesTest {
   private void start() {
     replica = Replica.open("a", store, 1, Replicas.MAX_AHEAD, new SplittableRandom(1));
     Settings all = Settings.read(name -> Optional.ofNullable(settings.get(name)), "a");
-    log = new EventLog(Staging.NO_WRITER, store.index(), store.answers(), StorageLimits.of(all));
+    log =
+        DataServices.of(all, Staging.NO_WRITER, store, store.index(), store.answers(), () -> now)
+            .log();
   }
 
   private static String lane(String id, long number) {
@@ -213,6 +216,66 @@ class LanesTest {
     assertEquals("1", add(lane("x", 1), 1));
     assertRefused(UnknownLaneException.class, lane("x", 2), 1);
     assertEquals("2", add(lane("y", 1), 1));
+  }
+
+  @Test
+  void keysAndLanesEachHaveTheLimitAndWarnBeforeIt() {
+    settings.put("parley.max-keys", "5");
+    start();
+    add(lane("known", 1), 1);
+    for (int i = 1; i <= 5; i++) {
+      add("key" + i, 1);
+      assertEquals(i < 4 ? 0 : 1, log.keys().warnings().size());
+    }
+    assertRefused(LimitReachedException.class, "key6", 1);
+    add(lane("known", 2), 1);
+    append(1);
+
+    Replicas.write(
+        replica,
+        batch -> {
+          add(batch, lane("known", 3), 1);
+          for (int i = 2; i <= 5; i++) {
+            add(batch, lane("new" + i, 1), 1);
+          }
+          assertThrows(LimitReachedException.class, () -> add(batch, lane("new6", 1), 1));
+        });
+    assertRefused(LimitReachedException.class, lane("new6", 1), 1);
+    assertEquals("13", add(lane("known", 4), 1));
+    assertEquals(2, log.keys().warnings().size());
+  }
+
+  private void append(int bytes) {
+    Write<?> append = log.appending(List.of(new NewEntry("a/b", new byte[bytes])), null);
+    Replicas.write(replica, append.operation()::stage);
+  }
+
+  @Test
+  void responsesCountTowardsTheBytesUntilTheyExpire() {
+    settings.put("parley.max-bytes", Integer.toString(1 << 20));
+    start();
+    Write<String> large = new Write<>(_ -> "x".repeat(600_000), 0);
+    Replicas.write(replica, log.keys().once("a", Hash.sha256(), large).operation()::stage);
+    assertThrows(LimitReachedException.class, () -> append(500_000));
+    Replicas.write(replica, log.keys().once("b", Hash.sha256(), large).operation()::stage);
+
+    assertRefused(LimitReachedException.class, "c", 1);
+    add(lane("x", 1), 1);
+    add(lane("x", 2), 1);
+
+    assertEquals(2, store.answers().forget(Replicas.NOW + 1, 10));
+    append(500_000);
+    add("c", 1);
+  }
+
+  @Test
+  void aNodeThatOtherDataHasFilledStillTakesKeys() {
+    append(600_000);
+    append(600_000);
+    settings.put("parley.max-bytes", Integer.toString(1 << 20));
+    start();
+    assertThrows(LimitReachedException.class, () -> append(1));
+    assertEquals("1", add("key", 1));
   }
 
   @Test

@@ -21,6 +21,7 @@ import io.parley.node.config.Settings;
 import io.parley.node.error.MergeConflictException;
 import io.parley.node.group.PartitionStates;
 import io.parley.node.state.DefinitionService;
+import io.parley.node.state.Staging;
 import io.parley.replica.Replicas;
 import java.io.InputStream;
 import java.util.List;
@@ -46,7 +47,7 @@ class SinkGroupsTest {
           new LocalWrites(node),
           store,
           store.index(),
-          null,
+          Staging.NO_KEYS,
           network::time);
 
   private GroupRequest request(String group, String body) {
@@ -120,7 +121,13 @@ class SinkGroupsTest {
     defineSink("{}");
     PartitionStates states =
         new PartitionStates(
-            data.settings(), data.groups(), data.batches(), node::state, null, network::time);
+            data.settings(),
+            data.limits().bytes(),
+            data.groups(),
+            data.batches(),
+            node::state,
+            null,
+            network::time);
     SavepointRequest request = new SavepointRequest(data, states, "", Rights.ALL, GROUP);
 
     assertRefused(request::save);

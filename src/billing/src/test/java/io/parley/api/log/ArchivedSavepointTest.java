@@ -43,6 +43,7 @@ class ArchivedSavepointTest {
   private final Savepoints savepoints =
       new PartitionStates(
               node.data.settings(),
+              node.data.limits().bytes(),
               node.data.groups(),
               node.data.batches(),
               node::state,

@@ -29,6 +29,7 @@ import io.parley.local.MemoryTiles;
 import io.parley.node.DataServices;
 import io.parley.node.config.ArchiveSettings;
 import io.parley.node.config.Settings;
+import io.parley.node.state.Staging;
 import io.parley.node.writer.Operation;
 import io.parley.node.writer.Writes;
 import io.parley.replica.Entry;
@@ -119,7 +120,9 @@ final class ArchivingNode implements Writes, Transport {
                 Optional.of("s3://memory").filter(url -> name.equals(ArchiveSettings.URL.name())),
             id);
     // A reader of its own, so that its cache starts empty.
-    data = DataServices.of(settings, this, store, store.index(), null, this::time, readers.get());
+    data =
+        DataServices.of(
+            settings, this, store, store.index(), Staging.NO_KEYS, this::time, readers.get());
     apps = MemoryApplications.on(data, this, store, this::time);
     run(5);
   }

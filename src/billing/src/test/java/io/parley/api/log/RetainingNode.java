@@ -17,6 +17,7 @@ import io.parley.local.LocalNode;
 import io.parley.local.MemoryStore;
 import io.parley.node.DataServices;
 import io.parley.node.config.Settings;
+import io.parley.node.state.Staging;
 import io.parley.node.writer.Writes;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
@@ -42,7 +43,7 @@ final class RetainingNode {
           new LocalWrites(local),
           store,
           store.index(),
-          null,
+          Staging.NO_KEYS,
           network::time);
 
   /** Each entry has the key "ann" and two bytes. */

@@ -44,6 +44,7 @@ import io.parley.node.config.Settings;
 import io.parley.node.erasure.NodeErasures;
 import io.parley.node.error.ParleyException;
 import io.parley.node.error.ReplicationException;
+import io.parley.node.state.Staging;
 import io.parley.node.writer.Operation;
 import io.parley.node.writer.Write;
 import io.parley.node.writer.Writes;
@@ -153,7 +154,7 @@ final class Server implements Writes, Transport {
     cleaner.archiveWith(archiver);
 
     Settings settings = Settings.read(key -> Optional.ofNullable(cluster.settings.get(key)), id);
-    data = DataServices.of(settings, this, store, index, null, time, archive);
+    data = DataServices.of(settings, this, store, index, Staging.NO_KEYS, time, archive);
     var storage =
         new Platform.Storage(
             store,

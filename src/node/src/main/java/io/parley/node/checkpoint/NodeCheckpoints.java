@@ -76,7 +76,7 @@ public final class NodeCheckpoints {
             store,
             pins,
             counts,
-            StorageLimits.of(settings).bytes(),
+            StorageLimits.of(settings).counting(replica.answers()).bytes(),
             settings.get(LimitSettings.MAX_UPLOADS));
     this.transfers = storage.transfers;
     this.chunks = storage.chunks;

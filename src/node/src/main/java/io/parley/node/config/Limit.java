@@ -1,6 +1,7 @@
 package io.parley.node.config;
 
 import io.parley.node.error.LimitReachedException;
+import java.util.function.LongSupplier;
 
 /**
  * A limit on what callers may store, such as names or bytes. It is checked before a local write.
@@ -9,8 +10,13 @@ import io.parley.node.error.LimitReachedException;
  * @param what the thing that is counted
  * @param max the largest allowed amount at this node
  * @param setting the name of the limit's setting; empty if the limit is fixed
+ * @param besides an amount that counts too, in addition to what a check says is present
  */
-public record Limit(String what, long max, String setting) {
+public record Limit(String what, long max, String setting, LongSupplier besides) {
+  /** A limit towards which only the checked amount counts. */
+  public Limit(String what, long max, String setting) {
+    this(what, max, setting, () -> 0);
+  }
 
   /** A limit that a setting gives; {@code what} says what is limited. */
   public static <N extends Number> Limit of(String what, Settings settings, Setting<N> setting) {
@@ -22,9 +28,14 @@ public record Limit(String what, long max, String setting) {
     return new Limit(what, max, "");
   }
 
+  /** This limit with another {@link #besides}. */
+  public Limit counting(LongSupplier amount) {
+    return new Limit(what, max, setting, amount);
+  }
+
   /** Whether {@code more} fits on top of {@code present}. */
   public boolean admits(long present, long more) {
-    return more <= max - present;
+    return more <= max - present - besides.getAsLong();
   }
 
   /**
@@ -36,7 +47,7 @@ public record Limit(String what, long max, String setting) {
           "Too many %s: this node has %d, the request adds %d, and the limit is %d%s.%s"
               .formatted(
                   what,
-                  present,
+                  present + besides.getAsLong(),
                   more,
                   max,
                   setting.isEmpty() ? "" : " (" + setting + ")",

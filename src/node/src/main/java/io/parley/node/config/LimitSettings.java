@@ -57,11 +57,11 @@ public final class LimitSettings {
           1 << 20,
           1L << 50,
           "bytes",
-          "The maximum total size of the log, counters, registers and checkpoint states. At"
-              + " the limit, this node refuses writes that add bytes, with 507. Set it below the"
+          "The maximum total size of the log, counters, registers, checkpoint states and"
+              + " stored responses. At the limit, this node refuses writes that add bytes, with 507. Set it below the"
               + " capacity of the disk.");
 
-  /** Answers under idempotency keys. */
+  /** Answers under idempotency keys, and in lanes. */
   public static final Setting<Integer> MAX_KEYS =
       Setting.number(
           "parley.max-keys",
@@ -70,7 +70,8 @@ public final class LimitSettings {
           1_000_000_000,
           "keys",
           "The maximum number of Idempotency-Key values that the node remembers. It"
-              + " remembers each for a day. At the limit, a write with a new key gets 507.");
+              + " remembers each for a day. At the limit, a write with a new key gets 507."
+              + " The same limit applies separately to lanes.");
 
   /** Streams of the log. */
   public static final Setting<Integer> MAX_LOG_STREAMS =

@@ -81,10 +81,10 @@ public final class NodeExports implements ExportHost {
   private final StorageLimits limits;
   private final boolean hasArchive;
 
-  public NodeExports(Settings settings, Parts parts) {
+  public NodeExports(Settings settings, StorageLimits limits, Parts parts) {
     this.parts = parts;
     this.writer = parts.writer();
-    this.limits = StorageLimits.of(settings);
+    this.limits = limits;
     this.hasArchive = settings.get(ArchiveSettings.URL).isPresent();
   }
 

@@ -14,7 +14,6 @@ import io.parley.node.config.LimitSettings;
 import io.parley.node.config.Settings;
 import io.parley.node.error.StateMissingException;
 import io.parley.node.state.BatchService;
-import io.parley.node.state.StorageLimits;
 import io.parley.node.writer.Bulkhead;
 import io.parley.node.writer.Write;
 import io.parley.replica.FailedEntry;
@@ -61,6 +60,7 @@ public final class PartitionStates {
   /** {@code elapsed} is a monotonic clock in microseconds. */
   public PartitionStates(
       Settings settings,
+      Limit storedBytes,
       GroupService groups,
       BatchService batches,
       Supplier<ReplicaState> replica,
@@ -70,13 +70,13 @@ public final class PartitionStates {
     this.batches = batches;
     this.replica = replica;
     this.storage = storage;
-    this.storedBytes = StorageLimits.of(settings).bytes();
+    this.storedBytes = storedBytes;
     this.requests =
         new Bulkhead(
             "state transfers (" + LimitSettings.MAX_GROUP_TRANSFERS.name() + ")",
             settings.get(LimitSettings.MAX_GROUP_TRANSFERS));
     this.pending = new PendingUploads(settings.get(LimitSettings.MAX_GROUP_STATE), elapsed);
-    this.savepoints = new Savepoints(settings, groups, replica, storage, requests);
+    this.savepoints = new Savepoints(settings, storedBytes, groups, replica, storage, requests);
   }
 
   public Savepoints savepoints() {

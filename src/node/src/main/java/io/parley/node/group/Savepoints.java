@@ -15,7 +15,6 @@ import io.parley.node.config.Limit;
 import io.parley.node.config.LimitSettings;
 import io.parley.node.config.Settings;
 import io.parley.node.error.LimitReachedException;
-import io.parley.node.state.StorageLimits;
 import io.parley.node.writer.Bulkhead;
 import io.parley.node.writer.Write;
 import io.parley.replica.FailedEntry;
@@ -87,6 +86,7 @@ public final class Savepoints {
 
   Savepoints(
       Settings settings,
+      Limit storedBytes,
       GroupService groups,
       Supplier<ReplicaState> replica,
       StateStorage storage,
@@ -95,7 +95,7 @@ public final class Savepoints {
     this.replica = replica;
     this.storage = storage;
     this.requests = requests;
-    this.storedBytes = StorageLimits.of(settings).bytes();
+    this.storedBytes = storedBytes;
     this.maxStateBytes = settings.get(LimitSettings.MAX_GROUP_STATE);
   }
 

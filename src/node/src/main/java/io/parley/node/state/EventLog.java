@@ -60,7 +60,7 @@ public final class EventLog {
     this.streams = new StreamQuota(index, limits);
     this.deduplicator = new Deduplicator(index);
     this.limits = limits;
-    this.keys = new IdempotencyKeys(keys, limits.keys());
+    this.keys = new IdempotencyKeys(keys, limits);
   }
 
   /** The keys, which appends share with all other writes. */

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.parley.merkle.Hash;
 import io.parley.node.config.Limit;
+import io.parley.node.error.LimitReachedException;
 import io.parley.node.error.MergeConflictException;
 import io.parley.node.error.StaleStateException;
 import io.parley.node.error.UnknownLaneException;
@@ -16,9 +17,11 @@ import io.parley.persistence.StoredKeys;
 import io.parley.persistence.wipe.RequestHash;
 import io.parley.persistence.wipe.StoredResponses;
 import io.parley.replica.WriteBatch;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,11 +41,35 @@ public final class IdempotencyKeys {
   }
 
   private final StoredKeys stored;
-  private final Limit limit;
+  private final StorageLimits limits;
+  private final Limit lanes;
 
-  IdempotencyKeys(StoredKeys stored, Limit limit) {
+  IdempotencyKeys(StoredKeys stored, StorageLimits limits) {
     this.stored = stored;
-    this.limit = limit;
+    this.limits = limits;
+    this.lanes = new Limit("lanes", limits.keys().max(), limits.keys().setting());
+  }
+
+  /** As {@link StoredKeys#usage}. */
+  public AnswerUsage usage() {
+    return stored.usage();
+  }
+
+  /** For the node's status: whether keys or lanes have used 80 % of their limit. */
+  public List<String> warnings() {
+    AnswerUsage usage = usage();
+    return Stream.concat(
+            warning(usage.keys(), limits.keys(), "let frequent writers use Parley-Lane"),
+            warning(usage.lanes(), lanes, "let applications keep their clients open"))
+        .toList();
+  }
+
+  private static Stream<String> warning(long present, Limit limit, String advice) {
+    return present < 0.8 * limit.max()
+        ? Stream.empty()
+        : Stream.of(
+            "%s: this node remembers at least 80 %% of the %d that it may, and at the limit a write with a new one gets 507. Raise %s, or %s"
+                .formatted(limit.what(), limit.max(), limit.setting(), advice));
   }
 
   /**
@@ -195,7 +222,7 @@ public final class IdempotencyKeys {
   /** Checks the limits for a new key or lane. Neither kind takes room from the other. */
   private void requireRoom(WriteBatch batch, boolean lane) {
     AnswerUsage usage = stored.count();
-    Limit limit = lane ? new Limit("lanes", this.limit.max(), this.limit.setting()) : this.limit;
+    Limit limit = lane ? lanes : limits.keys();
     long present = lane ? usage.lanes() : usage.keys();
     Set<String> pending = batch.attached(IdempotentAnswer.class).keySet();
     // The batch's new names are looked at only near the limit, because there may be thousands.
@@ -206,6 +233,15 @@ public final class IdempotencyKeys {
               .filter(name -> !lane || stored.lane(name).isEmpty())
               .count();
       limit.require(present + added, 1);
+    }
+    // A node that other data has filled must go on taking keys, because the requests that make
+    // room or revoke a token have them too.
+    long bytes = lane ? usage.laneBytes() : usage.keyBytes();
+    Limit room = limits.bytes();
+    if (bytes > room.max() / 2 && !room.admits(batch.usage().bytes(), 1)) {
+      throw new LimitReachedException(
+          "This node has reached its limit of %d bytes (%s), and the responses that it stores for %s take %d of them. Each is deleted after a day. Until then, raise the limit, or send requests without a new one."
+              .formatted(room.max(), room.setting(), limit.what(), bytes));
     }
   }
 

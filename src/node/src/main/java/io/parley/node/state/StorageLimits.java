@@ -3,6 +3,7 @@ package io.parley.node.state;
 import io.parley.node.config.Limit;
 import io.parley.node.config.LimitSettings;
 import io.parley.node.config.Settings;
+import io.parley.persistence.StoredKeys;
 import io.parley.replica.CellKind;
 import io.parley.replica.NamedCell;
 import io.parley.replica.RegisterCell;
@@ -14,7 +15,7 @@ import java.util.Optional;
  *
  * @param names limits counters (once for each node that counts) and registers that hold a value
  * @param bytes limits the total stored size
- * @param keys limits the remembered idempotency keys
+ * @param keys limits the remembered idempotency keys, and apart from them the lanes
  * @param streams limits the streams besides the default one
  * @param userStreams limits the streams that one restricted user has created
  * @param userGroups limits its groups
@@ -44,6 +45,12 @@ public record StorageLimits(
                 : Math.max(1, settings.get(LimitSettings.MAX_LOG_STREAMS) / 10),
             LimitSettings.USER_LOG_STREAMS.name()),
         Limit.of("groups of this user", settings, LimitSettings.USER_GROUPS));
+  }
+
+  /** These limits, with the stored responses counted towards {@link #bytes}. */
+  public StorageLimits counting(StoredKeys stored) {
+    Limit withResponses = bytes.counting(() -> stored.usage().bytes());
+    return new StorageLimits(names, withResponses, keys, streams, userStreams, userGroups);
   }
 
   void requireForEntries(WriteBatch batch, long payloadBytes) {

@@ -83,6 +83,7 @@ class PartitionStatesTest {
       states =
           new PartitionStates(
               settings,
+              data.limits().bytes(),
               groups,
               data.batches(),
               node.writer::state,

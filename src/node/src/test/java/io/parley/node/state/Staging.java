@@ -3,9 +3,13 @@ package io.parley.node.state;
 import io.parley.gossip.GossipStatus;
 import io.parley.node.writer.Operation;
 import io.parley.node.writer.Writes;
+import io.parley.persistence.AnswerUsage;
+import io.parley.persistence.IdempotentAnswer;
+import io.parley.persistence.StoredKeys;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Replicas;
 import io.parley.replica.WriteBatch;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Stages the parts of a batch as the writer does. */
@@ -31,6 +35,20 @@ public final class Staging {
         @Override
         public <T> CompletableFuture<T> write(Operation<T> operation, int bytes) {
           return submit(operation, bytes);
+        }
+      };
+
+  /** For a node whose writes have no idempotency keys. */
+  public static final StoredKeys NO_KEYS =
+      new StoredKeys() {
+        @Override
+        public Optional<IdempotentAnswer> find(String key) {
+          throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public AnswerUsage usage() {
+          return AnswerUsage.NONE;
         }
       };
 

@@ -7,6 +7,7 @@ import io.parley.api.text.Json;
 import io.parley.api.text.Times;
 import io.parley.api.text.WarningJson;
 import io.parley.gossip.NodeReport;
+import io.parley.node.DataServices;
 import io.parley.node.Service;
 import io.parley.node.config.LimitSettings;
 import io.parley.node.config.Settings;
@@ -41,6 +42,7 @@ public class ClusterResource {
   private static final int MAX_ORIGINS = 32;
 
   @Inject private Service<Settings> settings;
+  @Inject private Service<DataServices> data;
   @Inject private Service<NodeMonitor> monitor;
 
   /** Returns the current view of the cluster. */
@@ -78,7 +80,7 @@ public class ClusterResource {
     Runtime runtime = Runtime.getRuntime();
     return Json.object()
         .add("entries", state.entries())
-        .add("storedBytes", state.usage().bytes())
+        .add("storedBytes", state.usage().bytes() + data.get().log().keys().usage().bytes())
         .add("maxStoredBytes", settings.get().get(LimitSettings.MAX_BYTES))
         .add("heapBytes", runtime.totalMemory() - runtime.freeMemory())
         .add("maxHeapBytes", runtime.maxMemory());

@@ -28,7 +28,8 @@ class BatchLineFuzzTest {
 
   /** These stage writes without a database. */
   private static final DataServices DATA =
-      DataServices.of(SETTINGS, Staging.NO_WRITER, null, new MemoryStore().index(), null, () -> 0);
+      DataServices.of(
+          SETTINGS, Staging.NO_WRITER, null, new MemoryStore().index(), Staging.NO_KEYS, () -> 0);
 
   @FuzzTest
   void eachLineIsWrittenOrRefused(byte[] body) {

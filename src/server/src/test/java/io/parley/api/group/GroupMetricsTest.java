@@ -10,6 +10,7 @@ import io.parley.local.MemoryStore;
 import io.parley.node.DataServices;
 import io.parley.node.config.Settings;
 import io.parley.node.group.PolledNode;
+import io.parley.node.state.Staging;
 import io.parley.replica.Replicas;
 import io.parley.replica.StreamPattern;
 import java.util.List;
@@ -24,7 +25,7 @@ class GroupMetricsTest {
           node,
           node.replica.store(),
           node.index,
-          null,
+          Staging.NO_KEYS,
           () -> Replicas.NOW + 5_000_000);
 
   private MeterRegistry scrape(Rights rights) {

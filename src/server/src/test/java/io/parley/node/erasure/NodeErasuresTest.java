@@ -72,7 +72,13 @@ class NodeErasuresTest {
       var storage = member.checkpoints.storage();
       states =
           new PartitionStates(
-              settings, data.groups(), data.batches(), member.writer::state, storage, () -> now);
+              settings,
+              data.limits().bytes(),
+              data.groups(),
+              data.batches(),
+              member.writer::state,
+              storage,
+              () -> now);
       var transactions = new LocalTransactions(member.database.factory());
       wipe = new Wipe(store.reads(), store.origins(), transactions);
       var marks = new StoredMarks(store.reads(), transactions);

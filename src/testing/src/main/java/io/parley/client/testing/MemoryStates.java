@@ -64,7 +64,13 @@ final class MemoryStates {
     DataServices data = node.data();
     PartitionStates states =
         new PartitionStates(
-            data.settings(), data.groups(), data.batches(), node::state, storage, network::time);
+            data.settings(),
+            data.limits().bytes(),
+            data.groups(),
+            data.batches(),
+            node::state,
+            storage,
+            network::time);
     disks.put(id, new Disk(node, chunks, inbox, storage, states));
   }
 

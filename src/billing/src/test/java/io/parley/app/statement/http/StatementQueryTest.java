@@ -24,6 +24,7 @@ import io.parley.local.LocalNode;
 import io.parley.local.MemoryStore;
 import io.parley.node.DataServices;
 import io.parley.node.config.Settings;
+import io.parley.node.state.Staging;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.NewEntry;
@@ -56,7 +57,7 @@ class StatementQueryTest {
           writes,
           store,
           store.index(),
-          null,
+          Staging.NO_KEYS,
           network::time);
   private final Applications apps = MemoryApplications.on(data, writes, store, network::time);
   private final Views views = apps.views();

@@ -32,6 +32,7 @@ import io.parley.node.DataServices;
 import io.parley.node.config.Settings;
 import io.parley.node.monitor.ReplicaLag;
 import io.parley.node.state.DefinitionService;
+import io.parley.node.state.Staging;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryFilter;
@@ -80,7 +81,7 @@ class ViewRoutesTest {
           writes,
           store,
           store.index(),
-          null,
+          Staging.NO_KEYS,
           network::time);
   private final Applications apps = MemoryApplications.on(data, writes, store, network::time);
   private final Views views = apps.views();

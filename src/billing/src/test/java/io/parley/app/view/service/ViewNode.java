@@ -24,11 +24,11 @@ import io.parley.local.MemoryTiles;
 import io.parley.node.DataServices;
 import io.parley.node.Platform;
 import io.parley.node.config.Settings;
+import io.parley.node.state.Staging;
 import io.parley.node.writer.Operation;
 import io.parley.node.writer.Write;
 import io.parley.node.writer.Writes;
 import io.parley.persistence.JpaStore;
-import io.parley.persistence.StoredKeys;
 import io.parley.persistence.log.JpaLogTiles;
 import io.parley.persistence.view.Rewrites;
 import io.parley.replica.Changes;
@@ -157,7 +157,6 @@ public final class ViewNode implements Writes {
                   ? (Object) loads
                   : call(index, method, arguments);
             });
-    StoredKeys unused = proxy(StoredKeys.class, (proxy, method, arguments) -> null);
     Settings settings = Settings.read(name -> Optional.empty(), id);
     this.data =
         DataServices.of(
@@ -165,7 +164,7 @@ public final class ViewNode implements Writes {
             this,
             store,
             reloading,
-            unused,
+            Staging.NO_KEYS,
             network::time,
             archive.apply(this, reloading));
     restartViews();

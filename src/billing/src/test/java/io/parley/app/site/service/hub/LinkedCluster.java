@@ -148,6 +148,7 @@ final class LinkedCluster {
     private DataServices withSettings(DataServices data) {
       return new DataServices(
           Settings.read(key -> Optional.ofNullable(settings.get(key)), id),
+          data.limits(),
           data.log(),
           data.wholeLog(),
           data.feed(),
