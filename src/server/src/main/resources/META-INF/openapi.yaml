@@ -10461,13 +10461,14 @@ components:
       properties:
         op:
           type: string
-          enum: [append, increment, decrement, raise, put, delete, resetCounter, resetMaximum, add, remove, putEntry, removeEntry]
-          description: '`put` and `delete` act on registers only; a counter or maximum of that name stays. `add` and `remove` act on sets, and `putEntry` and `removeEntry` on maps'
+          enum: [append, increment, decrement, raise, put, delete, resetCounter, resetMaximum, add, remove, putEntry, removeEntry, atomic]
+          description: '`put` and `delete` act on registers only; a counter or maximum of that name stays. `add` and `remove` act on sets, and `putEntry` and `removeEntry` on maps.
+            `atomic` makes the next `lines` lines a group that is written whole or not at all. It needs `atomic=false`, and a request can have 256 groups'
         name:
           type: string
           minLength: 1
           maxLength: 200
-          description: For all operations except `append`
+          description: For all operations except `append` and `atomic`
         json: {}
         text:
           type: string
@@ -10522,6 +10523,7 @@ components:
         entry: {type: string, minLength: 1, maxLength: 200, description: 'For `putEntry` and `removeEntry`, the key in the map'}
         replaces: {type: string, description: 'For a set or map, as the header Parley-Replaces'}
         atLeast: {type: integer, format: int64, description: 'For `decrement`, the floor below which it is refused'}
+        lines: {type: integer, minimum: 1, description: 'For `atomic`, the number of lines in the group'}
       required: [op]
     NamesToRead:
       type: object
@@ -10575,7 +10577,7 @@ components:
                 description: The status that this write would get as a single request
               body:
                 type: object
-                description: Its answer, or its problem. Of a counter only `name` and `value`; of a reset only `name`
+                description: Its answer, or its problem. Of a counter only `name` and `value`; of a reset only `name`. An atomic group has one item, with the status and body that it would get as an atomic batch
             required: [status, body]
       required: [items]
     Maximum:

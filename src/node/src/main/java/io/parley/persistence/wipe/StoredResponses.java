@@ -13,10 +13,12 @@ public final class StoredResponses {
 
   /**
    * Matches the problem that a batch's response reports when an id or sequence number was used for
-   * other content. It quotes that identity, but does not name the earlier entry.
+   * other content. It quotes that identity, but does not name the earlier entry. The problem of an
+   * atomic group begins with the place of the refused line.
    */
   private static final Pattern CONFLICT =
-      Pattern.compile("\"detail\":\"(id|sequence): got (?:[^\"\\\\]++|\\\\.)*+\"");
+      Pattern.compile(
+          "\"detail\":\"((?:(?:line|item) \\d+: )?(?:id|sequence)): got (?:[^\"\\\\]++|\\\\.)*+\"");
 
   private static final String UNQUOTED =
       "\"detail\":\"$1: got one that was used for other content, want the first content again\"";

@@ -9,6 +9,7 @@ import io.parley.api.http.JsonFields;
 import io.parley.api.http.Names;
 import io.parley.api.log.AppendFields;
 import io.parley.api.log.Appends;
+import io.parley.api.problem.LocatedException;
 import io.parley.api.problem.Problems;
 import io.parley.api.problem.RequestException;
 import io.parley.api.response.DataWrite;
@@ -20,7 +21,9 @@ import io.parley.node.error.ParleyException;
 import io.parley.node.state.Appended;
 import io.parley.node.state.EventLog;
 import io.parley.node.state.Part;
+import io.parley.node.state.PartRefusedException;
 import io.parley.node.state.Value;
+import io.parley.node.writer.Operation;
 import io.parley.node.writer.Write;
 import io.parley.replica.CellKey;
 import io.parley.replica.Entry;
@@ -29,6 +32,7 @@ import jakarta.json.JsonObjectBuilder;
 import jakarta.ws.rs.core.Response;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -37,16 +41,20 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One line of a batch: a write and its response. The response is the same as for a single write,
- * except that counters show only name and value, because the rest may be long.
+ * except that counters show only name and value, because the rest may be long. An atomic {@link
+ * #group} counts as one line.
  *
  * @param plain the entry, if the line is an allowed append without an idempotency key and satisfies
  *     {@link EventLog#isPlain}. A batch of only such lines can be written as one append
+ * @param isOfElement whether it writes a set's member or a map's entry, whose response may report
+ *     rivals
  */
 record BatchLine<T>(
     Part<T> part,
     Function<T, Response.Status> status,
     Function<T, JsonObjectBuilder> json,
-    Optional<NewEntry> plain) {
+    Optional<NewEntry> plain,
+    boolean isOfElement) {
   /** The memory that a queued refusal and its response take. */
   private static final int REFUSAL_BYTES = 1000;
 
@@ -67,13 +75,21 @@ record BatchLine<T>(
       Stream.concat(Stream.of(APPEND), DATA_OPS.stream().map(DataType.BatchOp::name)).toList();
   private static final String ONE_OF_OPS = "one of " + OPS;
 
+  /** The fields of a line, which is JSON. */
+  static JsonFields fields(byte[] line) {
+    return JsonFields.ofLine(line, "json");
+  }
+
+  static boolean beginsGroup(JsonFields fields) {
+    return fields.text(OP, ONE_OF_OPS).filter("atomic"::equals).isPresent();
+  }
+
   /**
-   * Reads one line, which is JSON; throws a {@link RequestException} if it is not a valid write.
+   * Reads one line; throws a {@link RequestException} if it is not a valid write.
    *
    * @param minimal whether the caller prefers a minimal response
    */
-  static BatchLine<?> read(byte[] line, DataServices data, Caller caller, boolean minimal) {
-    JsonFields fields = JsonFields.ofLine(line, "json");
+  static BatchLine<?> read(JsonFields fields, DataServices data, Caller caller, boolean minimal) {
     String op = fields.text(OP, ONE_OF_OPS).orElse("");
     if (op.equals(APPEND)) {
       return append(fields, data, caller);
@@ -84,6 +100,37 @@ record BatchLine<T>(
       }
     }
     throw RequestException.invalid("op: got \"%s\", want one of %s".formatted(op, OPS));
+  }
+
+  /**
+   * The lines as one write of all or none, with the response that they would get as an atomic batch
+   * of their own. So a refusal counts the lines from the start of the group.
+   *
+   * @param unit what a refusal calls a line
+   */
+  static BatchLine<?> group(
+      List<BatchLine<?>> lines, String unit, DataServices data, String instance) {
+    Write<List<Part<?>>> all = data.batches().inOneCommit(parts(lines), true);
+    Operation<List<Part<?>>> located =
+        batch -> {
+          try {
+            return all.operation().stage(batch);
+          } catch (PartRefusedException e) {
+            throw new LocatedException(
+                unit + " " + (e.index() + 1), Objects.requireNonNull(e.getCause()));
+          }
+        };
+    return new BatchLine<>(
+        new Part<>(
+            new Write<>(Operation.appending(all.operation().identities(), located), all.bytes())),
+        done -> Response.Status.OK,
+        done -> answer(lines, instance),
+        Optional.empty(),
+        lines.stream().anyMatch(BatchLine::isOfElement));
+  }
+
+  static List<Part<?>> parts(List<BatchLine<?>> lines) {
+    return lines.stream().<Part<?>>map(BatchLine::part).toList();
   }
 
   private static BatchLine<?> append(JsonFields fields, DataServices data, Caller caller) {
@@ -103,7 +150,8 @@ record BatchLine<T>(
         part,
         done -> Appends.status(done.get(0)),
         done -> Appends.one(stream, done.get(0)),
-        plain ? Optional.of(entry) : Optional.empty());
+        plain ? Optional.of(entry) : Optional.empty(),
+        false);
   }
 
   private static NewEntry entry(JsonFields fields, DataServices data, Caller caller) {
@@ -132,7 +180,8 @@ record BatchLine<T>(
         part(
             () -> (minimal ? write.get().minimal() : write.get()).under(key, data),
             op.key(name, fields));
-    return new BatchLine<>(part, done -> Response.Status.OK, Supplier::get, Optional.empty());
+    return new BatchLine<>(
+        part, done -> Response.Status.OK, Supplier::get, Optional.empty(), isElement(part.name()));
   }
 
   private static @Nullable String key(JsonFields fields, Caller caller) {
@@ -168,11 +217,14 @@ record BatchLine<T>(
             .orElseThrow(() -> RequestException.invalid("name: got none, want one")));
   }
 
-  /** Whether the line writes a set's member or a map's entry, whose response may report rivals. */
-  boolean isOfElement() {
-    CellKey name = part.name();
+  private static boolean isElement(@Nullable CellKey name) {
     return name != null
         && (name.kind().equals(DataTypes.SET.kind()) || name.kind().equals(DataTypes.MAP.kind()));
+  }
+
+  /** The response to a batch of these lines. */
+  static JsonObjectBuilder answer(List<BatchLine<?>> lines, String instance) {
+    return Json.object().add("items", Json.array(lines, line -> line.answer(instance)));
   }
 
   /** The line's result: the {@code status} and {@code body} that a single call would return. */

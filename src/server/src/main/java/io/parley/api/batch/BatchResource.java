@@ -45,7 +45,6 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.io.InputStream;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -65,7 +64,7 @@ public class BatchResource {
 
   /**
    * Writes each line, or each item of an array; all lines or none, unless {@code atomic=false}. A
-   * batch with an idempotency key is written in one commit, and only once.
+   * batch with an idempotency key or a lane is written in one commit, and only once.
    */
   @POST
   public void write(
@@ -142,8 +141,10 @@ public class BatchResource {
       String instance) {
     // Only the numbers are kept, so that the lines' bytes are freed while the batch waits.
     String unit = source.get(0).unit();
-    int[] numbers = source.stream().mapToInt(Lines.Line::number).toArray();
-    List<BatchLine<?>> lines = parse(source, data, caller, minimal);
+    BatchParser.Parsed parsed =
+        new BatchParser(data, caller, atomic, minimal, instance).parse(source);
+    List<Integer> numbers = parsed.numbers();
+    List<BatchLine<?>> lines = parsed.lines();
     boolean hasElements = lines.stream().anyMatch(BatchLine::isOfElement);
     return commit(data, caller, body, lines, key, atomic, instance)
         // The wrapper lets the response count the concurrent values of sets and maps again, once
@@ -155,7 +156,7 @@ public class BatchResource {
                   failure instanceof CompletionException ? failure.getCause() : failure;
               // One line has failed the whole batch, so the error names it, as in "line 7".
               if (cause instanceof PartRefusedException part && part.getCause() != null) {
-                throw new LocatedException(unit + " " + numbers[part.index()], part.getCause());
+                throw new LocatedException(unit + " " + numbers.get(part.index()), part.getCause());
               }
               throw new CompletionException(cause);
             });
@@ -198,8 +199,7 @@ public class BatchResource {
       @Nullable String key,
       boolean atomic,
       String instance) {
-    List<Part<?>> parts = new ArrayList<>();
-    lines.forEach(line -> parts.add(line.part()));
+    List<Part<?>> parts = BatchLine.parts(lines);
     if (key != null) {
       // The rights are part of what identifies the request. A retry with other rights is then a
       // conflict, instead of replaying a response that the caller may no longer see.
@@ -209,30 +209,18 @@ public class BatchResource {
               : List.of("batch", atomic, body);
       DataWrite<?> write =
           new DataWrite<>(
-              data.batches().inOneCommit(parts, atomic), done -> answer(lines, instance), request);
+              data.batches().inOneCommit(parts, atomic),
+              done -> BatchLine.answer(lines, instance),
+              request);
       return data.batches().commit(write.remembered(key, data)).thenApply(JsonBody::of);
     }
     return (atomic ? data.batches().writeAll(parts) : data.batches().write(parts))
-        .thenApply(done -> () -> answer(lines, instance));
+        .thenApply(done -> () -> BatchLine.answer(lines, instance));
   }
 
   static List<Lines.Line> split(Settings settings, byte[] body) {
     return Lines.split(
         body, settings.get(LimitSettings.MAX_LINES), settings.get(LimitSettings.MAX_LINES_BYTES));
-  }
-
-  /** Parses all lines first, so nothing is written if one is invalid. */
-  private static List<BatchLine<?>> parse(
-      List<Lines.Line> source, DataServices data, Caller caller, boolean minimal) {
-    List<BatchLine<?>> lines = new ArrayList<>();
-    for (Lines.Line line : source) {
-      try {
-        lines.add(BatchLine.read(line.json(), data, caller, minimal));
-      } catch (RequestException e) {
-        throw new RequestException(e.kind(), line.place() + ": " + e.getMessage());
-      }
-    }
-    return lines;
   }
 
   private static JsonObjectBuilder answer(List<Appended> appended) {
@@ -243,12 +231,6 @@ public class BatchResource {
                 Json.object()
                     .add("status", Response.Status.CREATED.getStatusCode())
                     .add("body", Appends.one(Entry.DEFAULT_STREAM, one))));
-    return Json.object().add("items", items);
-  }
-
-  private static JsonObjectBuilder answer(List<BatchLine<?>> lines, String instance) {
-    JsonArrayBuilder items = Json.array();
-    lines.forEach(line -> items.add(line.answer(instance)));
     return Json.object().add("items", items);
   }
 }

@@ -40,21 +40,23 @@ public record RivalReport(JsonBody written, DataServices data) implements JsonBo
 
   @Override
   public JsonBody withRivals(boolean majority) {
-    return () -> {
-      JsonObject response = written.get().build();
-      if (!response.containsKey(ITEMS)) {
-        return reported(response, majority);
-      }
-      return Json.object()
-          .add(
-              ITEMS,
-              Json.array(
-                  response.getJsonArray(ITEMS).getValuesAs(JsonObject.class),
-                  line ->
-                      Json.PROVIDER
-                          .createObjectBuilder(line)
-                          .add(BODY, reported(line.getJsonObject(BODY), majority))));
-    };
+    return () -> reportedAll(written.get().build(), majority);
+  }
+
+  /** Updates the response to one write, to a batch, or to an atomic group in a batch. */
+  private JsonObjectBuilder reportedAll(JsonObject response, boolean majority) {
+    if (!response.containsKey(ITEMS)) {
+      return reported(response, majority);
+    }
+    return Json.object()
+        .add(
+            ITEMS,
+            Json.array(
+                response.getJsonArray(ITEMS).getValuesAs(JsonObject.class),
+                line ->
+                    Json.PROVIDER
+                        .createObjectBuilder(line)
+                        .add(BODY, reportedAll(line.getJsonObject(BODY), majority))));
   }
 
   /** A caller who may not read the collection has no {@code values}, and learns nothing here. */

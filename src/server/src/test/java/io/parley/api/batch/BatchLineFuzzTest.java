@@ -43,7 +43,7 @@ class BatchLineFuzzTest {
   }
 
   private static void write(byte[] line, WriteBatch batch) {
-    BatchLine<?> read = BatchLine.read(line, DATA, CALLER, false);
+    BatchLine<?> read = BatchLine.read(BatchLine.fields(line), DATA, CALLER, false);
     if (JsonFields.ofLine(line, "json").has("key")) {
       return; // only the database can detect reuse
     }
