@@ -31,6 +31,7 @@ class InternalsTest {
               "client.cdi",
               "client.internal.PayaraHost",
               "client.internal.http.LocalTransport",
+              "client.internal.json.ValueClass",
               "hazelcast.tls",
               "persistence.h2",
               "run",

@@ -36,6 +36,15 @@ public interface Codec<T> {
   /**
    * Objects of a public class or record as JSON, using the application's JSON-B provider.
    *
+   * <p>A write fails with an {@link IllegalArgumentException} that names the cause if the object
+   * would not come back as it is, as with a private field without a getter, or a final list. Fields
+   * that are {@code transient} or have {@code @JsonbTransient} are left out. JSON-B ignores the
+   * exclusions of other libraries, such as Jackson's {@code @JsonIgnore}, so a write is also
+   * refused if it would store such a property.
+   *
+   * <p>An event may be of a class that JSON-B can only write, but the value of a register or a map
+   * may not.
+   *
    * @throws IllegalStateException if there is no provider
    * @see #json(JsonType)
    */

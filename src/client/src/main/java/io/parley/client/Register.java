@@ -4,6 +4,7 @@ import io.parley.client.internal.Arguments;
 import io.parley.client.internal.call.Nodes;
 import io.parley.client.internal.call.Outcome;
 import io.parley.client.internal.call.SharedReads;
+import io.parley.client.internal.json.CheckingCodec;
 import io.parley.client.internal.json.Json;
 import io.parley.client.internal.json.JsonObject;
 import io.parley.client.internal.watch.Selector;
@@ -152,7 +153,11 @@ public final class Register<T> {
 
   /** The fields of a value in a batch line, each after a comma. */
   static <T> String fields(T value, Codec<T> codec) {
-    return (",\"base64\":\"" + Base64.getEncoder().encodeToString(codec.encode(value)))
+    byte[] bytes =
+        codec instanceof CheckingCodec<T> checking
+            ? checking.encodeReadable(value)
+            : codec.encode(value);
+    return (",\"base64\":\"" + Base64.getEncoder().encodeToString(bytes))
         + ("\",\"mediaType\":" + Json.quoted(codec.mediaType()));
   }
 

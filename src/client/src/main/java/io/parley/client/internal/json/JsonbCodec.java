@@ -1,6 +1,5 @@
 package io.parley.client.internal.json;
 
-import io.parley.client.Codec;
 import jakarta.json.bind.Jsonb;
 import jakarta.json.bind.JsonbBuilder;
 import jakarta.json.bind.JsonbException;
@@ -9,11 +8,12 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /** Objects as JSON, by JSON-B (Jakarta JSON Binding 3.0); the one class that needs it. */
-public final class JsonbCodec<T> implements Codec<T> {
+public final class JsonbCodec<T> implements CheckingCodec<T> {
   /** Shared, because creating an instance takes longer than writing a value. */
   private static final Jsonb SHARED = JsonbBuilder.create();
 
   private final Type type;
+  private final DeclaredType declared;
   private final Jsonb jsonb;
 
   /**
@@ -22,6 +22,7 @@ public final class JsonbCodec<T> implements Codec<T> {
    */
   public JsonbCodec(Type type, @Nullable ClassLoader loader) {
     this.type = type;
+    this.declared = DeclaredType.of(type, DeclaredType.OBJECT);
     // A Jsonb caches the classes that it has seen. The shared one would keep another class loader
     // alive after its application is undeployed, so such a type gets its own.
     this.jsonb =
@@ -37,11 +38,23 @@ public final class JsonbCodec<T> implements Codec<T> {
 
   @Override
   public byte[] encode(T value) {
+    return checked(value, false);
+  }
+
+  @Override
+  public byte[] encodeReadable(T value) {
+    return checked(value, true);
+  }
+
+  private byte[] checked(T value, boolean mustRead) {
+    byte[] bytes;
     try {
-      return jsonb.toJson(value).getBytes(StandardCharsets.UTF_8);
+      bytes = jsonb.toJson(value).getBytes(StandardCharsets.UTF_8);
     } catch (JsonbException e) {
       throw explained(e);
     }
+    RoundTrip.check(value, declared, mustRead, () -> decode(bytes));
+    return bytes;
   }
 
   @Override
