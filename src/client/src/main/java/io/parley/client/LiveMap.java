@@ -49,8 +49,8 @@ public sealed class LiveMap<V> extends AbstractMap<String, V> implements AutoClo
 
   /**
    * Whether it may lack changes that its node has. That is so until it has loaded, while it has no
-   * connection or its codec cannot read a value, and once it is closed. It keeps its last values
-   * meanwhile. A silent connection counts as lost after 40 s.
+   * connection, while its codec or merge function has failed for a value, and once it is closed. It
+   * keeps its last values meanwhile. A silent connection counts as lost after 40 s.
    *
    * <p>The node itself may lack changes of other nodes; see {@link #isCutOff}.
    */

@@ -48,7 +48,7 @@ public final class LiveValues<V> implements Subscription.Listener {
         staged.put(name, value);
       }
       unreadable.remove(name);
-    } catch (RuntimeException e) {
+    } catch (Throwable e) {
       unreadable.add(name);
       readable = false;
       throw e;

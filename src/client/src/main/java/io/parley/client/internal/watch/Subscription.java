@@ -30,6 +30,9 @@ public final class Subscription {
     RESET
   }
 
+  /** No value has this identity, so whatever a stream shows next is reported. */
+  private static final String UNKNOWN = "";
+
   private final Watches all;
   private final Selector selector;
   private final Listener listener;
@@ -64,8 +67,8 @@ public final class Subscription {
     this.streamNumber = firstStream;
     this.listener = listener;
     if (!selector.isPrefix()) {
-      // No value has this identity, so the first state is reported even if it is "not set".
-      reported.put(selector.text(), "");
+      // The first state is reported even if it is "not set".
+      reported.put(selector.text(), UNKNOWN);
       unconfirmed.add(selector.text());
     }
   }
@@ -113,8 +116,9 @@ public final class Subscription {
 
   private void set(String name, JsonObject event) {
     String identity = event.text(selector.kind().identity);
-    if (!identity.equals(reported.put(name, identity))) {
-      report(name, Optional.of(event));
+    if (!identity.equals(reported.put(name, identity)) && !report(name, Optional.of(event))) {
+      // The listener may lack the value, so the next stream brings it again.
+      reported.put(name, UNKNOWN);
     }
   }
 
@@ -125,16 +129,19 @@ public final class Subscription {
   }
 
   /**
-   * Calls the listener, and only logs its failure, which must not end the stream for the other
-   * watches.
+   * Calls the listener, and returns false if it fails. Any failure is only logged, because it must
+   * not end the stream for the other watches. That includes an error, such as a missing class.
    */
-  private void report(String name, Optional<JsonObject> event) {
+  private boolean report(String name, Optional<JsonObject> event) {
     try {
       if (!closed && !all.isClosed()) {
         listener.changed(selector.shown(name), event);
       }
-    } catch (RuntimeException e) {
-      Watches.LOG.log(System.Logger.Level.WARNING, "A watch's listener failed for " + name, e);
+      return true;
+    } catch (Throwable e) {
+      Watches.LOG.log(
+          System.Logger.Level.WARNING, "A watch's codec or listener failed for " + name, e);
+      return false;
     }
   }
 

@@ -64,6 +64,8 @@ public final class Watches {
 
   private static final long SHORTEST_PAUSE = 50;
 
+  private static final String CANNOT_OPEN = "The watches could not ask a node, and try again";
+
   private final Calls calls;
   private final IntFunction<URI> node;
   private final @Nullable Backlog backlog;
@@ -195,8 +197,20 @@ public final class Watches {
     synchronized (this) {
       failed = failures;
     }
-    // Outside the lock, because this may call the application.
-    URI asked = node.apply(failed);
+    URI asked;
+    try {
+      // Outside the lock, because this may call the application for a token.
+      asked = node.apply(failed);
+    } catch (Throwable e) {
+      LOG.log(System.Logger.Level.WARNING, CANNOT_OPEN, e);
+      synchronized (this) {
+        openScheduled = false;
+        if (!watches.isEmpty()) {
+          openLater(nextPause());
+        }
+      }
+      return;
+    }
     String query;
     EventLines unbegun = null;
     EventLines lines;
@@ -223,8 +237,13 @@ public final class Watches {
     if (unbegun != null) {
       unbegun.end();
     }
-    CompletableFuture<HttpResponse<byte[]>> answer =
-        calls.events(asked, "watch?" + query + "&pages=true", lines);
+    CompletableFuture<HttpResponse<byte[]>> answer;
+    try {
+      answer = calls.events(asked, "watch?" + query + "&pages=true", lines);
+    } catch (Throwable e) {
+      LOG.log(System.Logger.Level.WARNING, CANNOT_OPEN, e);
+      answer = CompletableFuture.failedFuture(e);
+    }
     lines.of(answer);
     var _ = answer.whenComplete((end, failure) -> ended(lines, asked, end));
     checkSilenceLater(lines);
@@ -312,7 +331,7 @@ public final class Watches {
           answer != null
               && answer.statusCode() == Calls.FORBIDDEN
               && calls.refusal(answer).isPresent();
-      pause = SHORTEST_PAUSE << Math.min(failures++, DOUBLINGS);
+      pause = nextPause();
     }
     if (answer != null && answer.statusCode() != 200 && HostServer.expectsNode()) {
       LOG.log(
@@ -324,6 +343,12 @@ public final class Watches {
               .map(RefusedException::detail)
               .orElse("status " + answer.statusCode()));
     }
-    openLater(ThreadLocalRandom.current().nextLong(pause / 2, pause + 1));
+    openLater(pause);
+  }
+
+  /** Counts a failure, and returns the milliseconds until the next attempt. */
+  private synchronized long nextPause() {
+    long longest = SHORTEST_PAUSE << Math.min(failures++, DOUBLINGS);
+    return ThreadLocalRandom.current().nextLong(longest / 2, longest + 1);
   }
 }
