@@ -7,6 +7,7 @@ import io.parley.client.internal.watch.Selector;
 import io.parley.client.internal.watch.Subscription;
 import io.parley.client.internal.watch.Watches;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.AbstractCollection;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
@@ -25,8 +26,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The counters, maxima or registers of a prefix in the caller's memory, by their whole names and in
  * that order; or the elements of one set or map, by member or key. It is read-only, and follows the
- * cluster until it is closed. A read takes no lock and makes no request, so it may not yet show a
- * write that has just returned. Thread-safe.
+ * cluster until it is closed. A read makes no request, so it may not yet show a write that has just
+ * returned. Thread-safe.
+ *
+ * <p>A value that expires also leaves a map that has no connection, by the clock of this process. A
+ * read takes a lock only to remove such a value.
  *
  * <p>It shows an {@linkplain AtomicBatch atomic batch} whole. An iteration or a {@link #snapshot}
  * has all of the batch or none of it. Once {@link #get} has returned one of the batch's values, it
@@ -42,20 +46,25 @@ public sealed class LiveMap<V> extends AbstractMap<String, V> implements AutoClo
   private final Subscription watch;
 
   LiveMap(Nodes nodes, Selector selector, Function<JsonObject, @Nullable V> decode) {
-    values = new LiveValues<>(decode);
+    values = new LiveValues<>(decode, InstantSource.system(), this::isConnected);
     stream = nodes.liveMaps();
     watch = stream.add(selector, values);
+  }
+
+  private boolean isConnected() {
+    return watch.isSynced();
   }
 
   /**
    * Whether it may lack changes that its node has. That is so until it has loaded, while it has no
    * connection, while its codec or merge function has failed for a value, and once it is closed. It
-   * keeps its last values meanwhile. A silent connection counts as lost after 40 s.
+   * keeps its last values meanwhile, until they expire. A silent connection counts as lost after 40
+   * s.
    *
    * <p>The node itself may lack changes of other nodes; see {@link #isCutOff}.
    */
   public boolean isStale() {
-    return !watch.isSynced() || !values.isReadable();
+    return !isConnected() || !values.isReadable();
   }
 
   /**

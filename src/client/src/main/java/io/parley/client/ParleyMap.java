@@ -1,5 +1,6 @@
 package io.parley.client;
 
+import java.util.Comparator;
 import io.parley.client.internal.Arguments;
 import io.parley.client.internal.call.ElementLines;
 import io.parley.client.internal.call.Nodes;
@@ -206,6 +207,9 @@ public final class ParleyMap<V> {
    * in between, the function is called again. An update at another node leaves a rival, which the
    * {@linkplain #merging merge function} combines at the next read.
    *
+   * <p>The new value keeps the expiry of the old one, or the latest expiry of several. If this map
+   * has an {@linkplain #expiringAfter expiry of its own}, the value gets that instead.
+   *
    * @param change gets an empty value for an absent key, and returns one to remove the key
    * @return what the function has returned last
    * @throws IllegalStateException if the key has several values, and the map has no merge function
@@ -261,9 +265,22 @@ public final class ParleyMap<V> {
     return lines
         .send(
             next.isPresent()
-                ? lines.writing(key, fields(next.get()) + condition)
+                ? keepingExpiry(read).writing(key, fields(next.get()) + condition)
                 : lines.removing(key, condition))
         .thenApply(response -> next);
+  }
+
+  /** Lets a key last as long as it would have, unless this map sets an expiry itself. */
+  private ElementLines keepingExpiry(Optional<Versioned<V>> read) {
+    Instant last =
+        read.stream()
+            .flatMap(versioned -> versioned.values().stream())
+            .map(value -> value.expires().orElse(Instant.MAX))
+            .max(Comparator.naturalOrder())
+            .orElse(Instant.MAX);
+    return lines.expires().isEmpty() && !last.equals(Instant.MAX)
+        ? lines.expiring(last.toString())
+        : lines;
   }
 
   /**

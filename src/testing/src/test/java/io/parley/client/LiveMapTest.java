@@ -13,6 +13,7 @@ import io.parley.it.support.Eventually;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -80,7 +81,8 @@ class LiveMapTest {
   @Test
   void aReaderThatHasSeenANewValueNeverGetsAnOldOne() {
     List<String> names = IntStream.range(0, 200).mapToObj(i -> "n" + i).toList();
-    LiveValues<Long> values = new LiveValues<>(event -> event.number("value"));
+    LiveValues<Long> values =
+        new LiveValues<>(event -> event.number("value"), InstantSource.system(), () -> true);
     CompletableFuture<Void> writer =
         CompletableFuture.runAsync(
             () -> {

@@ -16,6 +16,11 @@ public final class Subscription {
     /** Takes a name and its event, or nothing if it is not set. */
     void changed(String name, Optional<JsonObject> event);
 
+    /** Whether it needs an event although it has had the same value. */
+    default boolean wantsAgain(JsonObject event) {
+      return false;
+    }
+
     /** Says that the changes so far may be shown together. */
     default void consistent() {}
   }
@@ -116,7 +121,8 @@ public final class Subscription {
 
   private void set(String name, JsonObject event) {
     String identity = event.text(selector.kind().identity);
-    if (!identity.equals(reported.put(name, identity)) && !report(name, Optional.of(event))) {
+    boolean isNew = !identity.equals(reported.put(name, identity));
+    if ((isNew || listener.wantsAgain(event)) && !report(name, Optional.of(event))) {
       // The listener may lack the value, so the next stream brings it again.
       reported.put(name, UNKNOWN);
     }

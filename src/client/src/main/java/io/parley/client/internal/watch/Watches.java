@@ -75,7 +75,7 @@ public final class Watches {
   /** Held while listeners run, because an old and a new stream may overlap. */
   private final Object telling = new Object();
 
-  private @Nullable EventLines stream;
+  private volatile @Nullable EventLines stream;
 
   /** The previous stream, which stays open until {@link #stream} has begun. */
   private @Nullable EventLines previous;
@@ -92,7 +92,7 @@ public final class Watches {
 
   private volatile boolean closed;
   private int failures;
-  private long streamNumber;
+  private volatile long streamNumber;
 
   /** When a whole burst is allowed again, by {@link System#nanoTime}. */
   private long burstRestored = System.nanoTime();
@@ -140,7 +140,8 @@ public final class Watches {
     return watch;
   }
 
-  synchronized boolean isOpen(long number) {
+  /** Takes no lock, because the readers of live maps ask. */
+  boolean isOpen(long number) {
     return stream != null && number == streamNumber;
   }
 
@@ -222,7 +223,8 @@ public final class Watches {
       query =
           StreamQuery.of(
               watches.keySet().stream().map(one -> onlyPrefixes ? one.widened() : one).toList());
-      long number = ++streamNumber;
+      long number = streamNumber + 1;
+      streamNumber = number;
       WatchEvents events = new WatchEvents((signal, item) -> tell(number, signal, item), backlog);
       lines = new EventLines(() -> begun(number), (type, data) -> read(number, events, type, data));
       // If there is a previous stream still, the current one has not begun. It is ended, and the
