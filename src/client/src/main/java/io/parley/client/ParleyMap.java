@@ -213,6 +213,7 @@ public final class ParleyMap<V> {
    * @param change gets an empty value for an absent key, and returns one to remove the key
    * @return what the function has returned last
    * @throws IllegalStateException if the key has several values, and the map has no merge function
+   * @throws UnavailableException if other writes keep coming in between until the timeout
    */
   public Optional<V> update(String key, UnaryOperator<Optional<V>> change) {
     return Outcome.of(updateAsync(key, change));
@@ -220,36 +221,9 @@ public final class ParleyMap<V> {
 
   /** As {@link #update}, without waiting. */
   public CompletableFuture<Optional<V>> updateAsync(String key, UnaryOperator<Optional<V>> change) {
-    CompletableFuture<Optional<V>> result = new CompletableFuture<>();
-    update(key, change, System.nanoTime() + lines.nodes().timeout().toNanos(), result);
-    return result;
-  }
-
-  /**
-   * Makes one attempt at an update, and starts the next if another write came in between. All
-   * attempts complete the same future, because a chain of futures could overflow the stack.
-   *
-   * @param end the {@link System#nanoTime} after which no further attempt starts
-   */
-  private void update(
-      String key,
-      UnaryOperator<Optional<V>> change,
-      long end,
-      CompletableFuture<Optional<V>> result) {
-    var _ =
-        getAsync(key)
-            .thenCompose(read -> writeIfUnchanged(key, read, change))
-            .whenComplete(
-                (value, failure) -> {
-                  if (failure == null) {
-                    result.complete(value);
-                  } else if (ElementLines.hasFailedCondition(failure)
-                      && System.nanoTime() - end < 0) {
-                    update(key, change, end, result);
-                  } else {
-                    result.completeExceptionally(Calls.cause(failure));
-                  }
-                });
+    return new Update<>(
+            lines, key, () -> getAsync(key).thenCompose(read -> writeIfUnchanged(key, read, change)))
+        .make();
   }
 
   private CompletableFuture<Optional<V>> writeIfUnchanged(
