@@ -2,6 +2,8 @@ package io.parley.client;
 
 import io.parley.client.internal.call.ElementLines;
 import io.parley.client.internal.http.Calls;
+import io.parley.client.internal.json.Json;
+import io.parley.client.internal.json.JsonObject;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -51,16 +53,24 @@ final class Claim {
 
   @SuppressWarnings("FutureReturnValueIgnored") // The last stage waits for the nested future.
   private CompletableFuture<Optional<Written>> attempt(int number) {
+    long sent = System.nanoTime();
     return lines
         .send(line)
         .handle(
             (response, failure) ->
-                failure == null ? decide(ElementLines.written(response), number) : failed(failure))
+                failure == null ? decide(response, sent, number) : failed(failure))
         .thenCompose(result -> result);
   }
 
-  private CompletableFuture<Optional<Written>> decide(Written written, int number) {
-    if (written.alone()) {
+  private CompletableFuture<Optional<Written>> decide(String response, long sent, int number) {
+    Written written = ElementLines.written(response);
+    Optional<Duration> lifetime = lifetime(Json.members(response));
+    // The client's time of day is not used, because it may differ from the node's.
+    Duration age = Duration.ofNanos(System.nanoTime() - sent);
+    boolean expired =
+        lifetime.isPresent()
+            && ((written.alone() && written.values() == 0) || age.compareTo(lifetime.get()) >= 0);
+    if (written.alone() && !expired) {
       return CompletableFuture.completedFuture(Optional.of(written));
     }
     int pause =
@@ -69,10 +79,20 @@ final class Claim {
         .thenCompose(withdrawn -> lines.nodes().calls().after(Duration.ofMillis(pause)))
         .thenCompose(
             later ->
-                System.nanoTime() - end < 0
+                System.nanoTime() - end < 0 && lifetime.map(Duration::isPositive).orElse(true)
                     ? attempt(number + 1)
                     : unavailable(
-                        "other callers kept claiming it at the same time. Try again", null));
+                        expired
+                            ? "it expired before it was confirmed. Let it expire later"
+                            : "other callers kept claiming it at the same time. Try again",
+                        null));
+  }
+
+  /** How long a written value lasts by its node's clock; empty for ever. */
+  private static Optional<Duration> lifetime(JsonObject written) {
+    return written
+        .find("expires")
+        .map(end -> Duration.between(Register.time(written.text("timestamp")), Register.time(end)));
   }
 
   private CompletableFuture<Optional<Written>> failed(Throwable failure) {

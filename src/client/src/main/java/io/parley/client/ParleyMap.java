@@ -1,6 +1,5 @@
 package io.parley.client;
 
-import java.util.Comparator;
 import io.parley.client.internal.Arguments;
 import io.parley.client.internal.call.ElementLines;
 import io.parley.client.internal.call.Nodes;
@@ -13,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -187,9 +187,10 @@ public final class ParleyMap<V> {
    * Takes a key that nobody has. Of concurrent claims at any nodes, at most one succeeds. It needs
    * a majority of the nodes, or all if that is the map's level.
    *
-   * <p>Without enough nodes, it withdraws its write and throws an {@link UnavailableException}.
-   * After an {@link UnconfirmedException} or a crash, the value may stay although nobody has won.
-   * So let the value name its owner, or let it expire.
+   * <p>Without enough nodes, it withdraws its write and throws an {@link UnavailableException}. A
+   * write that expires before it is confirmed does not win, and is made again. After an {@link
+   * UnconfirmedException} or a crash, the value may stay although nobody has won. So let the value
+   * name its owner, or let it expire.
    *
    * @return the write; empty if the key is taken
    */
@@ -222,7 +223,9 @@ public final class ParleyMap<V> {
   /** As {@link #update}, without waiting. */
   public CompletableFuture<Optional<V>> updateAsync(String key, UnaryOperator<Optional<V>> change) {
     return new Update<>(
-            lines, key, () -> getAsync(key).thenCompose(read -> writeIfUnchanged(key, read, change)))
+            lines,
+            key,
+            () -> getAsync(key).thenCompose(read -> writeIfUnchanged(key, read, change)))
         .make();
   }
 
