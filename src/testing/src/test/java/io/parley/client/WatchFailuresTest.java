@@ -11,6 +11,8 @@ import io.parley.it.support.Eventually;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -104,6 +106,24 @@ class WatchFailuresTest {
     broken.set(false);
     parley.counter("c").watch(_ -> {});
     eventually("the other value", () -> assertEquals(List.of("b", "a"), told));
+  }
+
+  @Test
+  void aStreamIsOpenedOnTheClientsOwnThreads() throws InterruptedException {
+    Set<String> threads = ConcurrentHashMap.newKeySet();
+    Connection connection =
+        cluster
+            .connection("n1")
+            .token(
+                () -> {
+                  threads.add(Thread.currentThread().getName());
+                  return "token";
+                });
+    try (Parley client = connection.connect()) {
+      assertTrue(client.counters("").map().awaitCurrent(Eventually.DEADLINE));
+      assertFalse(threads.isEmpty());
+      assertTrue(threads.stream().noneMatch(name -> name.contains("ForkJoin")), threads::toString);
+    }
   }
 
   @Test

@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -189,8 +188,13 @@ public final class Watches {
   private synchronized void openLater(long millis) {
     if (!openScheduled && !closed) {
       openScheduled = true;
-      CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS).execute(this::open);
+      later(Duration.ofMillis(millis), this::open);
     }
+  }
+
+  /** Runs a task on the client's threads, and never in the caller, which may hold the lock. */
+  private void later(Duration pause, Runnable task) {
+    var _ = calls.after(pause).thenRunAsync(task, calls.threads());
   }
 
   private void open() {
@@ -304,21 +308,21 @@ public final class Watches {
 
   /** Checks every second whether the stream has gone silent, and ends it if so. */
   private void checkSilenceLater(EventLines lines) {
-    CompletableFuture.delayedExecutor(SILENCE_CHECK.toMillis(), TimeUnit.MILLISECONDS)
-        .execute(
-            () -> {
-              synchronized (this) {
-                if (lines != stream) {
-                  return;
-                }
-              }
-              Duration timeout = lines.hasBegun() ? SILENT : FIRST_LINE;
-              if (lines.silence() > timeout.toNanos()) {
-                lines.end();
-              } else {
-                checkSilenceLater(lines);
-              }
-            });
+    later(
+        SILENCE_CHECK,
+        () -> {
+          synchronized (this) {
+            if (lines != stream) {
+              return;
+            }
+          }
+          Duration timeout = lines.hasBegun() ? SILENT : FIRST_LINE;
+          if (lines.silence() > timeout.toNanos()) {
+            lines.end();
+          } else {
+            checkSilenceLater(lines);
+          }
+        });
   }
 
   /** Schedules another stream after the current one has ended or was refused. */
