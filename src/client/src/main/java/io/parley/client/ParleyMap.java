@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -186,9 +187,10 @@ public final class ParleyMap<V> {
    * Takes a key that nobody has. Of concurrent claims at any nodes, at most one succeeds. It needs
    * a majority of the nodes, or all if that is the map's level.
    *
-   * <p>Without enough nodes, it withdraws its write and throws an {@link UnavailableException}.
-   * After an {@link UnconfirmedException} or a crash, the value may stay although nobody has won.
-   * So let the value name its owner, or let it expire.
+   * <p>Without enough nodes, it withdraws its write and throws an {@link UnavailableException}. A
+   * write that expires before it is confirmed does not win, and is made again. After an {@link
+   * UnconfirmedException} or a crash, the value may stay although nobody has won. So let the value
+   * name its owner, or let it expire.
    *
    * @return the write; empty if the key is taken
    */
@@ -206,9 +208,13 @@ public final class ParleyMap<V> {
    * in between, the function is called again. An update at another node leaves a rival, which the
    * {@linkplain #merging merge function} combines at the next read.
    *
+   * <p>The new value keeps the expiry of the old one, or the latest expiry of several. If this map
+   * has an {@linkplain #expiringAfter expiry of its own}, the value gets that instead.
+   *
    * @param change gets an empty value for an absent key, and returns one to remove the key
    * @return what the function has returned last
    * @throws IllegalStateException if the key has several values, and the map has no merge function
+   * @throws UnavailableException if other writes keep coming in between until the timeout
    */
   public Optional<V> update(String key, UnaryOperator<Optional<V>> change) {
     return Outcome.of(updateAsync(key, change));
@@ -216,36 +222,11 @@ public final class ParleyMap<V> {
 
   /** As {@link #update}, without waiting. */
   public CompletableFuture<Optional<V>> updateAsync(String key, UnaryOperator<Optional<V>> change) {
-    CompletableFuture<Optional<V>> result = new CompletableFuture<>();
-    update(key, change, System.nanoTime() + lines.nodes().timeout().toNanos(), result);
-    return result;
-  }
-
-  /**
-   * Makes one attempt at an update, and starts the next if another write came in between. All
-   * attempts complete the same future, because a chain of futures could overflow the stack.
-   *
-   * @param end the {@link System#nanoTime} after which no further attempt starts
-   */
-  private void update(
-      String key,
-      UnaryOperator<Optional<V>> change,
-      long end,
-      CompletableFuture<Optional<V>> result) {
-    var _ =
-        getAsync(key)
-            .thenCompose(read -> writeIfUnchanged(key, read, change))
-            .whenComplete(
-                (value, failure) -> {
-                  if (failure == null) {
-                    result.complete(value);
-                  } else if (ElementLines.hasFailedCondition(failure)
-                      && System.nanoTime() - end < 0) {
-                    update(key, change, end, result);
-                  } else {
-                    result.completeExceptionally(Calls.cause(failure));
-                  }
-                });
+    return new Update<>(
+            lines,
+            key,
+            () -> getAsync(key).thenCompose(read -> writeIfUnchanged(key, read, change)))
+        .make();
   }
 
   private CompletableFuture<Optional<V>> writeIfUnchanged(
@@ -261,9 +242,22 @@ public final class ParleyMap<V> {
     return lines
         .send(
             next.isPresent()
-                ? lines.writing(key, fields(next.get()) + condition)
+                ? keepingExpiry(read).writing(key, fields(next.get()) + condition)
                 : lines.removing(key, condition))
         .thenApply(response -> next);
+  }
+
+  /** Lets a key last as long as it would have, unless this map sets an expiry itself. */
+  private ElementLines keepingExpiry(Optional<Versioned<V>> read) {
+    Instant last =
+        read.stream()
+            .flatMap(versioned -> versioned.values().stream())
+            .map(value -> value.expires().orElse(Instant.MAX))
+            .max(Comparator.naturalOrder())
+            .orElse(Instant.MAX);
+    return lines.expires().isEmpty() && !last.equals(Instant.MAX)
+        ? lines.expiring(last.toString())
+        : lines;
   }
 
   /**

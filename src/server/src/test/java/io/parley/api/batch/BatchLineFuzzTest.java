@@ -28,7 +28,8 @@ class BatchLineFuzzTest {
 
   /** These stage writes without a database. */
   private static final DataServices DATA =
-      DataServices.of(SETTINGS, Staging.NO_WRITER, null, new MemoryStore().index(), null, () -> 0);
+      DataServices.of(
+          SETTINGS, Staging.NO_WRITER, null, new MemoryStore().index(), Staging.NO_KEYS, () -> 0);
 
   @FuzzTest
   void eachLineIsWrittenOrRefused(byte[] body) {
@@ -42,7 +43,7 @@ class BatchLineFuzzTest {
   }
 
   private static void write(byte[] line, WriteBatch batch) {
-    BatchLine<?> read = BatchLine.read(line, DATA, CALLER, false);
+    BatchLine<?> read = BatchLine.read(BatchLine.fields(line), DATA, CALLER, false);
     if (JsonFields.ofLine(line, "json").has("key")) {
       return; // only the database can detect reuse
     }

@@ -16,6 +16,11 @@ public final class Subscription {
     /** Takes a name and its event, or nothing if it is not set. */
     void changed(String name, Optional<JsonObject> event);
 
+    /** Whether it needs an event although it has had the same value. */
+    default boolean wantsAgain(JsonObject event) {
+      return false;
+    }
+
     /** Says that the changes so far may be shown together. */
     default void consistent() {}
   }
@@ -29,6 +34,9 @@ public final class Subscription {
     /** All values will come again. */
     RESET
   }
+
+  /** No value has this identity, so whatever a stream shows next is reported. */
+  private static final String UNKNOWN = "";
 
   private final Watches all;
   private final Selector selector;
@@ -64,8 +72,8 @@ public final class Subscription {
     this.streamNumber = firstStream;
     this.listener = listener;
     if (!selector.isPrefix()) {
-      // No value has this identity, so the first state is reported even if it is "not set".
-      reported.put(selector.text(), "");
+      // The first state is reported even if it is "not set".
+      reported.put(selector.text(), UNKNOWN);
       unconfirmed.add(selector.text());
     }
   }
@@ -113,8 +121,10 @@ public final class Subscription {
 
   private void set(String name, JsonObject event) {
     String identity = event.text(selector.kind().identity);
-    if (!identity.equals(reported.put(name, identity))) {
-      report(name, Optional.of(event));
+    boolean isNew = !identity.equals(reported.put(name, identity));
+    if ((isNew || listener.wantsAgain(event)) && !report(name, Optional.of(event))) {
+      // The listener may lack the value, so the next stream brings it again.
+      reported.put(name, UNKNOWN);
     }
   }
 
@@ -125,16 +135,19 @@ public final class Subscription {
   }
 
   /**
-   * Calls the listener, and only logs its failure, which must not end the stream for the other
-   * watches.
+   * Calls the listener, and returns false if it fails. Any failure is only logged, because it must
+   * not end the stream for the other watches. That includes an error, such as a missing class.
    */
-  private void report(String name, Optional<JsonObject> event) {
+  private boolean report(String name, Optional<JsonObject> event) {
     try {
       if (!closed && !all.isClosed()) {
         listener.changed(selector.shown(name), event);
       }
-    } catch (RuntimeException e) {
-      Watches.LOG.log(System.Logger.Level.WARNING, "A watch's listener failed for " + name, e);
+      return true;
+    } catch (Throwable e) {
+      Watches.LOG.log(
+          System.Logger.Level.WARNING, "A watch's codec or listener failed for " + name, e);
+      return false;
     }
   }
 

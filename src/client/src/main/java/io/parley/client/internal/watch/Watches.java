@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -64,6 +63,8 @@ public final class Watches {
 
   private static final long SHORTEST_PAUSE = 50;
 
+  private static final String CANNOT_OPEN = "The watches could not ask a node, and try again";
+
   private final Calls calls;
   private final IntFunction<URI> node;
   private final @Nullable Backlog backlog;
@@ -73,7 +74,7 @@ public final class Watches {
   /** Held while listeners run, because an old and a new stream may overlap. */
   private final Object telling = new Object();
 
-  private @Nullable EventLines stream;
+  private volatile @Nullable EventLines stream;
 
   /** The previous stream, which stays open until {@link #stream} has begun. */
   private @Nullable EventLines previous;
@@ -90,7 +91,7 @@ public final class Watches {
 
   private volatile boolean closed;
   private int failures;
-  private long streamNumber;
+  private volatile long streamNumber;
 
   /** When a whole burst is allowed again, by {@link System#nanoTime}. */
   private long burstRestored = System.nanoTime();
@@ -138,7 +139,8 @@ public final class Watches {
     return watch;
   }
 
-  synchronized boolean isOpen(long number) {
+  /** Takes no lock, because the readers of live maps ask. */
+  boolean isOpen(long number) {
     return stream != null && number == streamNumber;
   }
 
@@ -186,8 +188,13 @@ public final class Watches {
   private synchronized void openLater(long millis) {
     if (!openScheduled && !closed) {
       openScheduled = true;
-      CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS).execute(this::open);
+      later(Duration.ofMillis(millis), this::open);
     }
+  }
+
+  /** Runs a task on the client's threads, and never in the caller, which may hold the lock. */
+  private void later(Duration pause, Runnable task) {
+    var _ = calls.after(pause).thenRunAsync(task, calls.threads());
   }
 
   private void open() {
@@ -195,8 +202,20 @@ public final class Watches {
     synchronized (this) {
       failed = failures;
     }
-    // Outside the lock, because this may call the application.
-    URI asked = node.apply(failed);
+    URI asked;
+    try {
+      // Outside the lock, because this may call the application for a token.
+      asked = node.apply(failed);
+    } catch (Throwable e) {
+      LOG.log(System.Logger.Level.WARNING, CANNOT_OPEN, e);
+      synchronized (this) {
+        openScheduled = false;
+        if (!watches.isEmpty()) {
+          openLater(nextPause());
+        }
+      }
+      return;
+    }
     String query;
     EventLines unbegun = null;
     EventLines lines;
@@ -208,7 +227,8 @@ public final class Watches {
       query =
           StreamQuery.of(
               watches.keySet().stream().map(one -> onlyPrefixes ? one.widened() : one).toList());
-      long number = ++streamNumber;
+      long number = streamNumber + 1;
+      streamNumber = number;
       WatchEvents events = new WatchEvents((signal, item) -> tell(number, signal, item), backlog);
       lines = new EventLines(() -> begun(number), (type, data) -> read(number, events, type, data));
       // If there is a previous stream still, the current one has not begun. It is ended, and the
@@ -223,8 +243,13 @@ public final class Watches {
     if (unbegun != null) {
       unbegun.end();
     }
-    CompletableFuture<HttpResponse<byte[]>> answer =
-        calls.events(asked, "watch?" + query + "&pages=true", lines);
+    CompletableFuture<HttpResponse<byte[]>> answer;
+    try {
+      answer = calls.events(asked, "watch?" + query + "&pages=true", lines);
+    } catch (Throwable e) {
+      LOG.log(System.Logger.Level.WARNING, CANNOT_OPEN, e);
+      answer = CompletableFuture.failedFuture(e);
+    }
     lines.of(answer);
     var _ = answer.whenComplete((end, failure) -> ended(lines, asked, end));
     checkSilenceLater(lines);
@@ -283,21 +308,21 @@ public final class Watches {
 
   /** Checks every second whether the stream has gone silent, and ends it if so. */
   private void checkSilenceLater(EventLines lines) {
-    CompletableFuture.delayedExecutor(SILENCE_CHECK.toMillis(), TimeUnit.MILLISECONDS)
-        .execute(
-            () -> {
-              synchronized (this) {
-                if (lines != stream) {
-                  return;
-                }
-              }
-              Duration timeout = lines.hasBegun() ? SILENT : FIRST_LINE;
-              if (lines.silence() > timeout.toNanos()) {
-                lines.end();
-              } else {
-                checkSilenceLater(lines);
-              }
-            });
+    later(
+        SILENCE_CHECK,
+        () -> {
+          synchronized (this) {
+            if (lines != stream) {
+              return;
+            }
+          }
+          Duration timeout = lines.hasBegun() ? SILENT : FIRST_LINE;
+          if (lines.silence() > timeout.toNanos()) {
+            lines.end();
+          } else {
+            checkSilenceLater(lines);
+          }
+        });
   }
 
   /** Schedules another stream after the current one has ended or was refused. */
@@ -312,7 +337,7 @@ public final class Watches {
           answer != null
               && answer.statusCode() == Calls.FORBIDDEN
               && calls.refusal(answer).isPresent();
-      pause = SHORTEST_PAUSE << Math.min(failures++, DOUBLINGS);
+      pause = nextPause();
     }
     if (answer != null && answer.statusCode() != 200 && HostServer.expectsNode()) {
       LOG.log(
@@ -324,6 +349,12 @@ public final class Watches {
               .map(RefusedException::detail)
               .orElse("status " + answer.statusCode()));
     }
-    openLater(ThreadLocalRandom.current().nextLong(pause / 2, pause + 1));
+    openLater(pause);
+  }
+
+  /** Counts a failure, and returns the milliseconds until the next attempt. */
+  private synchronized long nextPause() {
+    long longest = SHORTEST_PAUSE << Math.min(failures++, DOUBLINGS);
+    return ThreadLocalRandom.current().nextLong(longest / 2, longest + 1);
   }
 }
