@@ -3,6 +3,7 @@ package io.parley.client;
 import io.parley.client.internal.group.MemberCalls;
 import io.parley.client.internal.group.ProcessorOptions;
 import io.parley.client.internal.group.StoredPartition;
+import io.parley.client.internal.json.CheckingCodec;
 import io.parley.client.internal.state.StateBytes;
 import io.parley.client.internal.state.StateTable;
 import java.util.ArrayList;
@@ -84,7 +85,9 @@ final class PartitionStates implements Partition {
     Function<byte[], T> decode = state.decoder(ref.format());
     StateTable migrated = new StateTable();
     try {
-      table.forEach((key, value) -> migrated.set(key, state.codec().encode(decode.apply(value))));
+      table.forEach(
+          (key, value) ->
+              migrated.set(key, CheckingCodec.encodeReadable(decode.apply(value), state.codec())));
     } catch (RuntimeException e) {
       throw new IllegalStateException(
           "The migration of state \"%s\" from format %d failed: %s"

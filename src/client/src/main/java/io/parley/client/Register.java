@@ -153,10 +153,7 @@ public final class Register<T> {
 
   /** The fields of a value in a batch line, each after a comma. */
   static <T> String fields(T value, Codec<T> codec) {
-    byte[] bytes =
-        codec instanceof CheckingCodec<T> checking
-            ? checking.encodeReadable(value)
-            : codec.encode(value);
+    byte[] bytes = CheckingCodec.encodeReadable(value, codec);
     return (",\"base64\":\"" + Base64.getEncoder().encodeToString(bytes))
         + ("\",\"mediaType\":" + Json.quoted(codec.mediaType()));
   }

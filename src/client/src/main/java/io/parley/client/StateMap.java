@@ -1,5 +1,6 @@
 package io.parley.client;
 
+import io.parley.client.internal.json.CheckingCodec;
 import io.parley.client.internal.state.StateTable;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
@@ -47,7 +48,7 @@ final class StateMap<T> extends AbstractMap<String, T> {
   @Override
   public @Nullable T put(String key, T value) {
     T before = get(Objects.requireNonNull(key, "key"));
-    byte[] encoded = codec.encode(Objects.requireNonNull(value, "value"));
+    byte[] encoded = CheckingCodec.encodeReadable(Objects.requireNonNull(value, "value"), codec);
     partition.set(table, key, Objects.requireNonNull(encoded, "encoded value"));
     return before;
   }

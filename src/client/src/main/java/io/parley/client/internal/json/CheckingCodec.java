@@ -11,4 +11,11 @@ public interface CheckingCodec<T> extends Codec<T> {
    * @throws IllegalArgumentException if the value would not come back as it is
    */
   byte[] encodeReadable(T value);
+
+  /** Encodes a value that any codec must read again, with the check if that codec has one. */
+  static <T> byte[] encodeReadable(T value, Codec<T> codec) {
+    return codec instanceof CheckingCodec<T> checking
+        ? checking.encodeReadable(value)
+        : codec.encode(value);
+  }
 }
