@@ -461,21 +461,24 @@
         <excludedGroups/>
       </properties>
       <build>
-        <plugins>
-          <!-- Only that module has a benchmark: mvn -Pdist,kafka,kafka-test package exec:exec -->
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>default-cli</id>
-                <configuration>
-                  <skip>true</skip>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
+        <!-- Only managed, because a plugin that this POM lists would run before those of each module. -->
+        <pluginManagement>
+          <plugins>
+            <!-- Only that module has a benchmark: mvn -Pdist,kafka,kafka-test package exec:exec -->
+            <plugin>
+              <groupId>org.codehaus.mojo</groupId>
+              <artifactId>exec-maven-plugin</artifactId>
+              <executions>
+                <execution>
+                  <id>default-cli</id>
+                  <configuration>
+                    <skip>true</skip>
+                  </configuration>
+                </execution>
+              </executions>
+            </plugin>
+          </plugins>
+        </pluginManagement>
       </build>
     </profile>
     <profile>
