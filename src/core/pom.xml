@@ -126,15 +126,15 @@
             <configuration>
               <targetClasses>${mutation.packages}</targetClasses>
               <targetTests>${mutation.packages}</targetTests>
-              <!-- The simulators would take minutes for each mutant. -->
-              <excludedTestClasses>*Simulat*</excludedTestClasses>
+              <!-- The simulators would take minutes for each mutant. The verifier in Go runs only in the top folder. -->
+              <excludedTestClasses>*Simulat*,*GoVerifierTest</excludedTestClasses>
               <threads>${mutation.threads}</threads>
               <reportsDirectory>${output}/core/pit-reports</reportsDirectory>
-              <workingDirectory>${root}</workingDirectory>
               <additionalClasspathElements>${root}/src/test/resources</additionalClasspathElements>
               <timestampedReports>false</timestampedReports>
               <jvmArgs>
                 <value>-Djqwik.tries.default=25</value>
+                <value>-Djqwik.database=${project.build.directory}/.jqwik-database</value>
               </jvmArgs>
             </configuration>
             <executions>

@@ -5,9 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.parley.merkle.Hash;
 import io.parley.merkle.MerkleTree;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -53,8 +53,8 @@ final class VectorLog {
   private VectorLog() {}
 
   static String vector(String name) {
-    try {
-      return Files.readString(Path.of("src/test/resources/vectors/tlog", name));
+    try (InputStream in = VectorLog.class.getResourceAsStream("/vectors/tlog/" + name)) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
