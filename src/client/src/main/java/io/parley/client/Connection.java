@@ -3,7 +3,7 @@ package io.parley.client;
 import io.parley.client.internal.Arguments;
 import io.parley.client.internal.call.Nodes;
 import io.parley.client.internal.http.Calls;
-import io.parley.client.internal.write.Lanes;
+import io.parley.client.internal.write.Endpoints;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
@@ -108,6 +108,7 @@ public final class Connection {
             threads -> http != null ? http : client.executor(threads).build(),
             authorization,
             new ClientFailures());
-    return new Parley(new Nodes(nodes, Lanes.from(nodes, calls, level), calls, timeout, CAPACITY));
+    return new Parley(
+        new Nodes(nodes, Endpoints.from(nodes, calls, level), calls, timeout, CAPACITY));
   }
 }

@@ -11,7 +11,7 @@ import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.http.Request;
 import io.parley.client.internal.http.Versions;
 import io.parley.client.internal.write.Append;
-import io.parley.client.internal.write.Lane;
+import io.parley.client.internal.write.Endpoint;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -376,11 +376,11 @@ public final class Parley implements AutoCloseable {
   public boolean isReady() {
     RefusedException refusal = null;
     long end = System.nanoTime() + nodes.timeout().toNanos();
-    List<Lane> lanes = nodes.lanes();
-    for (int i = 0; i < lanes.size(); i++) {
-      Duration turn = Duration.ofNanos((end - System.nanoTime()) / (lanes.size() - i));
+    List<Endpoint> endpoints = nodes.endpoints();
+    for (int i = 0; i < endpoints.size(); i++) {
+      Duration turn = Duration.ofNanos((end - System.nanoTime()) / (endpoints.size() - i));
       try {
-        if (Outcome.of(Pending.read(nodes, lanes.get(i).route().probe(turn)))) {
+        if (Outcome.of(Pending.read(nodes, endpoints.get(i).route().probe(turn)))) {
           return true;
         }
       } catch (RefusedException e) {

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.client.internal.call.Nodes;
 import io.parley.client.internal.http.Calls;
-import io.parley.client.internal.write.Lanes;
+import io.parley.client.internal.write.Endpoints;
 import io.parley.it.support.Eventually;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -78,15 +78,15 @@ class TimeoutsTest {
     List<URI> addresses = List.of(node.uri());
     Calls calls =
         new Calls(_ -> HttpClient.newHttpClient(), () -> "Bearer t", new ClientFailures());
-    Lanes lanes = Lanes.from(addresses, calls, ReplicationLevel.ONE);
+    Endpoints endpoints = Endpoints.from(addresses, calls, ReplicationLevel.ONE);
     try (Parley client =
-        new Parley(new Nodes(addresses, lanes, calls, Eventually.DEADLINE, 1 << 20))) {
+        new Parley(new Nodes(addresses, endpoints, calls, Eventually.DEADLINE, 1 << 20))) {
       client.counter("first").add(1);
       node.freeze();
       Parley hasty = client.withTimeout(SHORT);
       assertThrows(UnavailableException.class, hasty::replica);
       assertThrows(UnconfirmedException.class, () -> hasty.checkpoints().open("c", Set.of("n1")));
-      assertTrue(lanes.all().getFirst().isUp());
+      assertTrue(endpoints.all().getFirst().isUp());
     }
   }
 

@@ -13,7 +13,7 @@ import io.parley.client.internal.outbox.OrderedClaim;
 import io.parley.client.internal.outbox.OrderedSender;
 import io.parley.client.internal.outbox.OutboxProblems;
 import io.parley.client.internal.outbox.OutboxTable;
-import io.parley.client.internal.write.Lanes;
+import io.parley.client.internal.write.Endpoints;
 import io.parley.client.testing.LoopbackCluster;
 import io.parley.it.support.Eventually;
 import java.io.IOException;
@@ -55,7 +55,7 @@ class OrderedOutboxTest {
   private final Nodes nodes =
       new Nodes(
           addresses,
-          Lanes.from(addresses, calls, ReplicationLevel.ONE),
+          Endpoints.from(addresses, calls, ReplicationLevel.ONE),
           calls,
           Eventually.DEADLINE,
           1 << 20);

@@ -40,10 +40,10 @@ public final class Download implements BodySubscriber<byte[]> {
       Outcome.of(
           RepeatableCall.ofView(
               nodes,
-              (lane, time) -> {
+              (endpoint, time) -> {
                 Download attempt = new Download();
                 attempts.add(attempt);
-                return nodes.calls().stream(lane.node(), path, nodes.demanded(), attempt, time);
+                return nodes.calls().stream(endpoint.node(), path, nodes.demanded(), attempt, time);
               }));
       attempts.getLast().transferTo(out, nodes.timeout());
     } finally {

@@ -2,8 +2,8 @@ package io.parley.client.internal.call;
 
 import io.parley.client.internal.http.Attempt;
 import io.parley.client.internal.http.Calls;
-import io.parley.client.internal.write.Lane;
-import io.parley.client.internal.write.Lanes;
+import io.parley.client.internal.write.Endpoint;
+import io.parley.client.internal.write.Endpoints;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
@@ -26,7 +26,7 @@ import java.util.function.Predicate;
 record FailoverRead(
     Nodes nodes, String path, String body, boolean large, long end, Progress progress) {
   /** As {@link #until}, for a caller that may be interrupted. */
-  CompletableFuture<HttpResponse<byte[]>> start(Predicate<Attempt> isFinal, List<Lane> choice) {
+  CompletableFuture<HttpResponse<byte[]>> start(Predicate<Attempt> isFinal, List<Endpoint> choice) {
     return Pending.of(nodes, until(isFinal, choice, 0), progress);
   }
 
@@ -38,7 +38,7 @@ record FailoverRead(
    * @param attempt how many attempts came before
    */
   CompletableFuture<HttpResponse<byte[]>> until(
-      Predicate<Attempt> isFinal, List<Lane> choice, int attempt) {
+      Predicate<Attempt> isFinal, List<Endpoint> choice, int attempt) {
     if (progress.isStopped()) {
       return CompletableFuture.failedFuture(new CancellationException());
     }
@@ -52,8 +52,8 @@ record FailoverRead(
               }
               if (System.nanoTime() - end > 0) {
                 return CompletableFuture.failedFuture(
-                    Lanes.unavailable(
-                        "no node has answered in time", nodes.lanes(), read.reason()));
+                    Endpoints.unavailable(
+                        "no node has answered in time", nodes.endpoints(), read.reason()));
               }
               boolean roundEnded = (attempt + 1) % choice.size() == 0;
               if (roundEnded && read.isBehind()) {
@@ -70,7 +70,7 @@ record FailoverRead(
    * Asks one node once, and marks the node as down if it is unreachable or stays silent for its
    * whole turn.
    */
-  CompletableFuture<Attempt> ask(Lane lane, int round) {
+  CompletableFuture<Attempt> ask(Endpoint endpoint, int round) {
     long turn = nodes.turn(round).toNanos();
     long left = end - System.nanoTime();
     // At least 1 ms, because the deadline may have passed and HttpRequest needs a positive timeout.
@@ -79,24 +79,24 @@ record FailoverRead(
         nodes
             .calls()
             .read(
-                lane.node(),
+                endpoint.node(),
                 path,
                 body,
                 nodes.demanded(),
                 timeout,
                 large ? Duration.ofNanos(left) : timeout);
     BooleanSupplier ready =
-        path.startsWith("log/") ? probeIfSlow(lane, timeout, request) : () -> false;
+        path.startsWith("log/") ? probeIfSlow(endpoint, timeout, request) : () -> false;
     return request.handle(
         (answer, failure) -> {
           if (answer != null) {
             nodes.calls().recordCursor(answer);
-            lane.hasRead();
+            endpoint.hasRead();
           } else if ((left >= turn && !ready.getAsBoolean() && !isSlowBody(left > turn))
               || Calls.neverArrived(failure)) {
             // A timeout counts against the node only if it had its whole turn, and did not
             // respond to the probe either. A failure to connect always counts.
-            nodes.failedToAnswer(lane);
+            nodes.failedToAnswer(endpoint);
           }
           return new Attempt(nodes.calls(), answer, failure);
         });
@@ -112,7 +112,8 @@ record FailoverRead(
    * whether that probe has found the node ready so far. A read of the log may be slow because it
    * waits for the archive. Such a node still takes writes, so it must not be marked as down.
    */
-  private BooleanSupplier probeIfSlow(Lane lane, Duration limit, CompletableFuture<?> request) {
+  private BooleanSupplier probeIfSlow(
+      Endpoint endpoint, Duration limit, CompletableFuture<?> request) {
     AtomicBoolean ready = new AtomicBoolean();
     var _ =
         nodes
@@ -122,7 +123,7 @@ record FailoverRead(
                 later ->
                     nodes.isClosed()
                         ? CompletableFuture.completedFuture(false)
-                        : lane.route().probe())
+                        : endpoint.route().probe())
             .thenAccept(ready::set);
     return ready::get;
   }

@@ -12,8 +12,8 @@ import io.parley.client.internal.http.Route;
 import io.parley.client.internal.http.Versions;
 import io.parley.client.internal.watch.Watches;
 import io.parley.client.internal.write.AtLeastOnce;
-import io.parley.client.internal.write.Lane;
-import io.parley.client.internal.write.Lanes;
+import io.parley.client.internal.write.Endpoint;
+import io.parley.client.internal.write.Endpoints;
 import io.parley.client.internal.write.Line;
 import io.parley.client.internal.write.SendQueue;
 import io.parley.client.internal.write.Write;
@@ -37,8 +37,8 @@ import java.util.stream.Stream;
  * It chooses the node for each call: the first one that is up, in the order in which they were
  * named. Thread-safe.
  *
- * <p>A call takes one of three paths. A {@linkplain #write(Write) write} is queued in a {@link
- * Lane}, and shares a batch request with concurrent writes. Any other change is a {@link
+ * <p>A call takes one of three paths. A {@linkplain #write(Write) write} is queued at an {@link
+ * Endpoint}, and shares a batch request with concurrent writes. Any other change is a {@link
  * SingleCall}, with a request of its own. A read is a {@link FailoverRead}.
  *
  * <p>{@link #withLevel}, {@link #at}, {@link #withTimeout} and {@link #after} return <b>views</b>,
@@ -64,7 +64,7 @@ public final class Nodes {
 
   private final List<URI> addresses;
   private final Calls calls;
-  private final Lanes lanes;
+  private final Endpoints endpoints;
   private final Duration timeout;
 
   /** What reads must see besides the session's versions. */
@@ -87,23 +87,24 @@ public final class Nodes {
   public final LossWarnings losses;
   final NodeWarnings warnings;
 
-  /** Each level has its own lanes, so that writes that wait for peers hold up no others. */
-  private final Map<ReplicationLevel, Lanes> levels;
+  /** Each level has its own endpoints, so that writes that wait for peers hold up no others. */
+  private final Map<ReplicationLevel, Endpoints> levels;
 
-  /** The key of the lanes that {@link #at} creates for one node and level. */
+  /** The key of the endpoints that {@link #at} creates for one node and level. */
   private record Pin(String node, ReplicationLevel level) {}
 
-  /** The lanes of the writes that only one node may get. */
-  private final Map<Pin, Lanes> pinned;
+  /** The endpoints of the writes that only one node may get. */
+  private final Map<Pin, Endpoints> pinned;
 
   /**
    * @param timeout the longest that a call may take
    * @param capacity bytes that may wait
    */
-  public Nodes(List<URI> addresses, Lanes lanes, Calls calls, Duration timeout, int capacity) {
+  public Nodes(
+      List<URI> addresses, Endpoints endpoints, Calls calls, Duration timeout, int capacity) {
     this.addresses = addresses;
     this.calls = calls;
-    this.lanes = lanes;
+    this.endpoints = endpoints;
     this.timeout = timeout;
     this.after = Versions.NONE;
     this.client = this;
@@ -115,18 +116,18 @@ public final class Nodes {
     this.closed = new AtomicBoolean();
     this.losses = new LossWarnings();
     this.warnings = new NodeWarnings();
-    this.levels = new ConcurrentHashMap<>(Map.of(lanes.level(), lanes));
+    this.levels = new ConcurrentHashMap<>(Map.of(endpoints.level(), endpoints));
     this.pinned = new ConcurrentHashMap<>();
     this.sharedReads = new SharedReads(this);
   }
 
-  private Nodes(Nodes client, Lanes lanes, Duration timeout, Versions after) {
+  private Nodes(Nodes client, Endpoints endpoints, Duration timeout, Versions after) {
     this.client = client;
     this.after = after;
     this.checking = client.checking;
     this.addresses = client.addresses;
     this.calls = client.calls;
-    this.lanes = lanes;
+    this.endpoints = endpoints;
     this.timeout = timeout;
     this.capacity = client.capacity;
     this.room = client.room;
@@ -142,8 +143,9 @@ public final class Nodes {
 
   /** The same client with another level for its writes. */
   public Nodes withLevel(ReplicationLevel level) {
-    Lanes ofLevel = levels.computeIfAbsent(level, added -> Lanes.from(addresses, calls, added));
-    // Lanes that were added during or after close() would otherwise go on probing.
+    Endpoints ofLevel =
+        levels.computeIfAbsent(level, added -> Endpoints.from(addresses, calls, added));
+    // Endpoints that were added during or after close() would otherwise go on probing.
     if (isClosed()) {
       ofLevel.close();
     }
@@ -152,26 +154,26 @@ public final class Nodes {
 
   /** The same client, whose writes go only to the node with this id. */
   public Nodes at(String node) {
-    Lanes only =
+    Endpoints only =
         pinned.computeIfAbsent(
-            new Pin(node, level()), pin -> Lanes.only(node, addresses, calls, pin.level()));
+            new Pin(node, level()), pin -> Endpoints.only(node, addresses, calls, pin.level()));
     if (isClosed()) {
       only.close();
     } else if (only.all().get(0).route().target() == null) {
       // The other nodes tell where it is, if its address was not given.
-      lanes().forEach(lane -> lane.route().refresh());
+      endpoints().forEach(endpoint -> endpoint.route().refresh());
     }
     return new Nodes(client, only, timeout, after);
   }
 
   /** The same client, whose reads see these versions too. */
   public Nodes after(Versions versions) {
-    return new Nodes(client, lanes, timeout, versions.merge(after));
+    return new Nodes(client, endpoints, timeout, versions.merge(after));
   }
 
   /** The same client with another timeout for its calls. */
   public Nodes withTimeout(Duration max) {
-    return new Nodes(client, lanes, max, after);
+    return new Nodes(client, endpoints, max, after);
   }
 
   /** What reads must see besides the session's versions. */
@@ -185,11 +187,11 @@ public final class Nodes {
   }
 
   /** Records that a node has not responded to a call. */
-  void failedToAnswer(Lane lane) {
+  void failedToAnswer(Endpoint endpoint) {
     if (mayFailAlone()) {
-      client.check(lane);
+      client.check(endpoint);
     } else {
-      lane.failedToAnswer();
+      endpoint.failedToAnswer();
     }
   }
 
@@ -218,9 +220,10 @@ public final class Nodes {
    * Finds out in the background whether a view's failure concerns the client too. An ordinary read
    * does that, because it marks silent nodes as down, and resets a session that no node can serve.
    */
-  private void check(Lane suspect) {
+  private void check(Endpoint suspect) {
     if (!isClosed() && checking.compareAndSet(false, true)) {
-      List<Lane> order = Stream.concat(Stream.of(suspect), choice().stream()).distinct().toList();
+      List<Endpoint> order =
+          Stream.concat(Stream.of(suspect), choice().stream()).distinct().toList();
       var _ =
           readUntil("status", order, read -> read.isFinal() || isClosed())
               .whenComplete((_, _) -> checking.set(false));
@@ -232,7 +235,7 @@ public final class Nodes {
   }
 
   public ReplicationLevel level() {
-    return lanes.level();
+    return endpoints.level();
   }
 
   public Duration timeout() {
@@ -269,15 +272,15 @@ public final class Nodes {
    * node further for each failure of the stream.
    */
   private URI choose(int failures) {
-    List<Lane> choice = choice();
+    List<Endpoint> choice = choice();
     Route route = choice.get(failures % choice.size()).route();
     route.refresh();
     return route.address();
   }
 
   /** All nodes, the nearest first. */
-  public List<Lane> lanes() {
-    return lanes.all();
+  public List<Endpoint> endpoints() {
+    return endpoints.all();
   }
 
   /**
@@ -292,17 +295,17 @@ public final class Nodes {
             ? List.of(address)
             : Stream.concat(Stream.of(address), addresses.stream()).toList();
     return new Nodes(
-        search, Lanes.only(node, search, calls, lanes.level()), calls, timeout, capacity);
+        search, Endpoints.only(node, search, calls, endpoints.level()), calls, timeout, capacity);
   }
 
   /** Returns the nodes that are up, or all nodes if none is. */
-  public List<Lane> choice() {
-    return lanes.choice();
+  public List<Endpoint> choice() {
+    return endpoints.choice();
   }
 
   /** Returns the number of nodes among which a call's time is divided. */
   private int turns() {
-    return Math.min(lanes().size(), Math.max(TURNS, addresses.size()));
+    return Math.min(endpoints().size(), Math.max(TURNS, addresses.size()));
   }
 
   /** Writes a line; fails at once if the queue is full. */
@@ -325,7 +328,9 @@ public final class Nodes {
   }
 
   private void avoid(URI node) {
-    lanes().stream().filter(lane -> lane.node().equals(node)).forEach(Lane::failedToAnswer);
+    endpoints().stream()
+        .filter(endpoint -> endpoint.node().equals(node))
+        .forEach(Endpoint::failedToAnswer);
   }
 
   /** Makes a call that only one node may take. */
@@ -360,10 +365,10 @@ public final class Nodes {
                   + " bytes wait to be written already. Wait for earlier asynchronous writes to complete, and check that a node is reachable",
               null));
     }
-    Line line = new Line(write, timeLimit, lanes);
+    Line line = new Line(write, timeLimit, endpoints);
     CompletableFuture<String> answer = line.answer();
     var _ = answer.whenComplete((body, failure) -> room.release(size));
-    lanes.dispatch(line);
+    endpoints.dispatch(line);
     return Pending.of(this, answer, line::interrupt);
   }
 
@@ -410,14 +415,14 @@ public final class Nodes {
    * @param attempts how many of the chosen nodes were asked already
    */
   CompletableFuture<HttpResponse<byte[]>> read(
-      String path, List<Lane> choice, int attempts, long end, Progress progress) {
+      String path, List<Endpoint> choice, int attempts, long end, Progress progress) {
     return new FailoverRead(this, path, "", false, end, progress)
         .until(Attempt::isFinal, choice, attempts);
   }
 
   /** Asks one node once. */
-  CompletableFuture<Attempt> attempt(Lane lane, String path, String body, long end) {
-    return new FailoverRead(this, path, body, false, end, new Progress()).ask(lane, 0);
+  CompletableFuture<Attempt> attempt(Endpoint endpoint, String path, String body, long end) {
+    return new FailoverRead(this, path, body, false, end, new Progress()).ask(endpoint, 0);
   }
 
   /** Like {@link #read(String)}, after a cursor of the feed. An empty one is the beginning. */
@@ -435,7 +440,7 @@ public final class Nodes {
 
   /** Like {@link #read(String)}, but the caller decides which result is final. */
   CompletableFuture<HttpResponse<byte[]>> readUntil(
-      String path, List<Lane> choice, Predicate<Attempt> isFinal) {
+      String path, List<Endpoint> choice, Predicate<Attempt> isFinal) {
     return newRead(path, "", false).start(isFinal, choice);
   }
 
@@ -459,8 +464,8 @@ public final class Nodes {
   /** Stops accepting writes. */
   public void close() {
     closed.set(true);
-    levels.values().forEach(Lanes::close);
-    pinned.values().forEach(Lanes::close);
+    levels.values().forEach(Endpoints::close);
+    pinned.values().forEach(Endpoints::close);
     watches.close();
     liveMaps.close();
   }

@@ -6,8 +6,8 @@ import io.parley.client.RefusedException;
 import io.parley.client.UnavailableException;
 import io.parley.client.internal.http.Attempt;
 import io.parley.client.internal.http.Calls;
-import io.parley.client.internal.write.Lane;
-import io.parley.client.internal.write.Lanes;
+import io.parley.client.internal.write.Endpoint;
+import io.parley.client.internal.write.Endpoints;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Objects;
@@ -44,7 +44,7 @@ public final class ProofRead<T> {
 
   public static <T> CompletableFuture<T> start(
       Nodes nodes, String path, Function<HttpResponse<byte[]>, T> parser) {
-    List<Lane> choice = nodes.choice();
+    List<Endpoint> choice = nodes.choice();
     ProofRead<T> read = new ProofRead<>(parser, choice.size());
     return nodes
         .readUntil(path, choice, read::isFinal)
@@ -57,7 +57,7 @@ public final class ProofRead<T> {
               ParleyException why = read.whyPending == null ? read.whyUnable : read.whyPending;
               throw new CompletionException(
                   Calls.cause(failure) instanceof UnavailableException && why != null
-                      ? Lanes.unavailable("no node could serve it in time", choice, why)
+                      ? Endpoints.unavailable("no node could serve it in time", choice, why)
                       : Calls.cause(failure));
             });
   }

@@ -10,8 +10,8 @@ import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.http.Levels;
 import io.parley.client.internal.http.Request;
 import io.parley.client.internal.json.JsonObject;
-import io.parley.client.internal.write.Lane;
-import io.parley.client.internal.write.Lanes;
+import io.parley.client.internal.write.Endpoint;
+import io.parley.client.internal.write.Endpoints;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -53,7 +53,7 @@ public final class RepeatableCall {
   private final Duration wait;
 
   /** Sends the request to one node, with the given timeout. */
-  private final BiFunction<Lane, Duration, CompletableFuture<HttpResponse<byte[]>>> sender;
+  private final BiFunction<Endpoint, Duration, CompletableFuture<HttpResponse<byte[]>>> sender;
 
   /** The deadline of the whole call, by {@link System#nanoTime}. */
   private final long end;
@@ -73,7 +73,7 @@ public final class RepeatableCall {
       Nodes nodes,
       Kind kind,
       Duration wait,
-      BiFunction<Lane, Duration, CompletableFuture<HttpResponse<byte[]>>> sender) {
+      BiFunction<Endpoint, Duration, CompletableFuture<HttpResponse<byte[]>>> sender) {
     this.nodes = nodes;
     this.kind = kind;
     this.wait = wait;
@@ -87,7 +87,8 @@ public final class RepeatableCall {
             nodes,
             Kind.READ,
             VIEW_WAIT,
-            (lane, time) -> nodes.calls().read(lane.node(), path, "", nodes.demanded(), time, time))
+            (endpoint, time) ->
+                nodes.calls().read(endpoint.node(), path, "", nodes.demanded(), time, time))
         .start()
         .thenApply(Calls::object);
   }
@@ -95,13 +96,15 @@ public final class RepeatableCall {
   /** As {@link #read(Nodes, String)}, by a request with a body that changes nothing. */
   public static CompletableFuture<JsonObject> read(Nodes nodes, Request request) {
     return ofView(
-            nodes, (lane, time) -> nodes.calls().read(lane.node(), request, nodes.demanded(), time))
+            nodes,
+            (endpoint, time) ->
+                nodes.calls().read(endpoint.node(), request, nodes.demanded(), time))
         .thenApply(Calls::object);
   }
 
   /** As {@link #read(Nodes, String)}, with the caller's own way to ask one node. */
   static CompletableFuture<HttpResponse<byte[]>> ofView(
-      Nodes nodes, BiFunction<Lane, Duration, CompletableFuture<HttpResponse<byte[]>>> sender) {
+      Nodes nodes, BiFunction<Endpoint, Duration, CompletableFuture<HttpResponse<byte[]>>> sender) {
     return new RepeatableCall(nodes, Kind.READ, VIEW_WAIT, sender).start();
   }
 
@@ -111,7 +114,8 @@ public final class RepeatableCall {
             nodes,
             Kind.READ,
             Duration.ZERO,
-            (lane, time) -> nodes.calls().read(lane.node(), request, nodes.demanded(), time))
+            (endpoint, time) ->
+                nodes.calls().read(endpoint.node(), request, nodes.demanded(), time))
         .start()
         .thenApply(Calls::object);
   }
@@ -122,7 +126,8 @@ public final class RepeatableCall {
             nodes,
             Kind.CLOSING,
             CLOSING_WAIT,
-            (lane, time) -> nodes.calls().read(lane.node(), request, nodes.demanded(), time))
+            (endpoint, time) ->
+                nodes.calls().read(endpoint.node(), request, nodes.demanded(), time))
         .start()
         .thenApply(Calls::object);
   }
@@ -134,7 +139,7 @@ public final class RepeatableCall {
             nodes,
             Kind.APPEND,
             Levels.needsPeers(level) ? level.timeout() : Duration.ZERO,
-            (lane, time) -> nodes.calls().identified(lane.node(), request, level, time))
+            (endpoint, time) -> nodes.calls().identified(endpoint.node(), request, level, time))
         .start()
         .thenApply(Calls::object);
   }
@@ -151,28 +156,29 @@ public final class RepeatableCall {
    * Asks the first of these nodes, and goes on until the call has a result. A round asks each node
    * once, and later rounds allow each node more time.
    *
-   * @param lanes the nodes that this round has yet to ask
+   * @param endpoints the nodes that this round has yet to ask
    * @param behind whether a node of this round lacked what the application has seen
    */
   private CompletableFuture<HttpResponse<byte[]>> attempt(
-      List<Lane> lanes, int round, boolean behind) {
-    Lane lane = lanes.get(0);
-    return send(lane, nodes.turn(Math.min(round, Nodes.MAX_DOUBLINGS)).plus(wait))
+      List<Endpoint> endpoints, int round, boolean behind) {
+    Endpoint endpoint = endpoints.get(0);
+    return send(endpoint, nodes.turn(Math.min(round, Nodes.MAX_DOUBLINGS)).plus(wait))
         .thenCompose(
             result -> {
               HttpResponse<byte[]> response = result.answer();
               // From a closing, 202 means that it is still going on. From an append, it means
               // that too few nodes have the write, which SingleCall.outcome() reports.
               if (kind == Kind.CLOSING && response != null && response.statusCode() == ACCEPTED) {
-                return awaitClosing(lanes, round, response);
+                return awaitClosing(endpoints, round, response);
               }
               if (result.isSuccess()) {
                 return SingleCall.outcome(result);
               }
-              Optional<ParleyException> failure = note(lane, result);
+              Optional<ParleyException> failure = note(endpoint, result);
               return failure.isPresent()
                   ? CompletableFuture.failedFuture(failure.get())
-                  : next(lanes.subList(1, lanes.size()), round, behind || result.isBehind());
+                  : next(
+                      endpoints.subList(1, endpoints.size()), round, behind || result.isBehind());
             });
   }
 
@@ -181,10 +187,10 @@ public final class RepeatableCall {
    * statement.
    */
   private CompletableFuture<HttpResponse<byte[]>> awaitClosing(
-      List<Lane> lanes, int round, HttpResponse<byte[]> response) {
+      List<Endpoint> endpoints, int round, HttpResponse<byte[]> response) {
     UnconfirmedException unfinished =
         new UnconfirmedException(
-            lanes.get(0).node(),
+            endpoints.get(0).node(),
             new IOException("The node was still closing the period; call again for the result"));
     doubt = unfinished;
     Duration pause =
@@ -196,10 +202,11 @@ public final class RepeatableCall {
             .orElse(Calls.PAUSE);
     return end - System.nanoTime() < pause.plus(Calls.PAUSE).toNanos()
         ? CompletableFuture.failedFuture(unfinished)
-        : nodes.calls().after(pause).thenCompose(later -> attempt(lanes, round, false));
+        : nodes.calls().after(pause).thenCompose(later -> attempt(endpoints, round, false));
   }
 
-  private CompletableFuture<HttpResponse<byte[]>> next(List<Lane> rest, int round, boolean behind) {
+  private CompletableFuture<HttpResponse<byte[]>> next(
+      List<Endpoint> rest, int round, boolean behind) {
     if (!rest.isEmpty()) {
       return attempt(rest, round, behind);
     }
@@ -212,24 +219,24 @@ public final class RepeatableCall {
         .thenCompose(later -> attempt(nodes.choice(), round + 1, false));
   }
 
-  private CompletableFuture<Attempt> send(Lane lane, Duration limit) {
-    if (kind == Kind.READ ? progress.isStopped() : !progress.begin(lane.node())) {
+  private CompletableFuture<Attempt> send(Endpoint endpoint, Duration limit) {
+    if (kind == Kind.READ ? progress.isStopped() : !progress.begin(endpoint.node())) {
       return CompletableFuture.failedFuture(new CancellationException());
     }
     // Even at the deadline, the request gets a positive timeout, of 1 ms.
     long left = Math.max(1_000_000, end - System.nanoTime());
     boolean cutShort = left < limit.toNanos();
     CompletableFuture<HttpResponse<byte[]>> open =
-        sender.apply(lane, cutShort ? Duration.ofNanos(left) : limit);
-    abandonIfSilent(lane, open);
+        sender.apply(endpoint, cutShort ? Duration.ofNanos(left) : limit);
+    abandonIfSilent(endpoint, open);
     return open.handle(
         (response, failure) -> {
           if (response != null) {
             nodes.calls().recordCursor(response);
-            lane.hasRead();
+            endpoint.hasRead();
           } else if (!cutShort || hasTime()) {
             // A request that merely ran into the call's deadline is not held against the node.
-            nodes.failedToAnswer(lane);
+            nodes.failedToAnswer(endpoint);
           }
           Attempt result = new Attempt(nodes.calls(), response, failure);
           progress.end(SingleCall.mayBeTaken(result));
@@ -242,33 +249,33 @@ public final class RepeatableCall {
    * request if the probe fails. Only a probe tells a busy node from a frozen one. If no other node
    * is up, there is nothing to gain, and the request stays open.
    */
-  private void abandonIfSilent(Lane lane, CompletableFuture<HttpResponse<byte[]>> open) {
+  private void abandonIfSilent(Endpoint endpoint, CompletableFuture<HttpResponse<byte[]>> open) {
     var _ =
         nodes
             .calls()
             .ifOpenAfter(PROBE_AFTER, open)
             .thenCompose(
                 later ->
-                    !hasAlternative(lane)
+                    !hasAlternative(endpoint)
                         ? CompletableFuture.completedFuture(true)
-                        : lane.route().probe())
+                        : endpoint.route().probe())
             .exceptionally(
                 failure ->
                     open.completeExceptionally(
-                        new IOException(lane.node() + " has stopped responding", failure)));
+                        new IOException(endpoint.node() + " has stopped responding", failure)));
   }
 
-  private boolean hasAlternative(Lane lane) {
-    return nodes.lanes().stream().anyMatch(other -> !other.equals(lane) && other.isUp());
+  private boolean hasAlternative(Endpoint endpoint) {
+    return nodes.endpoints().stream().anyMatch(other -> !other.equals(endpoint) && other.isUp());
   }
 
   /**
    * Records a failed attempt. Returns the failure of the whole call, or nothing if another attempt
    * is to follow.
    */
-  private Optional<ParleyException> note(Lane lane, Attempt result) {
+  private Optional<ParleyException> note(Endpoint endpoint, Attempt result) {
     if (kind != Kind.READ && doubt == null && SingleCall.mayBeTaken(result)) {
-      doubt = new UnconfirmedException(lane.node(), result.reason());
+      doubt = new UnconfirmedException(endpoint.node(), result.reason());
     }
     RefusedException refusal = result.refusal();
     boolean isFinal = result.isFinal();
@@ -288,11 +295,11 @@ public final class RepeatableCall {
   }
 
   private UnavailableException late(Attempt last) {
-    return Lanes.unavailable(
+    return Endpoints.unavailable(
         kind != Kind.READ
             ? "no node has taken the write in time"
             : "no node has had the view ready in time",
-        nodes.lanes(),
+        nodes.endpoints(),
         lastRefusal == null ? last.reason() : lastRefusal);
   }
 

@@ -5,7 +5,7 @@ import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.http.Versions;
 import io.parley.client.internal.json.Json;
 import io.parley.client.internal.json.JsonObject;
-import io.parley.client.internal.write.Lane;
+import io.parley.client.internal.write.Endpoint;
 import io.parley.client.internal.write.LineResult;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -234,7 +234,7 @@ public final class SharedReads {
     if (due.isEmpty()) {
       return;
     }
-    List<Lane> choice = nodes.choice();
+    List<Endpoint> choice = nodes.choice();
     if (due.size() == 1) {
       sendAlone(due.getFirst(), choice, 0, () -> ended(1));
       return;
@@ -271,7 +271,7 @@ public final class SharedReads {
    * @param attempts how many of the chosen nodes were asked already
    * @param ended runs before the caller gets the result
    */
-  private void sendAlone(Wanted one, List<Lane> choice, int attempts, Runnable ended) {
+  private void sendAlone(Wanted one, List<Endpoint> choice, int attempts, Runnable ended) {
     var _ =
         Nodes.ifKnown(
                 one.view().read(one.item().path(), choice, attempts, one.end(), one.progress()))
@@ -302,7 +302,7 @@ public final class SharedReads {
     return body.append("]}").toString();
   }
 
-  private void settle(List<Wanted> reads, List<Lane> choice, Attempt read) {
+  private void settle(List<Wanted> reads, List<Endpoint> choice, Attempt read) {
     HttpResponse<byte[]> response = read.answer();
     if (response != null && read.isSuccess()) {
       try {
@@ -318,7 +318,7 @@ public final class SharedReads {
   }
 
   /** Sends a read of a shared request again alone, unless it has ended or was repeated already. */
-  private void repeat(Wanted one, List<Lane> choice, int attempts) {
+  private void repeat(Wanted one, List<Endpoint> choice, int attempts) {
     if (!one.result().isDone() && one.alone().compareAndSet(false, true)) {
       sendAlone(one, choice, attempts, () -> {});
     }

@@ -7,8 +7,8 @@ import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.http.Levels;
 import io.parley.client.internal.http.Request;
 import io.parley.client.internal.http.Route;
-import io.parley.client.internal.write.Lane;
-import io.parley.client.internal.write.Lanes;
+import io.parley.client.internal.write.Endpoint;
+import io.parley.client.internal.write.Endpoints;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
@@ -39,31 +39,33 @@ public record SingleCall(Nodes nodes, Request request, String key, long end, Pro
   /**
    * Sends the call to the first of these nodes, and goes on until it has a result.
    *
-   * @param lanes the nodes that this round has yet to ask
+   * @param endpoints the nodes that this round has yet to ask
    * @param behind whether a node of this round lacked what the application has seen
    */
-  private CompletableFuture<HttpResponse<byte[]>> to(List<Lane> lanes, boolean behind) {
-    Lane lane = lanes.get(0);
-    Route.Target target = lane.route().target();
+  private CompletableFuture<HttpResponse<byte[]>> to(List<Endpoint> endpoints, boolean behind) {
+    Endpoint endpoint = endpoints.get(0);
+    Route.Target target = endpoint.route().target();
     if (target == null) {
-      return identify(lanes, behind);
+      return identify(endpoints, behind);
     }
-    return send(lane, target)
+    return send(endpoint, target)
         .thenCompose(
             result -> {
               if (isWrongNode(result)) {
-                if (lane.route().missed(target, Objects.requireNonNull(result.answer()))
+                if (endpoint.route().missed(target, Objects.requireNonNull(result.answer()))
                     && hasTime()) {
-                  return to(lanes, behind);
+                  return to(endpoints, behind);
                 }
-                lane.failedToAnswer();
+                endpoint.failedToAnswer();
               } else if (result.isFinal()) {
                 return outcome(result);
               } else if (mayBeTaken(result)) {
-                return retry(lane, target, result);
+                return retry(endpoint, target, result);
               }
               return next(
-                  lanes.subList(1, lanes.size()), result.reason(), behind || result.isBehind());
+                  endpoints.subList(1, endpoints.size()),
+                  result.reason(),
+                  behind || result.isBehind());
             });
   }
 
@@ -71,30 +73,32 @@ public record SingleCall(Nodes nodes, Request request, String key, long end, Pro
    * Finds out which node the first of these is, and then goes on. Even a first attempt must name
    * its node, because the HTTP client may repeat it, and a load balancer pass that to another.
    */
-  private CompletableFuture<HttpResponse<byte[]>> identify(List<Lane> lanes, boolean behind) {
+  private CompletableFuture<HttpResponse<byte[]>> identify(
+      List<Endpoint> endpoints, boolean behind) {
     if (progress.isStopped()) {
       return CompletableFuture.failedFuture(new CancellationException());
     }
-    Lane lane = lanes.getFirst();
+    Endpoint endpoint = endpoints.getFirst();
     Duration turn = Duration.ofNanos(Math.min(nodes.turn(0).toNanos(), end - System.nanoTime()));
-    return lane.route()
+    return endpoint
+        .route()
         .probe(turn)
         .handle((ready, failure) -> Optional.ofNullable(failure).map(Calls::cause))
         .thenCompose(
             failure -> {
               if (failure.isEmpty()) {
-                return to(lanes, behind);
+                return to(endpoints, behind);
               }
               if (failure.get() instanceof RefusedException refusal
                   && !Calls.isTemporary(refusal)) {
                 return CompletableFuture.failedFuture(nodes.calls().failures().copy(refusal));
               }
-              nodes.failedToAnswer(lane);
-              return next(lanes.subList(1, lanes.size()), failure.get(), behind);
+              nodes.failedToAnswer(endpoint);
+              return next(endpoints.subList(1, endpoints.size()), failure.get(), behind);
             });
   }
 
-  private CompletableFuture<Attempt> send(Lane lane, Route.Target target) {
+  private CompletableFuture<Attempt> send(Endpoint endpoint, Route.Target target) {
     if (!progress.begin(target.address())) {
       return CompletableFuture.failedFuture(new CancellationException());
     }
@@ -105,12 +109,12 @@ public record SingleCall(Nodes nodes, Request request, String key, long end, Pro
         .handle(
             (response, failure) -> {
               if (response == null) {
-                nodes.failedToAnswer(lane);
+                nodes.failedToAnswer(endpoint);
               } else {
                 nodes.calls().recordCursor(response);
-                lane.route().refresh();
+                endpoint.route().refresh();
                 if (!nodes.calls().isWrongNode(response)) {
-                  lane.route().hit();
+                  endpoint.route().hit();
                 }
               }
               Attempt result = new Attempt(nodes.calls(), response, failure);
@@ -125,8 +129,8 @@ public record SingleCall(Nodes nodes, Request request, String key, long end, Pro
    * the node has a new incarnation or refuses it for good, or if the time is up.
    */
   private CompletableFuture<HttpResponse<byte[]>> retry(
-      Lane lane, Route.Target target, Attempt last) {
-    Route.Target now = lane.route().target();
+      Endpoint endpoint, Route.Target target, Attempt last) {
+    Route.Target now = endpoint.route().target();
     boolean knowsKey = now != null && now.name().equals(target.name());
     if (!knowsKey || !hasTime() || (last.isFinal() && !isWrongNode(last))) {
       return CompletableFuture.failedFuture(
@@ -135,8 +139,9 @@ public record SingleCall(Nodes nodes, Request request, String key, long end, Pro
     return nodes
         .calls()
         .after(nodes.pause())
-        .thenCompose(later -> send(lane, new Route.Target(lane.node(), target.name())))
-        .thenCompose(result -> result.isSuccess() ? outcome(result) : retry(lane, target, result));
+        .thenCompose(later -> send(endpoint, new Route.Target(endpoint.node(), target.name())))
+        .thenCompose(
+            result -> result.isSuccess() ? outcome(result) : retry(endpoint, target, result));
   }
 
   /**
@@ -170,10 +175,10 @@ public record SingleCall(Nodes nodes, Request request, String key, long end, Pro
   }
 
   private CompletableFuture<HttpResponse<byte[]>> next(
-      List<Lane> rest, @Nullable Throwable last, boolean behind) {
+      List<Endpoint> rest, @Nullable Throwable last, boolean behind) {
     if (!hasTime()) {
       return CompletableFuture.failedFuture(
-          Lanes.unavailable("no node has taken the call in time", nodes.lanes(), last));
+          Endpoints.unavailable("no node has taken the call in time", nodes.endpoints(), last));
     }
     if (!rest.isEmpty()) {
       return to(rest, behind);

@@ -7,8 +7,8 @@ import io.parley.client.internal.http.Attempt;
 import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.http.Request;
 import io.parley.client.internal.http.Route;
-import io.parley.client.internal.write.Lane;
-import io.parley.client.internal.write.Lanes;
+import io.parley.client.internal.write.Endpoint;
+import io.parley.client.internal.write.Endpoints;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
@@ -30,15 +30,15 @@ public final class StickyNode {
   /** The results of the open requests, so that a change of node can fail them at once. */
   private final Map<Object, CompletableFuture<?>> open = new ConcurrentHashMap<>();
 
-  private Lane lane;
+  private Endpoint endpoint;
 
   public StickyNode(Nodes nodes) {
     this.nodes = nodes;
-    this.lane = nodes.choice().get(0);
+    this.endpoint = nodes.choice().get(0);
   }
 
-  public synchronized Lane current() {
-    return lane;
+  public synchronized Endpoint current() {
+    return endpoint;
   }
 
   /**
@@ -53,7 +53,7 @@ public final class StickyNode {
     }
     Object key = new Object();
     open.put(key, result);
-    Lane used = current();
+    Endpoint used = current();
     var _ =
         sendTo(used.route(), request, timeout)
             .whenComplete(
@@ -91,7 +91,7 @@ public final class StickyNode {
    * Returns the exception for a failed attempt, and moves to the next node if this one did not
    * respond, was not the node that was meant, or had an internal error.
    */
-  private ParleyException failure(Lane used, Attempt attempt) {
+  private ParleyException failure(Endpoint used, Attempt attempt) {
     Throwable cause = Calls.cause(Objects.requireNonNull(attempt.reason()));
     HttpResponse<byte[]> response = attempt.answer();
     if (cause instanceof RefusedException refusal
@@ -107,30 +107,30 @@ public final class StickyNode {
   }
 
   /** Gives up a node, and returns the failure of the request that was meant for it. */
-  public UnavailableException failOver(Lane used, Throwable cause) {
+  public UnavailableException failOver(Endpoint used, Throwable cause) {
     leave(used, cause);
-    return Lanes.unavailable("The request failed", List.of(used), cause);
+    return Endpoints.unavailable("The request failed", List.of(used), cause);
   }
 
   /**
    * Moves to the next node, unless another request has done so already, and fails the requests that
    * are open at the old one.
    */
-  private void leave(Lane failed, Throwable cause) {
-    List<Lane> choice = nodes.choice();
-    Lane next = choice.get((choice.indexOf(failed) + 1) % choice.size());
+  private void leave(Endpoint failed, Throwable cause) {
+    List<Endpoint> choice = nodes.choice();
+    Endpoint next = choice.get((choice.indexOf(failed) + 1) % choice.size());
     List<CompletableFuture<?>> abandoned;
     synchronized (this) {
-      if (!lane.equals(failed) || next.equals(failed)) {
+      if (!endpoint.equals(failed) || next.equals(failed)) {
         return;
       }
-      lane = next;
+      endpoint = next;
       abandoned = List.copyOf(open.values());
     }
     // A frozen node would hold these until their timeouts.
     abandoned.forEach(
         request ->
             request.completeExceptionally(
-                Lanes.unavailable("Another request failed", List.of(failed), cause)));
+                Endpoints.unavailable("Another request failed", List.of(failed), cause)));
   }
 }

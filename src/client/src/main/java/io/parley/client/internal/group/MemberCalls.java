@@ -13,7 +13,7 @@ import io.parley.client.internal.http.Route;
 import io.parley.client.internal.json.Json;
 import io.parley.client.internal.json.JsonObject;
 import io.parley.client.internal.state.StateBytes;
-import io.parley.client.internal.write.Lane;
+import io.parley.client.internal.write.Endpoint;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -135,14 +135,14 @@ public final class MemberCalls {
   }
 
   void create(Duration timeout) throws InterruptedException {
-    Lane lane = node.current();
+    Endpoint endpoint = node.current();
     try {
       nodes
           .calls()
           .recordCursor(
               Outcome.await(node.send(Request.json("PUT", group, options.definition()), timeout)));
     } catch (RefusedException e) {
-      throw Calls.isTemporary(e) ? node.failOver(lane, e) : e;
+      throw Calls.isTemporary(e) ? node.failOver(endpoint, e) : e;
     }
   }
 
@@ -153,7 +153,7 @@ public final class MemberCalls {
    */
   Lease renew(Set<Integer> holding, Duration timeout) throws InterruptedException {
     long sentAt = System.nanoTime();
-    Lane lane = node.current();
+    Endpoint endpoint = node.current();
     String body = Json.object(Map.of("holding", Json.array(holding, Object::toString)));
     try {
       HttpResponse<byte[]> response =
@@ -163,12 +163,12 @@ public final class MemberCalls {
       requireOwnGroup(lease);
       return Lease.of(sentAt, lease);
     } catch (RefusedException e) {
-      Route.Target target = lane.route().target();
+      Route.Target target = endpoint.route().target();
       boolean deleted =
           is(e, Calls.UNKNOWN_NAME) && target != null && knowGroup.contains(target.name());
       // This node may not have received the group yet, so the next one is tried. The refusal is
       // final if this very node has had the group before.
-      throw Calls.isTemporary(e) || (needsRenewal(e) && !deleted) ? node.failOver(lane, e) : e;
+      throw Calls.isTemporary(e) || (needsRenewal(e) && !deleted) ? node.failOver(endpoint, e) : e;
     }
   }
 

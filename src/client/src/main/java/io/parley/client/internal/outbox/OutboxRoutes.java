@@ -5,7 +5,7 @@ import io.parley.client.internal.call.Outcome;
 import io.parley.client.internal.http.Attempt;
 import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.http.Route;
-import io.parley.client.internal.write.Lane;
+import io.parley.client.internal.write.Endpoint;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -49,12 +49,12 @@ final class OutboxRoutes {
 
   /** The nearest node that is ready. */
   Optional<Route> any() {
-    return nodes.lanes().stream().map(Lane::route).filter(this::isReady).findFirst();
+    return nodes.endpoints().stream().map(Endpoint::route).filter(this::isReady).findFirst();
   }
 
   /** The node of this origin, if it is ready. It may have begun a new incarnation. */
   Optional<Route> to(String origin) {
-    List<URI> addresses = nodes.lanes().stream().map(Lane::node).toList();
+    List<URI> addresses = nodes.endpoints().stream().map(Endpoint::node).toList();
     return Optional.of(
             byNode.computeIfAbsent(
                 Route.nodeOf(origin), node -> new Route(nodes.calls(), node, addresses, () -> {})))

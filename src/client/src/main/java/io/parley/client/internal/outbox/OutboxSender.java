@@ -11,7 +11,7 @@ import io.parley.client.internal.call.Nodes;
 import io.parley.client.internal.call.Outcome;
 import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.http.Route;
-import io.parley.client.internal.write.Lane;
+import io.parley.client.internal.write.Endpoint;
 import java.net.URI;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -256,8 +256,8 @@ public final class OutboxSender {
     if (free.isEmpty() && identified.isEmpty()) {
       return false;
     }
-    for (Lane lane : nodes.lanes()) {
-      Route route = lane.route();
+    for (Endpoint endpoint : nodes.endpoints()) {
+      Route route = endpoint.route();
       if (isResting(name(route))) {
         continue;
       }
@@ -307,19 +307,20 @@ public final class OutboxSender {
   }
 
   /** Starts a search for a node that has not responded yet. Other nodes may know its address. */
-  private void search(String node, Lane lane) {
-    if (lane.isUp()) {
-      // A lane that is down goes on probing by itself.
+  private void search(String node, Endpoint endpoint) {
+    if (endpoint.isUp()) {
+      // An endpoint that is down goes on probing by itself.
       var _ =
-          lane.route()
+          endpoint
+              .route()
               .probe()
               .exceptionally(
                   failure -> {
-                    lane.failedToAnswer();
+                    endpoint.failedToAnswer();
                     return false;
                   });
     } else {
-      nodes.lanes().forEach(other -> other.route().refresh());
+      nodes.endpoints().forEach(other -> other.route().refresh());
       if (reportedUnreachable.add(node)) {
         LOG.log(
             System.Logger.Level.WARNING,
@@ -344,11 +345,11 @@ public final class OutboxSender {
    */
   private boolean send(String node) throws SQLException {
     Nodes client = clientsByClaim.computeIfAbsent(node, this::client);
-    Lane lane = client.lanes().get(0);
+    Endpoint endpoint = client.endpoints().get(0);
     boolean identified = node.startsWith(IDENTIFIED);
-    if (lane.route().target() == null) {
-      search(node, lane);
-      if (identified && !lane.isUp()) {
+    if (endpoint.route().target() == null) {
+      search(node, endpoint);
+      if (identified && !endpoint.isUp()) {
         // Only old rows, because the sender that claimed them may still reach the node.
         table.move(
             table.ids(node, System.currentTimeMillis() - ABSENCE.toMillis(), PAGE),
@@ -358,16 +359,16 @@ public final class OutboxSender {
       }
       return false;
     }
-    if (identified && !lane.isUp() && !isReady(lane.route())) {
+    if (identified && !endpoint.isUp() && !isReady(endpoint.route())) {
       release(node, client);
       return true;
     }
     if (isResting(node)) {
       return false;
     }
-    if (!identified && !node.contains("#") && !lane.route().node().isEmpty()) {
+    if (!identified && !node.contains("#") && !endpoint.route().node().isEmpty()) {
       // The claim has only an address. All senders must agree on its node before one sends.
-      table.reclaim(node, name(lane.route()));
+      table.reclaim(node, name(endpoint.route()));
       clientsByClaim.remove(node);
       client.close();
       return true;

@@ -16,22 +16,23 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>If the node has responded for the write, it completes with that result or refusal.
- *   <li>If the node has certainly <b>not taken</b> it, it returns to its {@link Lane}, which hands
- *       it to another node if this one is down.
+ *   <li>If the node has certainly <b>not taken</b> it, it returns to its {@link Endpoint}, which
+ *       hands it to another node if this one is down.
  *   <li>If it is <b>doubtful</b>, because the node may have taken it, it is retried only if a key
  *       or an identity makes that safe.
  *   <li>If one line may have caused the refusal of the whole batch, the lines are retried in halves
  *       until that line is alone.
  * </ul>
  */
-record BatchOutcomes(Calls calls, Lane lane, Health health) {
+record BatchOutcomes(Calls calls, Endpoint endpoint, Health health) {
   /** Handles the end of a request, which has either a response or a failure. */
   void ended(
       Batch batch,
       Route.Target target,
       @Nullable HttpResponse<byte[]> answer,
       @Nullable Throwable failure) {
-    // The lane cancels old requests after the node has recovered, so this does not mark it as down.
+    // The endpoint cancels old requests after the node has recovered, so this does not mark it as
+    // down.
     if (failure instanceof CancellationException) {
       doubtful(batch, failure);
     } else if (answer == null) {
@@ -44,7 +45,7 @@ record BatchOutcomes(Calls calls, Lane lane, Health health) {
         failed(batch, e);
         return;
       }
-      lane.route().hit();
+      endpoint.route().hit();
       answered(batch, answers, answer);
     } else {
       refused(batch, target, answer);
@@ -95,7 +96,7 @@ record BatchOutcomes(Calls calls, Lane lane, Health health) {
       }
     } else if (calls.isWrongNode(answer)) {
       // A load balancer may reach the right node next time, so the route allows some misses.
-      if (!lane.route().missed(target, answer)) {
+      if (!endpoint.route().missed(target, answer)) {
         health.fail();
       }
       notTaken(batch, refusal);
@@ -108,8 +109,8 @@ record BatchOutcomes(Calls calls, Lane lane, Health health) {
     } else {
       // The node applied no line. Retry in halves to isolate the cause.
       lines.forEach(line -> line.halveBatch(lines.size(), refusal));
-      lane.keep(lines);
-      lane.handOverIfDown();
+      endpoint.keep(lines);
+      endpoint.handOverIfDown();
     }
   }
 
@@ -180,10 +181,10 @@ record BatchOutcomes(Calls calls, Lane lane, Health health) {
     boolean keyed = batch.key().isPresent();
     List<Line> again = batch.lines().stream().filter(line -> line.doubt(why, keyed)).toList();
     if (keyed) {
-      lane.repeat(batch);
+      endpoint.repeat(batch);
     } else {
-      lane.keep(again);
-      lane.handOverIfDown();
+      endpoint.keep(again);
+      endpoint.handOverIfDown();
     }
   }
 
@@ -193,10 +194,10 @@ record BatchOutcomes(Calls calls, Lane lane, Health health) {
   private void notTaken(Batch batch, Throwable why) {
     batch.lines().forEach(line -> line.notTaken(why));
     if (batch.isDoubtful()) {
-      lane.repeat(batch);
+      endpoint.repeat(batch);
     } else {
-      lane.keep(batch.lines());
-      lane.handOverIfDown();
+      endpoint.keep(batch.lines());
+      endpoint.handOverIfDown();
     }
   }
 }

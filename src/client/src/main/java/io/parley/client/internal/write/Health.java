@@ -11,9 +11,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks whether the node of a {@link Lane} takes new calls, and limits the lane's open requests. A
- * node is down once it fails or stays silent during a call. It is then probed, with growing pauses,
- * until it reports that it is ready. Thread-safe.
+ * Tracks whether the node of an {@link Endpoint} takes new calls, and limits the endpoint's open
+ * requests. A node is down once it fails or stays silent during a call. It is then probed, with
+ * growing pauses, until it reports that it is ready. Thread-safe.
  *
  * <p>Each recovery begins a new <b>generation</b>. Requests of earlier generations may never end,
  * so they do not count against the limit.

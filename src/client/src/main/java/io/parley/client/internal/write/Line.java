@@ -38,7 +38,7 @@ public final class Line {
   private final Write write;
   private final Duration timeout;
   private final long deadline;
-  private final Lanes lanes;
+  private final Endpoints endpoints;
 
   /**
    * Ends with the result, or is cancelled at the timeout or by an interrupt. Callers get another
@@ -68,10 +68,10 @@ public final class Line {
   private volatile @Nullable NotReplicatedException belowLevel;
 
   /**
-   * @param lanes the nodes that may get it
+   * @param endpoints the nodes that may get it
    */
-  public Line(Write write, Duration timeout, Lanes lanes) {
-    this.lanes = lanes;
+  public Line(Write write, Duration timeout, Endpoints endpoints) {
+    this.endpoints = endpoints;
     this.timeout = timeout;
     this.deadline = System.nanoTime() + timeout.toNanos();
     this.write = write;
@@ -99,14 +99,14 @@ public final class Line {
    * filling with copies.
    */
   boolean mayHedge() {
-    return hasIdentity() && !isDone() && hedges.get() < lanes.all().size() - 1;
+    return hasIdentity() && !isDone() && hedges.get() < endpoints.all().size() - 1;
   }
 
   /** Sends it to another node, although its request is still open. */
   void hedge() {
     doubtful = true;
     hedges.incrementAndGet();
-    lanes.dispatch(this);
+    endpoints.dispatch(this);
   }
 
   Duration timeout() {
@@ -132,7 +132,7 @@ public final class Line {
   public CompletableFuture<String> answer() {
     CompletableFuture<String> ended = new CompletableFuture<>();
     Threads.Timer timer =
-        lanes.threads().schedule(Duration.ofNanos(nanosLeft()), () -> answer.cancel(false));
+        endpoints.threads().schedule(Duration.ofNanos(nanosLeft()), () -> answer.cancel(false));
     var _ =
         answer.whenComplete(
             (body, failure) -> {
@@ -171,7 +171,7 @@ public final class Line {
           : new UnconfirmedException(taker.address(), interrupt);
     }
     return taker == null
-        ? Lanes.unavailable("no node has taken the write in time", lanes.all(), lastFailure)
+        ? Endpoints.unavailable("no node has taken the write in time", endpoints.all(), lastFailure)
         : new UnconfirmedException(taker.address(), lastFailure);
   }
 

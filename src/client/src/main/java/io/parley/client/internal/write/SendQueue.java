@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * The writes that wait in a {@link Lane}, with one queue for each way in which a node recognizes a
- * retry ({@link Line.Repetition}). The queues take turns and never share a request, so that one
- * idempotency key can cover a whole request. The node then looks up and stores one key instead of
- * hundreds. Not thread-safe.
+ * The writes that wait in an {@link Endpoint}, with one queue for each way in which a node
+ * recognizes a retry ({@link Line.Repetition}). The queues take turns and never share a request, so
+ * that one idempotency key can cover a whole request. The node then looks up and stores one key
+ * instead of hundreds. Not thread-safe.
  */
 public final class SendQueue {
   /** Beyond either limit, writes wait for the next request. */

@@ -22,12 +22,12 @@ import org.jspecify.annotations.Nullable;
  * The queue of writes for one node at one replication level. Writes that arrive while requests are
  * open go together in the next request. Thread-safe.
  *
- * <p>A lane has a {@link Route}, which finds the node, and a {@link Health}, which says whether the
- * node is up. {@link BatchOutcomes} decides about each write when its request ends. When the node
- * fails, the writes divide:
+ * <p>An endpoint has a {@link Route}, which finds the node, and a {@link Health}, which says
+ * whether the node is up. {@link BatchOutcomes} decides about each write when its request ends.
+ * When the node fails, the writes divide:
  *
  * <ul>
- *   <li>A write that the node cannot have taken is <b>handed over</b> to another lane. So is an
+ *   <li>A write that the node cannot have taken is <b>handed over</b> to another endpoint. So is an
  *       append with an identity, because every node recognizes its repeat.
  *   <li>Such an append is <b>hedged</b> if its request is still open: another node gets it too, and
  *       the first success counts.
@@ -35,10 +35,10 @@ import org.jspecify.annotations.Nullable;
  *       this node knows its idempotency key.
  * </ul>
  *
- * <p>After a response, the lane <b>lingers</b> for up to 5 ms, so that the callers that it has just
- * released can join the next request.
+ * <p>After a response, the endpoint <b>lingers</b> for up to 5 ms, so that the callers that it has
+ * just released can join the next request.
  */
-public final class Lane {
+public final class Endpoint {
   /**
    * The timeout of a request. It exceeds the 30 s after which a node gives up on its database and
    * responds with an error.
@@ -60,7 +60,7 @@ public final class Lane {
   private final Route route;
   private final ReplicationLevel level;
   private final Calls calls;
-  private final Lanes lanes;
+  private final Endpoints endpoints;
   private final Health health;
 
   /** Whether the first probe, which finds out which node this is, is under way. */
@@ -90,11 +90,11 @@ public final class Lane {
   /** Open requests by number. */
   private final Map<Long, OpenRequest> underWay = new ConcurrentHashMap<>();
 
-  Lane(Route route, Calls calls, Lanes lanes) {
+  Endpoint(Route route, Calls calls, Endpoints endpoints) {
     this.route = route;
-    this.level = lanes.level();
+    this.level = endpoints.level();
     this.calls = calls;
-    this.lanes = lanes;
+    this.endpoints = endpoints;
     this.health =
         new Health(
             route,
@@ -114,7 +114,7 @@ public final class Lane {
     boolean refused = refusal.isPresent() && identifying.compareAndSet(false, true);
     giveUpLater();
     sendNext();
-    lanes.unpark();
+    endpoints.unpark();
     if (refused) {
       identified(refusal.orElseThrow());
     }
@@ -143,7 +143,7 @@ public final class Lane {
     health.fail();
   }
 
-  /** Records that the node has responded to a request outside this lane's queue. */
+  /** Records that the node has responded to a request outside this endpoint's queue. */
   public void hasRead() {
     health.succeeded();
     route.refresh();
@@ -170,13 +170,13 @@ public final class Lane {
   }
 
   private void handOver() {
-    takeFree().forEach(lanes::dispatch);
+    takeFree().forEach(endpoints::dispatch);
   }
 
   /** Moves appends out of open requests while this node is down and another is up. */
   private void hedge() {
     if (!health.isUp() && underWay.values().stream().anyMatch(OpenRequest::mayHedge)) {
-      if (lanes.all().stream().anyMatch(Lane::isUp)) {
+      if (endpoints.all().stream().anyMatch(Endpoint::isUp)) {
         underWay.values().forEach(OpenRequest::hedgeIfOverdue);
       }
       var _ = calls.after(Calls.PAUSE).thenRun(this::hedge);
@@ -212,7 +212,7 @@ public final class Lane {
     } else {
       health.fail();
       waiting.forEach(line -> line.notTaken(why));
-      waiting.forEach(lanes::dispatch);
+      waiting.forEach(endpoints::dispatch);
     }
   }
 

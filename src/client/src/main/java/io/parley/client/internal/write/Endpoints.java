@@ -15,42 +15,43 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link Lane}s of one replication level: one for each given address, then one for each other
- * node that is discovered. A write goes to the first lane that is up. If none is, the write is
- * <b>parked</b> here until a node recovers or the write times out. Thread-safe.
+ * The {@link Endpoint}s of one replication level: one for each given address, then one for each
+ * other node that is discovered. A write goes to the first endpoint that is up. If none is, the
+ * write is <b>parked</b> here until a node recovers or the write times out. Thread-safe.
  */
-public final class Lanes {
+public final class Endpoints {
   private final Calls calls;
   private final ReplicationLevel level;
-  private final List<Lane> lanes = new CopyOnWriteArrayList<>();
+  private final List<Endpoint> endpoints = new CopyOnWriteArrayList<>();
 
   /** Writes that wait for any node to come up. */
   private final Queue<Line> parked = new ConcurrentLinkedQueue<>();
 
   private boolean closed;
 
-  private Lanes(Calls calls, ReplicationLevel level) {
+  private Endpoints(Calls calls, ReplicationLevel level) {
     this.calls = calls;
     this.level = level;
   }
 
-  /** Lanes to the nodes at these addresses, and to their peers. */
-  public static Lanes from(List<URI> addresses, Calls calls, ReplicationLevel level) {
-    Lanes lanes = new Lanes(calls, level);
-    addresses.forEach(address -> lanes.add("", List.of(address), lanes::discover));
-    return lanes;
+  /** Endpoints to the nodes at these addresses, and to their peers. */
+  public static Endpoints from(List<URI> addresses, Calls calls, ReplicationLevel level) {
+    Endpoints endpoints = new Endpoints(calls, level);
+    addresses.forEach(address -> endpoints.add("", List.of(address), endpoints::discover));
+    return endpoints;
   }
 
-  /** One lane to one node; see {@link Route#Route}. */
-  public static Lanes only(String node, List<URI> addresses, Calls calls, ReplicationLevel level) {
-    Lanes lanes = new Lanes(calls, level);
-    lanes.add(node, addresses, () -> {});
-    return lanes;
+  /** One endpoint to one node; see {@link Route#Route}. */
+  public static Endpoints only(
+      String node, List<URI> addresses, Calls calls, ReplicationLevel level) {
+    Endpoints endpoints = new Endpoints(calls, level);
+    endpoints.add(node, addresses, () -> {});
+    return endpoints;
   }
 
   private void add(String node, List<URI> addresses, Runnable onProbed) {
     Route route = new Route(calls, node, addresses, onProbed);
-    lanes.add(new Lane(route, calls, this));
+    endpoints.add(new Endpoint(route, calls, this));
   }
 
   private void discover() {
@@ -59,10 +60,10 @@ public final class Lanes {
   }
 
   private synchronized void addIfNew(String node, URI address) {
-    // A lane that has not found its node yet can be compared only by its address.
+    // An endpoint that has not found its node yet can be compared only by its address.
     boolean known =
-        lanes.stream()
-            .map(Lane::route)
+        endpoints.stream()
+            .map(Endpoint::route)
             .anyMatch(
                 r -> r.node().isEmpty() ? r.address().equals(address) : r.node().equals(node));
     if (!known && !closed) {
@@ -78,18 +79,18 @@ public final class Lanes {
     return level;
   }
 
-  /** All lanes, the nearest first. */
-  public List<Lane> all() {
-    return List.copyOf(lanes);
+  /** All endpoints, the nearest first. */
+  public List<Endpoint> all() {
+    return List.copyOf(endpoints);
   }
 
-  /** The lanes that are up, or all if none is. */
-  public List<Lane> choice() {
-    List<Lane> up = lanes.stream().filter(Lane::isUp).toList();
+  /** The endpoints that are up, or all if none is. */
+  public List<Endpoint> choice() {
+    List<Endpoint> up = endpoints.stream().filter(Endpoint::isUp).toList();
     return up.isEmpty() ? all() : up;
   }
 
-  /** Gives a write to the first lane that is up, or parks it. */
+  /** Gives a write to the first endpoint that is up, or parks it. */
   public void dispatch(Line line) {
     if (line.isDone() || offer(line)) {
       return;
@@ -99,22 +100,22 @@ public final class Lanes {
       parked.remove(head);
     }
     parked.add(line);
-    // A lane may have recovered since the offer, and found nothing parked.
+    // An endpoint may have recovered since the offer, and found nothing parked.
     unpark();
   }
 
   private boolean offer(Line line) {
-    for (Lane lane : lanes) {
-      if (lane.offer(line)) {
+    for (Endpoint endpoint : endpoints) {
+      if (endpoint.offer(line)) {
         return true;
       }
     }
     return false;
   }
 
-  /** Dispatches the parked writes, as long as any lane is up. */
+  /** Dispatches the parked writes, as long as any endpoint is up. */
   void unpark() {
-    while (!parked.isEmpty() && lanes.stream().anyMatch(Lane::isUp)) {
+    while (!parked.isEmpty() && endpoints.stream().anyMatch(Endpoint::isUp)) {
       Line line = parked.poll();
       if (line != null && !line.isDone() && !offer(line)) {
         parked.add(line);
@@ -125,14 +126,16 @@ public final class Lanes {
   /** Stops probing the nodes. */
   public synchronized void close() {
     closed = true;
-    lanes.forEach(Lane::close);
+    endpoints.forEach(Endpoint::close);
   }
 
   /** The failure of a call that none of these nodes has taken. */
   public static UnavailableException unavailable(
-      String what, List<Lane> tried, @Nullable Throwable last) {
+      String what, List<Endpoint> tried, @Nullable Throwable last) {
     String nodes =
-        tried.stream().map(lane -> lane.route().description()).collect(Collectors.joining(", "));
+        tried.stream()
+            .map(endpoint -> endpoint.route().description())
+            .collect(Collectors.joining(", "));
     return new UnavailableException(
         what
             + "; tried "
