@@ -99,7 +99,7 @@ public final class Checkpoints {
   public CompletableFuture<String> submitAsync(
       String id, String node, long logicalTime, byte[] state) {
     return nodes
-        .call(
+        .callIdempotent(
             new Request(
                 "PUT",
                 path(id, node) + "?logicalTime=" + logicalTime,

@@ -173,12 +173,12 @@ public final class ConsumerGroup {
   }
 
   private long count(String action, Map<String, ?> body) {
-    return Calls.object(call("POST", "/parked/" + action, Json.object(body))).number("count");
+    return Calls.object(post("/parked/" + action, Json.object(body))).number("count");
   }
 
   /** Asks all members for a checkpoint, without waiting for it. */
   public void requestCheckpoint() {
-    call("POST", "/checkpoints", "");
+    Outcome.of(nodes.callIdempotent(Request.json("POST", path + "/checkpoints", "")));
   }
 
   /** Discards all states, and starts again at the beginning of the log. */
@@ -192,15 +192,15 @@ public final class ConsumerGroup {
   }
 
   private void rewindTo(String start) {
-    call("POST", "/rewind", Json.object(Map.of("start", Json.quoted(start), "discardState", true)));
+    post("/rewind", Json.object(Map.of("start", Json.quoted(start), "discardState", true)));
   }
 
   /** Deletes the group with its states. Its processors end with an error. */
   public void delete() {
-    call("DELETE", "", "");
+    Outcome.of(nodes.callIdempotent(Request.json("DELETE", path, "")));
   }
 
-  private HttpResponse<byte[]> call(String method, String below, String json) {
-    return Outcome.of(nodes.call(Request.json(method, path + below, json)));
+  private HttpResponse<byte[]> post(String below, String json) {
+    return Outcome.of(nodes.call(Request.json("POST", path + below, json)));
   }
 }

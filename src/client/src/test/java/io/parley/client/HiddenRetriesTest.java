@@ -36,7 +36,7 @@ class HiddenRetriesTest {
   }
 
   @Test
-  void evenAClientsFirstWriteNamesItsNodeAndHasAKey() throws IOException {
+  void evenAClientsFirstWriteNamesItsNodeAndHasALane() throws IOException {
     try (UnreliableNode node = new UnreliableNode(1, 0).named("n1");
         Parley parley = connect(node.uri())) {
       parley.revokeToken("id");
@@ -46,7 +46,7 @@ class HiddenRetriesTest {
               .findFirst()
               .orElseThrow();
       assertEquals("n1~0000000000000001", write.headers().getFirst("Parley-Target"));
-      assertTrue(write.headers().containsKey("Idempotency-Key"));
+      assertTrue(write.headers().containsKey("Parley-Lane"));
     }
   }
 

@@ -55,7 +55,7 @@ class RequestsTest {
 
   /** A server that closes an idle connection just as a request arrives sends no response. */
   @Test
-  void aWriteOnAClosingConnectionIsRetriedWithItsKey() throws IOException {
+  void aWriteOnAClosingConnectionIsRetriedWithItsNumber() throws IOException {
     try (UnreliableNode node = new UnreliableNode(1, 0).named("n1");
         Parley parley = connect(node.uri())) {
       parley.counter("first").add(1);
@@ -63,18 +63,18 @@ class RequestsTest {
           List.of(
               () -> parley.counter("count").add(1),
               () -> parley.maximum("peak").raise(1),
-              () -> parley.checkpoints().submit("c", "n1", 1, new byte[1]));
+              () -> parley.revokeToken("id"));
       for (Runnable write : writes) {
         int before = node.received().size();
         node.failNext(Fault.LOST_BEFORE);
         write.run();
-        List<String> keys =
+        List<String> numbers =
             node.received().stream()
                 .skip(before)
-                .map(request -> request.headers().getFirst("Idempotency-Key"))
+                .map(request -> request.headers().getFirst("Parley-Lane"))
                 .filter(Objects::nonNull)
                 .toList();
-        assertEquals(List.of(keys.get(0), keys.get(0)), keys);
+        assertEquals(List.of(numbers.get(0), numbers.get(0)), numbers);
       }
       assertEquals(List.of("first", "count", "peak"), node.entries());
     }

@@ -78,7 +78,7 @@ class RetriesTest {
         "LOST_BEHIND_PROXY",
         "LOST_BEHIND_GATEWAY"
       })
-  void countersAndRegistersAreRetriedWithAKey(Fault fault) throws IOException {
+  void countersAndRegistersAreRetriedInTheirLane(Fault fault) throws IOException {
     try (UnreliableNode node = new UnreliableNode(1, 0).named("n1");
         Parley parley = connect(node.uri())) {
       node.failNext(fault);

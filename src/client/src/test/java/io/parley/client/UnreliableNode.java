@@ -65,7 +65,7 @@ public final class UnreliableNode implements AutoCloseable {
   private final int faults;
   private final Map<String, Long> keys = new HashMap<>();
 
-  /** The lines first received under each request key. */
+  /** The lines first received under each number of a lane. */
   private final Map<String, List<String>> requests = new ConcurrentHashMap<>();
 
   private final List<String> entries = new ArrayList<>();
@@ -404,7 +404,7 @@ public final class UnreliableNode implements AutoCloseable {
       send(exchange, 400, PROBLEM, problem("invalid-request"));
       return;
     }
-    String key = exchange.getRequestHeaders().getFirst("Idempotency-Key");
+    String key = exchange.getRequestHeaders().getFirst("Parley-Lane");
     if (key != null && !lines.equals(requests.computeIfAbsent(key, first -> lines))) {
       send(exchange, 409, PROBLEM, problem("merge-conflict"));
       return;
@@ -450,7 +450,7 @@ public final class UnreliableNode implements AutoCloseable {
     }
   }
 
-  /** Lines with a shared key succeed or fail together. */
+  /** Lines in a lane succeed or fail together. */
   private synchronized String done(List<String> lines, @Nullable String shared, boolean someBusy) {
     LockSupport.parkNanos(lines.size() * nanosPerLine);
     batches.add(lines.size());
@@ -471,7 +471,7 @@ public final class UnreliableNode implements AutoCloseable {
               write.has("id")
                   ? "id " + write.text("id")
                   : shared != null
-                      ? shared + items.size()
+                      ? shared + " " + items.size()
                       : write.has("key") ? write.text("key") : "none " + entries.size(),
               key -> {
                 stored.add(write);

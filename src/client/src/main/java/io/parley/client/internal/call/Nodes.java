@@ -15,7 +15,6 @@ import io.parley.client.internal.write.AtLeastOnce;
 import io.parley.client.internal.write.Endpoint;
 import io.parley.client.internal.write.Endpoints;
 import io.parley.client.internal.write.Line;
-import io.parley.client.internal.write.SendQueue;
 import io.parley.client.internal.write.Write;
 import io.parley.text.internal.PathNames;
 import java.net.URI;
@@ -333,18 +332,23 @@ public final class Nodes {
         .forEach(Endpoint::failedToAnswer);
   }
 
-  /** Makes a call that only one node may take. */
+  /** Makes a call that only one node may take. It has a number in a lane. */
   public CompletableFuture<HttpResponse<byte[]>> call(Request request) {
+    return call(request, /* numbered= */ true);
+  }
+
+  /** As {@link #call(Request)}, for a route that is idempotent by itself, and so refuses a lane. */
+  public CompletableFuture<HttpResponse<byte[]>> callIdempotent(Request request) {
+    return call(request, /* numbered= */ false);
+  }
+
+  private CompletableFuture<HttpResponse<byte[]>> call(Request request, boolean numbered) {
     return isClosed()
         ? CompletableFuture.failedFuture(
             new UnavailableException(
                 "this client is closed. Create a new client with Parley.at(...)", null))
         : new SingleCall(
-                this,
-                request,
-                SendQueue.newKey(),
-                System.nanoTime() + timeout.toNanos(),
-                new Progress())
+                this, request, numbered, System.nanoTime() + timeout.toNanos(), new Progress())
             .start()
             .thenApply(warnings::logged);
   }

@@ -4,6 +4,7 @@ import io.parley.client.RefusedException;
 import io.parley.client.UnconfirmedException;
 import io.parley.client.internal.http.Attempt;
 import io.parley.client.internal.http.Calls;
+import io.parley.client.internal.http.Lane;
 import io.parley.client.internal.http.Levels;
 import io.parley.client.internal.http.Request;
 import io.parley.client.internal.http.Route;
@@ -12,6 +13,7 @@ import io.parley.client.internal.write.Endpoints;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -21,11 +23,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * A write that has a request of its own instead of a line in a batch, such as the definition of a
  * view. It goes to the next node only if the previous one has certainly not taken it. Otherwise it
- * is retried at that node with the same idempotency key.
+ * is retried at that node with the same number in the same {@link Lane}.
  *
+ * @param numbered whether it needs a lane
  * @param end the deadline, by {@link System#nanoTime}
  */
-public record SingleCall(Nodes nodes, Request request, String key, long end, Progress progress) {
+public record SingleCall(
+    Nodes nodes, Request request, boolean numbered, long end, Progress progress) {
 
   CompletableFuture<HttpResponse<byte[]>> start() {
     return Pending.of(nodes, make(), progress);
@@ -48,9 +52,20 @@ public record SingleCall(Nodes nodes, Request request, String key, long end, Pro
     if (target == null) {
       return identify(endpoints, behind);
     }
-    return send(endpoint, target)
+    Optional<Lane> lane =
+        numbered ? Optional.of(nodes.calls().lanes().take(target.name())) : Optional.empty();
+    return send(endpoint, target, lane)
         .thenCompose(
             result -> {
+              if (!result.isFinal() && mayBeTaken(result)) {
+                return retry(endpoint, target, lane, result)
+                    .whenComplete((_, _) -> lane.ifPresent(Lane::release));
+              }
+              if (isUnknownLane(result)) {
+                lane.ifPresent(Lane::retire);
+                return hasTime() ? to(endpoints, behind) : next(List.of(), result.reason(), behind);
+              }
+              lane.ifPresent(result.isSuccess() ? Lane::release : Lane::refused);
               if (isWrongNode(result)) {
                 if (endpoint.route().missed(target, Objects.requireNonNull(result.answer()))
                     && hasTime()) {
@@ -59,8 +74,6 @@ public record SingleCall(Nodes nodes, Request request, String key, long end, Pro
                 endpoint.failedToAnswer();
               } else if (result.isFinal()) {
                 return outcome(result);
-              } else if (mayBeTaken(result)) {
-                return retry(endpoint, target, result);
               }
               return next(
                   endpoints.subList(1, endpoints.size()),
@@ -98,14 +111,17 @@ public record SingleCall(Nodes nodes, Request request, String key, long end, Pro
             });
   }
 
-  private CompletableFuture<Attempt> send(Endpoint endpoint, Route.Target target) {
+  private CompletableFuture<Attempt> send(
+      Endpoint endpoint, Route.Target target, Optional<Lane> lane) {
     if (!progress.begin(target.address())) {
       return CompletableFuture.failedFuture(new CancellationException());
     }
     Duration left = Duration.ofNanos(Math.max(1, end - System.nanoTime()));
+    Map<String, String> headers =
+        lane.map(own -> Map.of(Lane.HEADER, own.header())).orElse(Map.of());
     return nodes
         .calls()
-        .call(target, request, key, nodes.level(), left)
+        .call(target, request, headers, nodes.level(), left)
         .handle(
             (response, failure) -> {
               if (response == null) {
@@ -129,19 +145,20 @@ public record SingleCall(Nodes nodes, Request request, String key, long end, Pro
    * the node has a new incarnation or refuses it for good, or if the time is up.
    */
   private CompletableFuture<HttpResponse<byte[]>> retry(
-      Endpoint endpoint, Route.Target target, Attempt last) {
+      Endpoint endpoint, Route.Target target, Optional<Lane> lane, Attempt last) {
     Route.Target now = endpoint.route().target();
-    boolean knowsKey = now != null && now.name().equals(target.name());
-    if (!knowsKey || !hasTime() || (last.isFinal() && !isWrongNode(last))) {
+    boolean knowsLane = now != null && now.name().equals(target.name());
+    if (!knowsLane || !hasTime() || (last.isFinal() && !isWrongNode(last))) {
       return CompletableFuture.failedFuture(
           new UnconfirmedException(target.address(), last.reason()));
     }
     return nodes
         .calls()
         .after(nodes.pause())
-        .thenCompose(later -> send(endpoint, new Route.Target(endpoint.node(), target.name())))
         .thenCompose(
-            result -> result.isSuccess() ? outcome(result) : retry(endpoint, target, result));
+            later -> send(endpoint, new Route.Target(endpoint.node(), target.name()), lane))
+        .thenCompose(
+            result -> result.isSuccess() ? outcome(result) : retry(endpoint, target, lane, result));
   }
 
   /**
@@ -153,6 +170,11 @@ public record SingleCall(Nodes nodes, Request request, String key, long end, Pro
         .flatMap(Levels::missed)
         .map(CompletableFuture::<HttpResponse<byte[]>>failedFuture)
         .orElseGet(result::outcome);
+  }
+
+  private static boolean isUnknownLane(Attempt result) {
+    RefusedException refusal = result.refusal();
+    return refusal != null && refusal.type().equals(Lane.UNKNOWN);
   }
 
   private boolean isWrongNode(Attempt result) {

@@ -1,7 +1,7 @@
 package io.parley.client.internal.http;
 
 import java.time.Duration;
-import java.util.Optional;
+import java.util.Map;
 
 /** What {@link Calls} needs in order to send a batch of writes. */
 public interface BatchRequest {
@@ -11,8 +11,8 @@ public interface BatchRequest {
 
   boolean isAtomic();
 
-  /** The idempotency key of the whole batch, if it has one. */
-  Optional<String> key();
+  /** The headers by which a node recognizes a retry of the whole batch. */
+  Map<String, String> headers();
 
   /**
    * The time until the first of its open writes times out. Only those with the longest timeout

@@ -21,6 +21,7 @@ import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -68,6 +69,7 @@ public final class Calls {
   private final Threads threads = new Threads();
   private final Exchanges exchanges;
   private final Directory directory = new Directory();
+  private final Lanes lanes = new Lanes();
   private final LocalTransport local;
   private final Supplier<String> authorization;
   private final Failures failures;
@@ -92,6 +94,10 @@ public final class Calls {
 
   public Directory directory() {
     return directory;
+  }
+
+  public Lanes lanes() {
+    return lanes;
   }
 
   /** Completes after a pause. */
@@ -136,11 +142,7 @@ public final class Calls {
             .header("Content-Type", "application/x-ndjson")
             .POST(new CountedBody(BodyPublishers.ofByteArray(body)));
     askFor(level, batch::timeLeft, request);
-    if (batch.key().isPresent()) {
-      request.header("Idempotency-Key", batch.key().get());
-      // The node stores the response for a day, and only the stamps of registers are read here.
-      request.header("Prefer", "return=minimal");
-    }
+    batch.headers().forEach(request::header);
     // LocalTransport has no atomic batches.
     return authorised(
         request,
@@ -267,13 +269,20 @@ public final class Calls {
     return within(timeout, send(request));
   }
 
-  /** Writes to a node that has what this application has seen. */
+  /**
+   * Writes to a node that has what this application has seen.
+   *
+   * @param headers those by which the node recognizes a retry
+   */
   public CompletableFuture<HttpResponse<byte[]>> call(
-      Route.Target target, Request call, String key, ReplicationLevel level, Duration timeout) {
+      Route.Target target,
+      Request call,
+      Map<String, String> headers,
+      ReplicationLevel level,
+      Duration timeout) {
     HttpRequest.Builder request =
-        request(target.address(), call, timeout)
-            .header(Route.TARGET, target.name())
-            .header("Idempotency-Key", key);
+        request(target.address(), call, timeout).header(Route.TARGET, target.name());
+    headers.forEach(request::header);
     askFor(level, () -> timeout, request);
     return within(timeout, send(inSession(request, Versions.NONE)));
   }

@@ -17,8 +17,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  * connection has closed without a response, and reports only the second attempt. If that one cannot
  * connect or is refused, the write would pass as not taken, and go to another node although the
  * first attempt may have taken effect. So {@link #send} reports the lost response instead, as the
- * JDK does by default. The repeat itself is harmless, because each write has an identity, or a key
- * and a target.
+ * JDK does by default. The repeat itself is harmless, because each write has an identity, or else a
+ * target that recognizes it.
  */
 final class CountedBody implements BodyPublisher {
   private final BodyPublisher body;

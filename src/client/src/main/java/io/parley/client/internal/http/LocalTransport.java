@@ -31,7 +31,7 @@ import javax.net.ssl.SSLSession;
  *
  * <p>The client first asks an address over HTTP for its origin, which is the node's id and
  * incarnation. The EJB takes only batches that name its own origin. So both ways lead to the same
- * node, and a retry on either way meets the same idempotency keys.
+ * node, and a retry on either way meets the same lanes and keys.
  */
 final class LocalTransport {
   private static final String NAME = "java:global/parley/LocalBatches";
@@ -44,8 +44,8 @@ final class LocalTransport {
       Map.of(
           "authorization",
           "Authorization",
-          "key",
-          "Idempotency-Key",
+          "lane",
+          Lane.HEADER,
           "target",
           Route.TARGET,
           "nodes",

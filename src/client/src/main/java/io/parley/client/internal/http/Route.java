@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
  * Finds one node, and remembers where it is. Thread-safe.
  *
  * <p>An address may lead to several nodes, as a load balancer's does, but only one node knows a
- * write's idempotency key. So a route stays with the first node that it finds, and changes its
- * address to follow that node. A <b>probe</b> asks the candidate addresses for their status until
- * the right node responds. Requests name the node in the header {@link #TARGET}, and any other node
- * refuses them, which is a <b>miss</b>.
+ * write's lane. So a route stays with the first node that it finds, and changes its address to
+ * follow that node. A <b>probe</b> asks the candidate addresses for their status until the right
+ * node responds. Requests name the node in the header {@link #TARGET}, and any other node refuses
+ * them, which is a <b>miss</b>.
  */
 public final class Route {
   static final String TARGET = "Parley-Target";

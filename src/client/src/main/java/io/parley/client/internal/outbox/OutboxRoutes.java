@@ -102,7 +102,12 @@ final class OutboxRoutes {
         Outcome.await(
             nodes
                 .calls()
-                .call(target, write.request(), key, write.level(), nodes.timeout())
+                .call(
+                    target,
+                    write.request(),
+                    Map.of("Idempotency-Key", key),
+                    write.level(),
+                    nodes.timeout())
                 .handle((answer, failure) -> new Attempt(nodes.calls(), answer, failure)));
     HttpResponse<byte[]> response = result.answer();
     if (response != null) {

@@ -1,24 +1,27 @@
 package io.parley.client.internal.write;
 
 import io.parley.client.internal.http.BatchRequest;
+import io.parley.client.internal.http.Lane;
+import io.parley.client.internal.http.Lanes;
 import io.parley.client.internal.http.Route;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
  * Writes that go to a node in one request.
  *
- * @param key the idempotency key of the whole batch; if empty, each line decides whether it may be
- *     retried
+ * @param lane numbers the request. It is empty before the batch is sent, and for lines that have
+ *     identities or keys of their own
  */
-record Batch(List<Line> lines, Optional<String> key) implements BatchRequest {
-  static Batch of(Line line) {
-    return new Batch(List.of(line), Optional.empty());
+record Batch(List<Line> lines, Optional<Lane> lane) implements BatchRequest {
+  static Batch of(List<Line> lines) {
+    return new Batch(lines, Optional.empty());
   }
 
   boolean isEmpty() {
@@ -26,11 +29,11 @@ record Batch(List<Line> lines, Optional<String> key) implements BatchRequest {
   }
 
   /**
-   * Whether the node may have taken the batch under its key. If so, a retry must send it unchanged.
+   * Whether the node may have taken the batch in its lane. If so, a retry must send it unchanged.
    * The lines of such a batch became doubtful together, so the first stands for all.
    */
   boolean isDoubtful() {
-    return key.isPresent() && !lines.isEmpty() && lines.get(0).isDoubtful();
+    return lane.isPresent() && !lines.isEmpty() && lines.getFirst().isDoubtful();
   }
 
   /** Whether all its writes have ended. */
@@ -40,7 +43,14 @@ record Batch(List<Line> lines, Optional<String> key) implements BatchRequest {
 
   @Override
   public boolean isAtomic() {
-    return lines.get(0).repetition() == Line.Repetition.ATOMIC;
+    return lines.getFirst().repetition() == Line.Repetition.ATOMIC;
+  }
+
+  @Override
+  public Map<String, String> headers() {
+    // The node stores the response, and only the stamps of registers are read here.
+    return lane.map(own -> Map.of(Lane.HEADER, own.header(), "Prefer", "return=minimal"))
+        .orElse(Map.of());
   }
 
   @Override
@@ -55,11 +65,11 @@ record Batch(List<Line> lines, Optional<String> key) implements BatchRequest {
 
   /**
    * Assigns the writes to this node, and returns those to send now. Writes that have timed out are
-   * left out, except from a doubtful batch, whose body must stay the same for its key.
+   * left out, except from a doubtful batch, whose body must stay the same for its number.
    *
    * @param lost takes the writes that can no longer be retried safely
    */
-  Batch sentTo(Route.Target target, Consumer<Line> lost) {
+  Batch sentTo(Route.Target target, Lanes lanes, Consumer<Line> lost) {
     boolean unchanged = isDoubtful();
     List<Line> sent = new ArrayList<>(lines.size());
     for (Line line : lines) {
@@ -69,7 +79,9 @@ record Batch(List<Line> lines, Optional<String> key) implements BatchRequest {
         sent.add(line);
       }
     }
-    return new Batch(sent, key);
+    return unchanged || sent.isEmpty() || !sent.getFirst().needsLane()
+        ? new Batch(sent, lane)
+        : new Batch(sent, Optional.of(lanes.take(target.name())));
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.parley.client.internal.write;
 
 import io.parley.client.RefusedException;
 import io.parley.client.internal.http.Calls;
+import io.parley.client.internal.http.Lane;
 import io.parley.client.internal.http.Levels;
 import io.parley.client.internal.http.Route;
 import java.net.http.HttpResponse;
@@ -18,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>If the node has responded for the write, it completes with that result or refusal.
  *   <li>If the node has certainly <b>not taken</b> it, it returns to its {@link Endpoint}, which
  *       hands it to another node if this one is down.
- *   <li>If it is <b>doubtful</b>, because the node may have taken it, it is retried only if a key
- *       or an identity makes that safe.
+ *   <li>If it is <b>doubtful</b>, because the node may have taken it, it is retried with the same
+ *       lane, key or identity.
  *   <li>If one line may have caused the refusal of the whole batch, the lines are retried in halves
  *       until that line is alone.
  * </ul>
@@ -46,6 +47,7 @@ record BatchOutcomes(Calls calls, Endpoint endpoint, Health health) {
         return;
       }
       endpoint.route().hit();
+      batch.lane().ifPresent(Lane::release);
       answered(batch, answers, answer);
     } else {
       refused(batch, target, answer);
@@ -103,11 +105,16 @@ record BatchOutcomes(Calls calls, Endpoint endpoint, Health health) {
     } else if (Calls.isTemporary(refusal)) {
       health.fail();
       refusedTemporarily(batch, refusal);
+    } else if (refusal.type().equals(Lane.UNKNOWN) && !batch.isDoubtful()) {
+      batch.lane().ifPresent(Lane::retire);
+      notTaken(batch, refusal);
     } else if (lines.size() == 1 || !maySucceedInPart(batch, refusal) || batch.isDoubtful()) {
       // Halves cannot help here, or are not allowed: a doubtful batch must stay unchanged.
+      batch.lane().ifPresent(batch.isDoubtful() ? Lane::retire : Lane::refused);
       lines.forEach(line -> line.refused(calls.failures().copy(refusal)));
     } else {
       // The node applied no line. Retry in halves to isolate the cause.
+      batch.lane().ifPresent(Lane::refused);
       lines.forEach(line -> line.halveBatch(lines.size(), refusal));
       endpoint.keep(lines);
       endpoint.handOverIfDown();
@@ -115,12 +122,12 @@ record BatchOutcomes(Calls calls, Endpoint endpoint, Health health) {
   }
 
   /**
-   * Whether smaller batches may succeed. Besides a bad line, the cause may be a limit: a batch with
-   * a key is one commit, which may replace only so many bytes.
+   * Whether smaller batches may succeed. Besides a bad line, the cause may be a limit: a batch in a
+   * lane is one commit, which may replace only so many bytes.
    */
   private static boolean maySucceedInPart(Batch batch, RefusedException refusal) {
     return Calls.mayBeDueToOneLine(refusal)
-        || (batch.key().isPresent() && refusal.status() == Calls.LIMIT_REACHED);
+        || (batch.lane().isPresent() && refusal.status() == Calls.LIMIT_REACHED);
   }
 
   /**
@@ -156,12 +163,12 @@ record BatchOutcomes(Calls calls, Endpoint endpoint, Health health) {
         line.done();
         continue;
       }
-      if (batch.key().isPresent()) {
-        // The node repeats the results of a key, so this is the result of every attempt.
+      if (batch.lane().isPresent()) {
+        // The node repeats the results of a number, so this is the result of every attempt.
         line.clearDoubt();
       }
       if (Calls.isTemporary(refusal)) {
-        refusedTemporarily(Batch.of(line), refusal);
+        refusedTemporarily(Batch.of(List.of(line)), refusal);
       } else {
         line.refused(refusal);
       }
@@ -178,12 +185,11 @@ record BatchOutcomes(Calls calls, Endpoint endpoint, Health health) {
 
   /** Handles a batch that the node may have taken. */
   private void doubtful(Batch batch, Throwable why) {
-    boolean keyed = batch.key().isPresent();
-    List<Line> again = batch.lines().stream().filter(line -> line.doubt(why, keyed)).toList();
-    if (keyed) {
+    batch.lines().forEach(line -> line.doubt(why));
+    if (batch.lane().isPresent()) {
       endpoint.repeat(batch);
     } else {
-      endpoint.keep(again);
+      endpoint.keep(batch.lines());
       endpoint.handOverIfDown();
     }
   }
@@ -196,6 +202,7 @@ record BatchOutcomes(Calls calls, Endpoint endpoint, Health health) {
     if (batch.isDoubtful()) {
       endpoint.repeat(batch);
     } else {
+      batch.lane().ifPresent(Lane::refused);
       endpoint.keep(batch.lines());
       endpoint.handOverIfDown();
     }

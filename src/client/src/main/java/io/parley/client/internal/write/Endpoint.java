@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Such an append is <b>hedged</b> if its request is still open: another node gets it too, and
  *       the first success counts.
  *   <li>Any other write that the node may have taken is <b>pinned</b>. It waits here, because only
- *       this node knows its idempotency key.
+ *       this node knows its lane or key.
  * </ul>
  *
  * <p>After a response, the endpoint <b>lingers</b> for up to 5 ms, so that the callers that it has
@@ -238,7 +238,8 @@ public final class Endpoint {
       }
       Route.Target target = Objects.requireNonNull(route.target());
       // On another thread, because the application's callbacks must not run under this lock.
-      Batch batch = queue.next().sentTo(target, lost -> calls.threads().execute(lost::giveUp));
+      Batch batch =
+          queue.next().sentTo(target, calls.lanes(), lost -> calls.threads().execute(lost::giveUp));
       if (!batch.isEmpty()) {
         begun++;
         linesUnderWay += batch.lines().size();
@@ -316,7 +317,7 @@ public final class Endpoint {
   }
 
   /**
-   * Queues a batch that the node may have taken, to be sent again unchanged and with the same key.
+   * Queues a batch that the node may have taken, to be sent again unchanged and in the same lane.
    */
   synchronized void repeat(Batch batch) {
     queue.repeat(batch);

@@ -25,13 +25,13 @@ import org.jspecify.annotations.Nullable;
 public final class Line {
   /** How a node recognizes a retried write. */
   public enum Repetition {
-    /** A counter or register: by the key of its request. */
+    /** A counter or register: by the lane of its request. */
     UPDATE,
     /** By a key of its own. */
     OWN_KEY,
     /** By its identity, at any node. */
     IDENTITY,
-    /** All lines of an atomic batch: in a request of their own, by its key or their identities. */
+    /** All lines of an atomic batch: in a request of their own, by its lane or their identities. */
     ATOMIC
   }
 
@@ -79,6 +79,11 @@ public final class Line {
 
   Repetition repetition() {
     return write.repetition();
+  }
+
+  /** Whether a node recognizes its repeat only by the lane of its request. */
+  boolean needsLane() {
+    return !hasIdentity() && repetition() != Repetition.OWN_KEY;
   }
 
   /** Whether every node recognizes its repeat. */
@@ -202,7 +207,8 @@ public final class Line {
 
   /**
    * Whether the write may be sent to this target. A pinned write may go only to the incarnation
-   * that may have taken it, because a new one may have lost the key while its peers have the write.
+   * that may have taken it, because a new one may have lost its lane or key while its peers have
+   * the write.
    */
   boolean mayGoTo(Route.Target target) {
     Route.Target taker = node;
@@ -258,19 +264,9 @@ public final class Line {
     }
   }
 
-  /**
-   * Records that the node may have taken the write.
-   *
-   * @param keyed whether its request had a key
-   * @return whether it can be sent again; if not, it has ended
-   */
-  boolean doubt(Throwable why, boolean keyed) {
+  /** Records that the node may have taken the write. */
+  void doubt(Throwable why) {
     lastFailure = why;
     doubtful = true;
-    boolean again = keyed || hasIdentity() || repetition() == Repetition.OWN_KEY;
-    if (!again) {
-      giveUp();
-    }
-    return again;
   }
 }

@@ -1,19 +1,17 @@
 package io.parley.client.internal.write;
 
+import io.parley.client.internal.http.Lane;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
-import java.util.UUID;
 
 /**
  * The writes that wait in an {@link Endpoint}, with one queue for each way in which a node
  * recognizes a retry ({@link Line.Repetition}). The queues take turns and never share a request, so
- * that one idempotency key can cover a whole request. The node then looks up and stores one key
- * instead of hundreds. Not thread-safe.
+ * that one number in a lane can cover a whole request. Not thread-safe.
  */
-public final class SendQueue {
+final class SendQueue {
   /** Beyond either limit, writes wait for the next request. */
   static final int MAX_LINES = 512;
 
@@ -59,7 +57,7 @@ public final class SendQueue {
    * out, from the heads of the queues.
    */
   boolean isEmpty() {
-    toRepeat.removeIf(Batch::isDone);
+    toRepeat.removeIf(SendQueue::releaseIfDone);
     kinds.forEach(SendQueue::dropDone);
     return toRepeat.isEmpty() && size() == 0;
   }
@@ -72,6 +70,14 @@ public final class SendQueue {
   /** Whether a batch waits for a retry. */
   boolean repeats() {
     return !toRepeat.isEmpty();
+  }
+
+  private static boolean releaseIfDone(Batch batch) {
+    boolean done = batch.isDone();
+    if (done) {
+      batch.lane().ifPresent(Lane::release);
+    }
+    return done;
   }
 
   private static void dropDone(Deque<Line> waiting) {
@@ -88,19 +94,7 @@ public final class SendQueue {
     do {
       turn = (turn + 1) % kinds.size();
     } while (kinds.get(turn).isEmpty());
-    List<Line> lines = take(kinds.get(turn));
-    Line first = lines.get(0);
-    // The request needs no key if its lines have identities or keys of their own.
-    boolean keyed = !first.hasIdentity() && first.repetition() != Line.Repetition.OWN_KEY;
-    return new Batch(lines, keyed ? Optional.of(newKey()) : Optional.empty());
-  }
-
-  /**
-   * Creates an idempotency key. It starts with the time, so that the node adds keys at one end of
-   * its index instead of all over.
-   */
-  public static String newKey() {
-    return Long.toHexString(System.currentTimeMillis()) + "-" + UUID.randomUUID();
+    return Batch.of(take(kinds.get(turn)));
   }
 
   /**
