@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -273,7 +272,8 @@ public final class AtomicBatch {
     if (sent.isEmpty()) {
       return CompletableFuture.completedFuture(result(sent, List.of()));
     }
-    return send(write(sent)).thenApply(items -> result(sent, Json.items(items)));
+    return send(write(sent))
+        .thenApply(body -> result(sent, Json.items(Json.members(body).json("items"))));
   }
 
   private CompletableFuture<String> send(Write write) {
@@ -299,13 +299,10 @@ public final class AtomicBatch {
    * node.
    */
   private static Write write(List<Part> parts) {
-    String lines = lines(parts).collect(Collectors.joining("\n"));
-    if (parts.stream().anyMatch(part -> part.kind() != Kind.ENTRY)) {
-      // The retry must go to the same node. Another one would recognize the appends, but apply the
-      // other writes a second time.
-      return Write.forOneNode(lines, Line.Repetition.ATOMIC);
-    }
-    return Write.identified(lines, Line.Repetition.ATOMIC);
+    // Without a lane, a node would recognize the appends, but apply the other writes again.
+    boolean onlyAppends = parts.stream().allMatch(part -> part.kind() == Kind.ENTRY);
+    return Write.atomic(
+        lines(parts).toList(), onlyAppends ? Line.Repetition.IDENTITY : Line.Repetition.LANE);
   }
 
   private static BatchResult result(List<Part> sent, List<String> items) {

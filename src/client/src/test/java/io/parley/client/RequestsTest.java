@@ -98,7 +98,7 @@ class RequestsTest {
 
   @ParameterizedTest
   @EnumSource(names = {"NONE", "LOST_BEFORE", "LOST_AFTER", "BUSY", "UNCONFIRMED_AFTER"})
-  void anAtomicBatchTravelsAloneAndTakesEffectOnce(Fault fault) throws IOException {
+  void anAtomicBatchSharesARequestAndTakesEffectOnce(Fault fault) throws IOException {
     try (UnreliableNode node = new UnreliableNode(1, 0).named("n1");
         Parley parley = connect(node.uri())) {
       node.freeze();
@@ -109,7 +109,8 @@ class RequestsTest {
       node.thaw();
       assertEquals(Map.of("b", single.join()), batch.join().counters());
       assertEquals(List.of("a", "b", "c"), node.entries().stream().sorted().toList());
-      assertEquals(Set.of(1, 2), Set.copyOf(node.batches()));
+      // Writes that a node has refused for now are queued anew, and may then be divided.
+      assertTrue(fault == Fault.BUSY || Set.copyOf(node.batches()).equals(Set.of(4)));
       node.failNext(fault);
       parley.batch().append("d", Codec.text()).commit();
       assertThrows(

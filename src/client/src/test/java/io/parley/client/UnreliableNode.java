@@ -31,6 +31,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -451,41 +452,51 @@ public final class UnreliableNode implements AutoCloseable {
   }
 
   /** Lines in a lane succeed or fail together. */
-  private synchronized String done(List<String> lines, @Nullable String shared, boolean someBusy) {
+  private synchronized String done(List<String> lines, @Nullable String lane, boolean someBusy) {
     LockSupport.parkNanos(lines.size() * nanosPerLine);
     batches.add(lines.size());
     List<String> items = new ArrayList<>();
-    for (String line : lines) {
-      if (someBusy && shared == null && random.nextBoolean()) {
+    for (int i = 0; i < lines.size(); i++) {
+      JsonObject write = Json.members(lines.get(i));
+      int group = (int) write.findNumber("lines").orElse(0);
+      if (someBusy && lane == null && random.nextBoolean()) {
         items.add("{\"status\":503,\"body\":" + problem("replication") + "}");
-        continue;
+      } else if (group > 0) {
+        String members =
+            IntStream.rangeClosed(i + 1, i + group)
+                .mapToObj(at -> item(Json.members(lines.get(at)), lane, at))
+                .collect(Collectors.joining(","));
+        items.add("{\"status\":200,\"body\":{\"items\":[" + members + "]}}");
+      } else {
+        items.add(item(write, lane, i));
       }
-      JsonObject write = Json.members(line);
-      if (write.find("stream").equals(Optional.of(forbidden))) {
-        items.add("{\"status\":403,\"body\":" + problem("forbidden") + "}");
-        continue;
-      }
-      int before = entries.size();
-      long sequence =
-          keys.computeIfAbsent(
-              write.has("id")
-                  ? "id " + write.text("id")
-                  : shared != null
-                      ? shared + " " + items.size()
-                      : write.has("key") ? write.text("key") : "none " + entries.size(),
-              key -> {
-                stored.add(write);
-                entries.add(entry(write));
-                return entries.size() - 1L;
-              });
-      items.add(
-          """
-          {"status":201,"body":{"origin":"n1~0000000000000001","sequence":%d,"duplicate":%b,\
-          "timestamp":"2026-01-01T00:00:00.000000Z","name":"x","stamp":"s","value":"7"}}\
-          """
-              .formatted(sequence, sequence < before));
+      i += group;
     }
     return "{\"items\":[" + String.join(",", items) + "]}";
+  }
+
+  private String item(JsonObject write, @Nullable String lane, int position) {
+    if (write.find("stream").equals(Optional.of(forbidden))) {
+      return "{\"status\":403,\"body\":" + problem("forbidden") + "}";
+    }
+    int before = entries.size();
+    long sequence =
+        keys.computeIfAbsent(
+            write.has("id")
+                ? "id " + write.text("id")
+                : lane != null
+                    ? lane + " " + position
+                    : write.has("key") ? write.text("key") : "none " + entries.size(),
+            key -> {
+              stored.add(write);
+              entries.add(entry(write));
+              return entries.size() - 1L;
+            });
+    return """
+    {"status":201,"body":{"origin":"n1~0000000000000001","sequence":%d,"duplicate":%b,\
+    "timestamp":"2026-01-01T00:00:00.000000Z","name":"x","stamp":"s","value":"7"}}\
+    """
+        .formatted(sequence, sequence < before);
   }
 
   private static String problem(String type) {

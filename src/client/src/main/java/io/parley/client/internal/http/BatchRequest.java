@@ -9,6 +9,7 @@ public interface BatchRequest {
   /** The lines of the batch. */
   byte[] body();
 
+  /** Whether the whole request is one atomic batch, instead of separate writes and groups. */
   boolean isAtomic();
 
   /** The headers by which a node recognizes a retry of the whole batch. */

@@ -52,8 +52,7 @@ public record OutboxRow(String id, long written, String mediaType, byte[] payloa
   /** The write for this claim. The row's id is its identity, or else its idempotency key. */
   Write write(String node) {
     if (isBatchLine()) {
-      return Write.identified(
-          new String(payload, StandardCharsets.UTF_8), Line.Repetition.IDENTITY);
+      return Write.of(new String(payload, StandardCharsets.UTF_8), Line.Repetition.IDENTITY);
     }
     Append append = Append.plain(mediaType, payload);
     return (node.startsWith(IDENTIFIED) ? append.identified(id) : append.withIdempotencyKey(id))

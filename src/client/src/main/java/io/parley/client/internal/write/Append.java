@@ -59,9 +59,9 @@ public record Append(
   public Write write() {
     if (idempotencyKey.isPresent() && !hasIdentity()) {
       // A random id would make the application's own retry a different request.
-      return Write.forOneNode(json(), Line.Repetition.OWN_KEY);
+      return Write.of(json(), Line.Repetition.OWN_KEY);
     }
-    return Write.identified(identified(newId()).json(), Line.Repetition.IDENTITY);
+    return Write.of(identified(newId()).json(), Line.Repetition.IDENTITY);
   }
 
   public String json() {

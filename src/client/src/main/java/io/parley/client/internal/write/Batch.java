@@ -43,7 +43,7 @@ record Batch(List<Line> lines, Optional<Lane> lane) implements BatchRequest {
 
   @Override
   public boolean isAtomic() {
-    return lines.getFirst().repetition() == Line.Repetition.ATOMIC;
+    return lines.getFirst().isAtomic() && !lines.getFirst().isGroup();
   }
 
   @Override

@@ -108,6 +108,16 @@ record BatchOutcomes(Calls calls, Endpoint endpoint, Health health) {
     } else if (refusal.type().equals(Lane.UNKNOWN) && !batch.isDoubtful()) {
       batch.lane().ifPresent(Lane::retire);
       notTaken(batch, refusal);
+    } else if (lines.size() == 1
+        && lines.getFirst().isGroup()
+        && Calls.mayBeDueToOneLine(refusal)
+        && !batch.isDoubtful()) {
+      // The head of a group counts against the node's limits, and shifts the line numbers that a
+      // refusal names. So the final word is that on the application's own lines.
+      batch.lane().ifPresent(Lane::refused);
+      lines.getFirst().ungroup(refusal);
+      endpoint.keep(lines);
+      endpoint.handOverIfDown();
     } else if (lines.size() == 1 || !maySucceedInPart(batch, refusal) || batch.isDoubtful()) {
       // Halves cannot help here, or are not allowed: a doubtful batch must stay unchanged.
       batch.lane().ifPresent(batch.isDoubtful() ? Lane::retire : Lane::refused);
@@ -188,6 +198,9 @@ record BatchOutcomes(Calls calls, Endpoint endpoint, Health health) {
     batch.lines().forEach(line -> line.doubt(why));
     if (batch.lane().isPresent()) {
       endpoint.repeat(batch);
+    } else if (batch.lines().getFirst().needsLane()) {
+      // This is one line of an answered request. Under a new number, it could count twice.
+      batch.lines().forEach(Line::giveUp);
     } else {
       endpoint.keep(batch.lines());
       endpoint.handOverIfDown();

@@ -8,6 +8,7 @@ import io.parley.client.UnconfirmedException;
 import io.parley.client.internal.http.Route;
 import io.parley.client.internal.http.Threads;
 import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -25,14 +26,12 @@ import org.jspecify.annotations.Nullable;
 public final class Line {
   /** How a node recognizes a retried write. */
   public enum Repetition {
-    /** A counter or register: by the lane of its request. */
-    UPDATE,
+    /** By the number of its request in a lane. */
+    LANE,
     /** By a key of its own. */
     OWN_KEY,
     /** By its identity, at any node. */
-    IDENTITY,
-    /** All lines of an atomic batch: in a request of their own, by its lane or their identities. */
-    ATOMIC
+    IDENTITY
   }
 
   private final Write write;
@@ -55,6 +54,8 @@ public final class Line {
 
   /** The most lines that a request with this line may have. */
   private volatile int maxBatchLines = Integer.MAX_VALUE;
+
+  private volatile boolean ungrouped;
 
   /** Why the latest attempt has failed. */
   private volatile @Nullable Throwable lastFailure;
@@ -83,12 +84,12 @@ public final class Line {
 
   /** Whether a node recognizes its repeat only by the lane of its request. */
   boolean needsLane() {
-    return !hasIdentity() && repetition() != Repetition.OWN_KEY;
+    return repetition() == Repetition.LANE;
   }
 
   /** Whether every node recognizes its repeat. */
   boolean hasIdentity() {
-    return write.hasIdentity();
+    return repetition() == Repetition.IDENTITY;
   }
 
   /**
@@ -126,7 +127,36 @@ public final class Line {
     return write.json().length;
   }
 
+  boolean isAtomic() {
+    return write.atomicLines() > 0;
+  }
+
+  /** Whether it is an atomic batch that is sent as a group, among other writes. */
+  boolean isGroup() {
+    return isAtomic() && !ungrouped;
+  }
+
+  /** Makes an atomic batch a request of its own from now on. */
+  void ungroup(Throwable why) {
+    ungrouped = true;
+    halveBatch(1, why);
+  }
+
+  /** How many lines of JSON it takes in a request. */
+  int jsonLines() {
+    return write.atomicLines() + 1;
+  }
+
+  /** When the application made the write, by {@link System#nanoTime}. */
+  long created() {
+    return deadline - timeout.toNanos();
+  }
+
   void writeTo(ByteArrayOutputStream body) {
+    if (isGroup()) {
+      String head = "{\"op\":\"atomic\",\"lines\":" + write.atomicLines() + "}\n";
+      body.writeBytes(head.getBytes(StandardCharsets.UTF_8));
+    }
     body.writeBytes(write.json());
   }
 
@@ -185,7 +215,7 @@ public final class Line {
   }
 
   int maxBatchLines() {
-    return repetition() == Repetition.ATOMIC ? 1 : maxBatchLines;
+    return maxBatchLines;
   }
 
   /** Halves this line's batch size after one line made the whole batch fail. */

@@ -20,9 +20,9 @@ public record LineResult(String body, @Nullable RefusedException refusal) {
   /** Parses a batch's answer. Throws an unchecked exception unless it has one item per line. */
   static List<LineResult> all(Calls calls, HttpResponse<byte[]> response, Batch batch) {
     String items = Calls.object(response).json("items");
-    // An atomic batch is one Line, whose result is the whole array. It cannot fail in part.
+    // An atomic batch is one Line, whose result is the whole response. It cannot fail in part.
     if (batch.isAtomic()) {
-      return List.of(new LineResult(items, null));
+      return List.of(new LineResult(Calls.json(response), null));
     }
     int lines = batch.lines().size();
     List<LineResult> all =

@@ -3,24 +3,35 @@ package io.parley.client.internal.write;
 import io.parley.client.internal.http.Lane;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
- * The writes that wait in an {@link Endpoint}, with one queue for each way in which a node
- * recognizes a retry ({@link Line.Repetition}). The queues take turns and never share a request, so
- * that one number in a lane can cover a whole request. Not thread-safe.
+ * The writes that wait at an {@link Endpoint}. Not thread-safe.
+ *
+ * <p>Writes share a request only if a node recognizes their retries in the same way ({@link
+ * Line.Repetition}). For each way there is one queue of single writes and one of atomic batches.
+ * The queues take turns at filling a request first, so that no kind of write can starve another.
  */
 final class SendQueue {
-  /** Beyond either limit, writes wait for the next request. */
+  /** Beyond any of these limits, writes wait for the next request. */
   static final int MAX_LINES = 512;
 
   private static final int MAX_BYTES = 1 << 20;
 
-  private final Deque<Line> updates = new ArrayDeque<>();
-  private final Deque<Line> ownKeys = new ArrayDeque<>();
-  private final Deque<Line> identified = new ArrayDeque<>();
-  private final List<Deque<Line>> kinds = List.of(updates, ownKeys, identified);
+  /** A node takes no more atomic groups in one request. */
+  private static final int MAX_GROUPS = 256;
+
+  /** It counts each line of a group, and is well below a node's default limit. */
+  private static final int MAX_JSON_LINES = 4096;
+
+  /** Two queues for each repetition, of which the second has the atomic batches. */
+  private final List<Deque<Line>> kinds =
+      Stream.<Deque<Line>>generate(ArrayDeque::new)
+          .limit(2L * Line.Repetition.values().length)
+          .toList();
 
   /** Batches that the node may have taken. They are retried unchanged. */
   private final Deque<Batch> toRepeat = new ArrayDeque<>();
@@ -44,12 +55,9 @@ final class SendQueue {
     toRepeat.addLast(batch);
   }
 
+  @SuppressWarnings("EnumOrdinal") // The index is never stored.
   private Deque<Line> of(Line line) {
-    return switch (line.repetition()) {
-      case UPDATE, ATOMIC -> updates;
-      case OWN_KEY -> ownKeys;
-      case IDENTITY -> identified;
-    };
+    return kinds.get(2 * line.repetition().ordinal() + (line.isAtomic() ? 1 : 0));
   }
 
   /**
@@ -64,7 +72,11 @@ final class SendQueue {
 
   /** How many writes wait, not counting batches to retry. */
   int size() {
-    return updates.size() + ownKeys.size() + identified.size();
+    int size = 0;
+    for (Deque<Line> kind : kinds) {
+      size += kind.size();
+    }
+    return size;
   }
 
   /** Whether a batch waits for a retry. */
@@ -94,26 +106,47 @@ final class SendQueue {
     do {
       turn = (turn + 1) % kinds.size();
     } while (kinds.get(turn).isEmpty());
-    return Batch.of(take(kinds.get(turn)));
+    Filling request = new Filling();
+    request.takeFrom(kinds.get(turn));
+    if (request.takeFrom(kinds.get(turn ^ 1))) {
+      // The node applies the lines in order, which should be the order of the calls.
+      long first = request.lines.getFirst().created();
+      request.lines.sort(Comparator.comparingLong(line -> line.created() - first));
+    }
+    return Batch.of(request.lines);
   }
 
   /**
-   * Removes the lines for one request: at least one, and then as many as the limits allow. Each
-   * line may itself limit how many lines share its request.
+   * The writes for one request: at least one, and then as many as the limits allow. Each write may
+   * itself limit how many share its request.
    */
-  private static List<Line> take(Deque<Line> waiting) {
-    List<Line> lines = new ArrayList<>();
-    int max = MAX_LINES;
-    int bytes = 0;
-    do {
-      Line line = waiting.remove();
-      lines.add(line);
-      bytes += line.size();
-      max = Math.min(max, line.maxBatchLines());
-    } while (!waiting.isEmpty()
-        && lines.size() < Math.min(max, waiting.element().maxBatchLines())
-        && bytes + waiting.element().size() <= MAX_BYTES);
-    return lines;
+  private static final class Filling {
+    private final List<Line> lines = new ArrayList<>();
+    private int max = MAX_LINES;
+    private int bytes;
+    private int groups;
+    private int jsonLines;
+
+    /** Moves writes from the head of a queue, and returns whether any has fitted. */
+    boolean takeFrom(Deque<Line> waiting) {
+      int before = lines.size();
+      while (!waiting.isEmpty() && (lines.isEmpty() || fits(waiting.element()))) {
+        Line line = waiting.remove();
+        lines.add(line);
+        max = Math.min(max, line.maxBatchLines());
+        bytes += line.size();
+        groups += line.isAtomic() ? 1 : 0;
+        jsonLines += line.jsonLines();
+      }
+      return lines.size() > before;
+    }
+
+    private boolean fits(Line line) {
+      return lines.size() < Math.min(max, line.maxBatchLines())
+          && bytes + line.size() <= MAX_BYTES
+          && jsonLines + line.jsonLines() <= MAX_JSON_LINES
+          && (groups < MAX_GROUPS || !line.isAtomic());
+    }
   }
 
   /** Removes and returns the writes that may go to another node; see {@link Line#isPinned}. */
