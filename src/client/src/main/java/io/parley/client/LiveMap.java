@@ -56,15 +56,15 @@ public sealed class LiveMap<V> extends AbstractMap<String, V> implements AutoClo
   }
 
   /**
-   * Whether it may lack changes that its node has. That is so until it has loaded, while it has no
-   * connection, while its codec or merge function has failed for a value, and once it is closed. It
-   * keeps its last values meanwhile, until they expire. A silent connection counts as lost after 40
-   * s.
+   * Whether it may lack changes that its node has, which is the node that takes the client's calls.
+   * That is so until it has loaded, while it has no connection to that node, while its codec or
+   * merge function has failed for a value, and once it is closed. It keeps its last values
+   * meanwhile, until they expire. A silent connection counts as lost after 40 s.
    *
    * <p>The node itself may lack changes of other nodes; see {@link #isCutOff}.
    */
   public boolean isStale() {
-    return !isConnected() || !values.isReadable();
+    return !isConnected() || !values.isReadable() || !stream.followsCalls();
   }
 
   /**

@@ -440,7 +440,7 @@ public final class Parley implements AutoCloseable {
   public void close() {
     if (!isView) {
       nodes.close();
-      nodes.calls().close();
+      nodes.whenFinished(nodes.calls()::close);
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.parley.client;
 
+import io.parley.client.internal.claim.Claim;
 import io.parley.client.internal.Arguments;
 import io.parley.client.internal.call.ElementLines;
 import io.parley.client.internal.call.Nodes;
@@ -185,14 +186,15 @@ public final class ParleyMap<V> {
 
   /**
    * Takes a key that nobody has. Of concurrent claims at any nodes, at most one succeeds. It needs
-   * a majority of the nodes, or all if that is the map's level.
+   * a majority of the nodes, or all if that is the map's level, and goes to a node that reaches
+   * them. The key stays taken until the value expires or is removed.
    *
-   * <p>Without enough nodes, it withdraws its write and throws an {@link UnavailableException}. A
-   * write that expires before it is confirmed does not win, and is made again. After an {@link
-   * UnconfirmedException} or a crash, the value may stay although nobody has won. So let the value
-   * name its owner, or let it expire.
+   * <p>A claim that throws has not won. After an {@link UnconfirmedException}, its value may show
+   * until this client has withdrawn it in the background. A value that expires before it is
+   * confirmed does not win, and is written again.
    *
-   * @return the write; empty if the key is taken
+   * @return the write; empty if another caller has won the key
+   * @throws UnavailableException if no node reaches enough others in time
    */
   public Optional<Written> claim(String key, V value) {
     return Outcome.of(claimAsync(key, value));
@@ -200,7 +202,7 @@ public final class ParleyMap<V> {
 
   /** As {@link #claim(String, V)}, without waiting. */
   public CompletableFuture<Optional<Written>> claimAsync(String key, V value) {
-    return new Claim(lines, key, fields(value)).make();
+    return Claim.make(lines, key, fields(value));
   }
 
   /**
@@ -222,14 +224,17 @@ public final class ParleyMap<V> {
 
   /** As {@link #update}, without waiting. */
   public CompletableFuture<Optional<V>> updateAsync(String key, UnaryOperator<Optional<V>> change) {
-    return new Update<>(
-            lines,
-            key,
-            () -> getAsync(key).thenCompose(read -> writeIfUnchanged(key, read, change)))
-        .make();
+    Arguments.element("key", key);
+    return lines.finishing(
+        open -> {
+          ParleyMap<V> map = new ParleyMap<>(open, codec, merge);
+          return new Update<Optional<Versioned<V>>, Optional<V>>(
+                  open, key, () -> map.getAsync(key), read -> map.change(key, read, change))
+              .make();
+        });
   }
 
-  private CompletableFuture<Optional<V>> writeIfUnchanged(
+  private Update.Change<Optional<V>> change(
       String key, Optional<Versioned<V>> read, UnaryOperator<Optional<V>> change) {
     if (merge == null && read.filter(Versioned::hasConflict).isPresent()) {
       throw new IllegalStateException(
@@ -239,12 +244,11 @@ public final class ParleyMap<V> {
     Optional<V> next = change.apply(read.map(Versioned::value));
     String condition =
         read.map(one -> ElementLines.ifUnchanged(one.version())).orElse(ElementLines.IF_ABSENT);
-    return lines
-        .send(
-            next.isPresent()
-                ? keepingExpiry(read).writing(key, fields(next.get()) + condition)
-                : lines.removing(key, condition))
-        .thenApply(response -> next);
+    return new Update.Change<>(
+        next.isPresent()
+            ? keepingExpiry(read).writing(key, fields(next.get()) + condition)
+            : lines.removing(key, condition),
+        next);
   }
 
   /** Lets a key last as long as it would have, unless this map sets an expiry itself. */

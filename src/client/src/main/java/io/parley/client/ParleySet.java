@@ -1,5 +1,6 @@
 package io.parley.client;
 
+import io.parley.client.internal.claim.Claim;
 import io.parley.client.internal.Arguments;
 import io.parley.client.internal.call.ElementLines;
 import io.parley.client.internal.call.Nodes;
@@ -80,7 +81,7 @@ public final class ParleySet {
 
   /** As {@link #claim(String)}, without waiting. */
   public CompletableFuture<Optional<Written>> claimAsync(String member) {
-    return new Claim(lines, member, "").make();
+    return Claim.make(lines, member, "");
   }
 
   /**

@@ -1,12 +1,16 @@
 package io.parley.client;
 
-import io.parley.client.internal.Arguments;
+import io.parley.client.internal.http.Threads;
+import java.util.concurrent.atomic.AtomicBoolean;
+import io.parley.client.internal.call.Nodes;
+import io.parley.client.internal.call.Pending;
 import io.parley.client.internal.call.ElementLines;
 import io.parley.client.internal.http.Calls;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -19,46 +23,80 @@ import org.jspecify.annotations.Nullable;
  * join. Only the first in the queue makes attempts, and it competes only with other clients.
  * Without a conflict there is no queue, and no update waits for another.
  *
+ * @param <R> what is read
  * @param <T> the result
  */
-final class Update<T> {
+final class Update<R, T> {
   /**
-   * @param client tells the clients apart, whose map objects are made anew for each use
+   * What to make of a read.
+   *
+   * @param line writes the key, on the condition that it is unchanged
    */
-  private record Key(Calls client, String map, String key) {}
+  record Change<T>(String line, T result) {}
 
-  /**
-   * For each queue, a future that completes when all its updates have ended. It is then removed.
-   */
-  private static final Map<Key, CompletableFuture<Void>> QUEUES = new ConcurrentHashMap<>();
-
+  private final ElementLines map;
+  private final Nodes nodes;
   private final Calls calls;
-  private final Key key;
-  private final Supplier<CompletableFuture<T>> attempt;
-  private final Duration timeout;
+  private final String key;
+  private final Supplier<CompletableFuture<R>> read;
+  private final Function<R, Change<T>> change;
   private final long end;
 
   /** All attempts complete the same future, because a chain of futures could overflow the stack. */
   private final CompletableFuture<T> result = new CompletableFuture<>();
 
-  /**
-   * @param attempt reads the key and writes it, on the condition that it is unchanged
-   */
-  Update(ElementLines map, String key, Supplier<CompletableFuture<T>> attempt) {
-    this.calls = map.nodes().calls();
-    this.key = new Key(calls, map.name(), Arguments.element("key", key));
-    this.attempt = attempt;
-    this.timeout = map.nodes().timeout();
-    this.end = System.nanoTime() + timeout.toNanos();
+  /** The read or write that was begun last. */
+  private @Nullable CompletableFuture<?> step;
+
+  /** Whether an attempt's write has begun, so that only its outcome may end the update. */
+  private boolean writing;
+
+  private @Nullable InterruptedException interrupt;
+
+  Update(
+      ElementLines map,
+      String key,
+      Supplier<CompletableFuture<R>> read,
+      Function<R, Change<T>> change) {
+    this.map = map;
+    this.nodes = map.nodes();
+    this.calls = nodes.calls();
+    this.key = key;
+    this.read = read;
+    this.change = change;
+    this.end = System.nanoTime() + nodes.timeout().toNanos();
   }
 
   CompletableFuture<T> make() {
-    if (QUEUES.containsKey(key)) {
+    if (nodes.updateQueues().containsKey(queue())) {
       enqueue();
     } else {
       attempt(this::enqueue);
     }
-    return result;
+    return Pending.of(nodes, result, this::stop);
+  }
+
+  private List<String> queue() {
+    return List.of(map.name(), key);
+  }
+
+  private void stop(InterruptedException why) {
+    CompletableFuture<?> open;
+    boolean unchanged;
+    synchronized (this) {
+      interrupt = why;
+      open = step;
+      unchanged = !writing;
+    }
+    if (unchanged) {
+      interrupted(why);
+    }
+    Pending.stop(open, why);
+  }
+
+  private void interrupted(InterruptedException why) {
+    result.completeExceptionally(
+        new UnavailableException("the update was interrupted, and has changed nothing", why));
   }
 
   private void attempt(Runnable afterConflict) {
@@ -67,14 +105,18 @@ final class Update<T> {
     }
     // As a stage, an attempt that throws fails the result, and does not block the queue.
     var _ =
-        CompletableFuture.completedFuture(attempt)
-            .thenCompose(Supplier::get)
+        CompletableFuture.completedFuture(read)
+            .thenCompose(reading -> begun(reading.get()))
+            .thenApply(change)
+            .thenCompose(this::write)
             .whenComplete(
                 (value, failure) -> {
                   if (failure == null) {
                     result.complete(value);
                   } else if (!ElementLines.hasFailedCondition(failure)) {
                     result.completeExceptionally(Calls.cause(failure));
+                  } else if (endWriting() instanceof InterruptedException why) {
+                    interrupted(why);
                   } else if (System.nanoTime() - end < 0) {
                     afterConflict.run();
                   } else {
@@ -83,38 +125,78 @@ final class Update<T> {
                 });
   }
 
+  private CompletableFuture<T> write(Change<T> next) {
+    synchronized (this) {
+      if (interrupt != null) {
+        // The interrupt ends the update.
+        return result;
+      }
+      writing = true;
+    }
+    return begun(map.send(next.line())).thenApply(_ -> next.result());
+  }
+
+  /** Returns the interrupt that has come meanwhile, if any. */
+  private synchronized @Nullable InterruptedException endWriting() {
+    writing = false;
+    return interrupt;
+  }
+
+  /** Records a step for {@link #stop}, or stops it if the interrupt has come already. */
+  private <S> CompletableFuture<S> begun(CompletableFuture<S> next) {
+    InterruptedException why;
+    synchronized (this) {
+      step = next;
+      why = interrupt;
+    }
+    if (why != null) {
+      Pending.stop(next, why);
+    }
+    return next;
+  }
+
   private void attemptUntilDone() {
     attempt(this::attemptUntilDone);
   }
 
   private void enqueue() {
     CompletableFuture<Void> passed = new CompletableFuture<>();
-    CompletableFuture<Void> earlier = QUEUES.put(key, passed);
-    var _ = passed.thenRun(() -> QUEUES.remove(key, passed));
+    Map<List<String>, CompletableFuture<Void>> queues = nodes.updateQueues();
+    CompletableFuture<Void> earlier = queues.put(queue(), passed);
+    var _ = passed.thenRun(() -> queues.remove(queue(), passed));
     CompletableFuture<Void> turn =
         earlier == null ? CompletableFuture.completedFuture(null) : earlier;
     // Each step has its own task, so that a long queue does not overflow the stack.
     var _ =
         CompletableFuture.allOf(turn, result)
             .whenCompleteAsync((_, _) -> passed.complete(null), calls.threads());
-    CompletableFuture<Void> late = calls.after(Duration.ofNanos(end - System.nanoTime()));
-    var _ =
-        CompletableFuture.anyOf(turn, late)
-            .thenRun(
+    AtomicBoolean waiting = new AtomicBoolean(true);
+    Threads.Timer late =
+        calls
+            .threads()
+            .schedule(
+                Duration.ofNanos(end - System.nanoTime()),
                 () -> {
-                  if (late.cancel(false)) {
-                    attemptUntilDone();
-                  } else {
+                  if (waiting.compareAndSet(true, false)) {
                     timeOut("it waited for this client's earlier updates of the key", null);
                   }
                 });
+    // A timer that is left over would keep a closed client's thread alive.
+    var _ = result.whenComplete((_, _) -> late.cancel());
+    var _ =
+        turn.thenRun(
+            () -> {
+              if (waiting.compareAndSet(true, false)) {
+                attemptUntilDone();
+              }
+            });
   }
 
   private void timeOut(String why, @Nullable Throwable cause) {
     result.completeExceptionally(
         new UnavailableException(
             "the update of key \"%s\" of map \"%s\" has reached its timeout of %s, because %s. Nothing has changed. Try again, or spread the writes over more keys"
-                .formatted(key.key(), key.map(), timeout, why),
+                .formatted(key, map.name(), nodes.timeout(), why),
             cause));
   }
 }

@@ -1,5 +1,6 @@
 package io.parley.client.internal.call;
 
+import io.parley.client.internal.ClaimNames;
 import io.parley.client.ParleyMap;
 import io.parley.client.ParleySet;
 import io.parley.client.RefusedException;
@@ -49,6 +50,10 @@ public record ElementLines(Nodes nodes, Type type, String name, String expires) 
       this.field = field;
       this.term = term;
     }
+
+    public String term() {
+      return term;
+    }
   }
 
   /**
@@ -71,6 +76,11 @@ public record ElementLines(Nodes nodes, Type type, String name, String expires) 
 
   public ElementLines withLevel(ReplicationLevel level) {
     return new ElementLines(nodes.withLevel(level), type, name, expires);
+  }
+
+  /** As {@link Nodes#finishing}, for a call that changes this collection. */
+  public <T> CompletableFuture<T> finishing(Function<ElementLines, CompletableFuture<T>> call) {
+    return nodes.finishing(open -> call.apply(new ElementLines(open, type, name, expires)));
   }
 
   public ElementLines expiring(String text) {
@@ -121,11 +131,15 @@ public record ElementLines(Nodes nodes, Type type, String name, String expires) 
   public <T> CompletableFuture<Map<String, T>> list(Function<JsonObject, T> item) {
     boolean set = type == Type.SET;
     return new Listing(nodes, (set ? "sets/" : "maps/") + Nodes.segment(name))
-        .readBy(set ? "member" : "key", json -> item.apply(Json.members(json)));
+        .readBy(set ? "member" : "key", key -> !ClaimNames.includes(key), json -> item.apply(Json.members(json)));
   }
 
   /** Removes the values that a listing finds. */
   public CompletableFuture<Void> clear() {
+    return finishing(ElementLines::removeListed);
+  }
+
+  private CompletableFuture<Void> removeListed() {
     return list(item -> item.text("version"))
         .thenCompose(
             versions -> {
@@ -148,7 +162,10 @@ public record ElementLines(Nodes nodes, Type type, String name, String expires) 
 
   /** Reads a node's response to the write of an element. */
   public static Written written(String json) {
-    JsonObject response = Json.members(json);
+    return written(Json.members(json));
+  }
+
+  public static Written written(JsonObject response) {
     return new Written(
         response.text("stamp"),
         (int) response.findNumber("values").orElse(0),

@@ -1,5 +1,6 @@
 package io.parley.client.internal.call;
 
+import java.util.function.Predicate;
 import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.json.Json;
 import io.parley.text.internal.PathNames;
@@ -22,21 +23,27 @@ public record Listing(Nodes nodes, String path) {
 
   /** As {@link #read}, for items that another field identifies. */
   public <T> CompletableFuture<Map<String, T>> readBy(String field, Function<String, T> value) {
-    return Pending.read(nodes, readFrom(field, "", value, new LinkedHashMap<>()));
+    return readBy(field, _ -> true, value);
+  }
+
+  /** The same, without the items whose names are not wanted. */
+  public <T> CompletableFuture<Map<String, T>> readBy(String field, Predicate<String> wanted, Function<String, T> value) {
+    return Pending.read(nodes, readFrom(field, wanted, "", value, new LinkedHashMap<>()));
   }
 
   private <T> CompletableFuture<Map<String, T>> readFrom(
-      String field, String position, Function<String, T> value, Map<String, T> items) {
+      String field, Predicate<String> wanted, String position, Function<String, T> value, Map<String, T> items) {
     return nodes
         .read(Nodes.withParameter(path, "limit", "1000") + position)
         .thenApply(Calls::object)
         .thenCompose(
             page -> {
               for (String item : Json.items(page.json("items"))) {
-                items.put(Json.members(item).text(field), value.apply(item));
+                String name = Json.members(item).text(field);
+if (wanted.test(name)) { items.put(name, value.apply(item)); }
               }
               return page.has("next")
-                  ? readFrom(field, "&after=" + PathNames.encoded(page.text("next")), value, items)
+                  ? readFrom(field, wanted, "&after=" + PathNames.encoded(page.text("next")), value, items)
                   : CompletableFuture.completedFuture(Collections.unmodifiableMap(items));
             });
   }

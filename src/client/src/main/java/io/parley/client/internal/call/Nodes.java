@@ -1,5 +1,7 @@
 package io.parley.client.internal.call;
 
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import io.parley.client.Parley;
 import io.parley.client.PartialResultException;
 import io.parley.client.RefusedException;
@@ -8,7 +10,6 @@ import io.parley.client.UnavailableException;
 import io.parley.client.internal.http.Attempt;
 import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.http.Request;
-import io.parley.client.internal.http.Route;
 import io.parley.client.internal.http.Versions;
 import io.parley.client.internal.watch.Watches;
 import io.parley.client.internal.write.AtLeastOnce;
@@ -62,6 +63,9 @@ public final class Nodes {
    */
   private static final int TURNS = 3;
 
+  /** For how long a node that has missed a majority is asked last for another. */
+  private static final Duration CUT_OFF = Duration.ofSeconds(10);
+
   private final List<URI> addresses;
   private final Calls calls;
   private final Lanes lanes;
@@ -83,7 +87,17 @@ public final class Nodes {
   private final Watches watches;
   private final SharedReads sharedReads;
   private final Watches liveMaps;
-  private final AtomicBoolean closed;
+  private final Closing closing;
+
+  /** Whether this view belongs to a call that began before {@link #close}, and may go on writing. */
+  private final boolean finishing;
+
+  /** The ends of the queues of contended updates, by map and key. */
+  private final Map<List<String>, CompletableFuture<Void>> updateQueues;
+
+  /** When a node has last missed a majority, by its id and {@link System#nanoTime}. */
+  private final Map<String, Long> missedMajority;
+
   public final LossWarnings losses;
   final NodeWarnings warnings;
 
@@ -110,9 +124,12 @@ public final class Nodes {
     this.checking = new AtomicBoolean();
     this.capacity = capacity;
     this.room = new Semaphore(capacity);
-    this.watches = Watches.forCallbacks(calls, this::choose);
-    this.liveMaps = Watches.forLiveMaps(calls, this::choose);
-    this.closed = new AtomicBoolean();
+    this.watches = Watches.forCallbacks(calls, new StreamNodes());
+    this.liveMaps = Watches.forLiveMaps(calls, new StreamNodes());
+    this.closing = new Closing();
+    this.finishing = false;
+    this.updateQueues = new ConcurrentHashMap<>();
+    this.missedMajority = new ConcurrentHashMap<>();
     this.losses = new LossWarnings();
     this.warnings = new NodeWarnings();
     this.levels = new ConcurrentHashMap<>(Map.of(lanes.level(), lanes));
@@ -120,7 +137,7 @@ public final class Nodes {
     this.sharedReads = new SharedReads(this);
   }
 
-  private Nodes(Nodes client, Lanes lanes, Duration timeout, Versions after) {
+  private Nodes(Nodes client, Lanes lanes, Duration timeout, Versions after, boolean finishing) {
     this.client = client;
     this.after = after;
     this.checking = client.checking;
@@ -132,7 +149,10 @@ public final class Nodes {
     this.room = client.room;
     this.watches = client.watches;
     this.liveMaps = client.liveMaps;
-    this.closed = client.closed;
+    this.closing = client.closing;
+    this.finishing = finishing;
+    this.updateQueues = client.updateQueues;
+    this.missedMajority = client.missedMajority;
     this.losses = client.losses;
     this.warnings = client.warnings;
     this.levels = client.levels;
@@ -144,10 +164,10 @@ public final class Nodes {
   public Nodes withLevel(ReplicationLevel level) {
     Lanes ofLevel = levels.computeIfAbsent(level, added -> Lanes.from(addresses, calls, added));
     // Lanes that were added during or after close() would otherwise go on probing.
-    if (isClosed()) {
+    if (closing.isFinished()) {
       ofLevel.close();
     }
-    return new Nodes(client, ofLevel, timeout, after);
+    return new Nodes(client, ofLevel, timeout, after, finishing);
   }
 
   /** The same client, whose writes go only to the node with this id. */
@@ -155,23 +175,69 @@ public final class Nodes {
     Lanes only =
         pinned.computeIfAbsent(
             new Pin(node, level()), pin -> Lanes.only(node, addresses, calls, pin.level()));
-    if (isClosed()) {
+    if (closing.isFinished()) {
       only.close();
     } else if (only.all().get(0).route().target() == null) {
       // The other nodes tell where it is, if its address was not given.
       lanes().forEach(lane -> lane.route().refresh());
     }
-    return new Nodes(client, only, timeout, after);
+    return new Nodes(client, only, timeout, after, finishing);
   }
 
   /** The same client, whose reads see these versions too. */
   public Nodes after(Versions versions) {
-    return new Nodes(client, lanes, timeout, versions.merge(after));
+    return new Nodes(client, lanes, timeout, versions.merge(after), finishing);
   }
 
   /** The same client with another timeout for its calls. */
   public Nodes withTimeout(Duration max) {
-    return new Nodes(client, lanes, max, after);
+    return new Nodes(client, lanes, max, after, finishing);
+  }
+
+  /**
+   * Makes a call of several steps, unless the client is closed. The call gets a view that takes
+   * writes until the call has ended, even if the client is closed meanwhile.
+   */
+  public <T> CompletableFuture<T> finishing(Function<Nodes, CompletableFuture<T>> call) {
+    if (!closing.enter()) {
+      return refusedAsClosed();
+    }
+    CompletableFuture<T> result;
+    try {
+      result = call.apply(new Nodes(client, lanes, timeout, after, true));
+    } catch (RuntimeException | Error e) {
+      closing.leave();
+      throw e;
+    }
+    var _ = result.whenComplete((_, _) -> closing.leave());
+    return result;
+  }
+
+  private static <T> CompletableFuture<T> refusedAsClosed() {
+    return CompletableFuture.failedFuture(
+        new UnavailableException(
+            "this client is closed. Create a new client with Parley.at(...)", null));
+  }
+
+  /** For each queue of updates, a future that completes when all of them have ended. */
+  public Map<List<String>, CompletableFuture<Void>> updateQueues() {
+    return updateQueues;
+  }
+
+  /** Records that a node has not reached a majority of the cluster in time. */
+  public void missedMajority(Lane lane) {
+    missedMajority.put(lane.route().node(), System.nanoTime());
+  }
+
+  /** As {@link #choice}, but the nodes that have lately missed a majority come last. */
+  public List<Lane> choiceForMajority() {
+    long now = System.nanoTime();
+    missedMajority.values().removeIf(time -> now - time > CUT_OFF.toNanos());
+    Map<Boolean, List<Lane>> byMissed =
+        client.choice().stream()
+            .collect(
+                Collectors.partitioningBy(lane -> missedMajority.containsKey(lane.route().node())));
+    return Stream.of(false, true).map(byMissed::get).flatMap(List::stream).toList();
   }
 
   /** What reads must see besides the session's versions. */
@@ -185,7 +251,7 @@ public final class Nodes {
   }
 
   /** Records that a node has not responded to a call. */
-  void failedToAnswer(Lane lane) {
+  public void failedToAnswer(Lane lane) {
     if (mayFailAlone()) {
       client.check(lane);
     } else {
@@ -240,7 +306,7 @@ public final class Nodes {
   }
 
   /** The pause after all nodes have failed a call. A short timeout gets a shorter one. */
-  Duration pause() {
+  public Duration pause() {
     return Duration.ofNanos(Math.min(Calls.PAUSE.toNanos(), timeout.toNanos() / 10));
   }
 
@@ -264,15 +330,22 @@ public final class Nodes {
     return liveMaps;
   }
 
-  /**
-   * Returns the address for a stream of {@link Watches}. That is the first node that is up, and one
-   * node further for each failure of the stream.
-   */
-  private URI choose(int failures) {
-    List<Lane> choice = choice();
-    Route route = choice.get(failures % choice.size()).route();
-    route.refresh();
-    return route.address();
+  /** Lets the streams of {@link Watches} follow the client's calls. */
+  private final class StreamNodes implements Watches.Source {
+    @Override
+    public List<URI> choice() {
+      return Nodes.this.choice().stream().map(Lane::node).toList();
+    }
+
+    @Override
+    public void opening(URI node) {
+      lanesAt(node).forEach(lane -> lane.route().refresh());
+    }
+
+    @Override
+    public void failedToAnswer(URI node) {
+      avoid(node);
+    }
   }
 
   /** All nodes, the nearest first. */
@@ -325,15 +398,17 @@ public final class Nodes {
   }
 
   private void avoid(URI node) {
-    lanes().stream().filter(lane -> lane.node().equals(node)).forEach(Lane::failedToAnswer);
+    lanesAt(node).forEach(Lane::failedToAnswer);
+  }
+
+  private Stream<Lane> lanesAt(URI node) {
+    return lanes().stream().filter(lane -> lane.node().equals(node));
   }
 
   /** Makes a call that only one node may take. */
   public CompletableFuture<HttpResponse<byte[]>> call(Request request) {
     return isClosed()
-        ? CompletableFuture.failedFuture(
-            new UnavailableException(
-                "this client is closed. Create a new client with Parley.at(...)", null))
+ ? refusedAsClosed()
         : new SingleCall(
                 this,
                 request,
@@ -347,10 +422,8 @@ public final class Nodes {
   private CompletableFuture<String> write(Write write, Duration timeLimit) {
     // A write that is larger than the whole capacity takes all of it, or it could never be sent.
     int size = Math.min(write.json().length + OVERHEAD, capacity);
-    if (isClosed()) {
-      return CompletableFuture.failedFuture(
-          new UnavailableException(
-              "this client is closed. Create a new client with Parley.at(...)", null));
+    if (isClosed() && !finishing) {
+      return refusedAsClosed();
     }
     if (!room.tryAcquire(size)) {
       return CompletableFuture.failedFuture(
@@ -453,14 +526,27 @@ public final class Nodes {
   }
 
   public boolean isClosed() {
-    return closed.get();
+    return closing.isClosed();
+  }
+
+  /** Waits for some time, but only until the client is closed. */
+  public void awaitClose(Duration max) {
+    closing.await(max);
+  }
+
+  /** Runs a task once the client is closed, and its {@linkplain #finishing calls} have ended. */
+  public void whenFinished(Runnable task) {
+    closing.whenFinished(task);
   }
 
   /** Stops accepting writes. */
   public void close() {
-    closed.set(true);
-    levels.values().forEach(Lanes::close);
-    pinned.values().forEach(Lanes::close);
+    closing.close();
+    whenFinished(
+        () -> {
+          levels.values().forEach(Lanes::close);
+          pinned.values().forEach(Lanes::close);
+        });
     watches.close();
     liveMaps.close();
   }

@@ -1,5 +1,6 @@
 package io.parley.client.internal.call;
 
+import org.jspecify.annotations.Nullable;
 import io.parley.client.UnconfirmedException;
 import java.net.URI;
 import java.util.concurrent.CompletableFuture;
@@ -35,7 +36,7 @@ public final class Pending<T> extends CompletableFuture<T> {
    *
    * @param stop prevents further attempts, and completes {@code call}
    */
-  static <T> CompletableFuture<T> of(
+  public static <T> CompletableFuture<T> of(
       Nodes nodes, CompletableFuture<T> call, Consumer<InterruptedException> stop) {
     Pending<T> pending = new Pending<>(nodes, stop);
     pending.endsWithCall = true;
@@ -67,6 +68,13 @@ public final class Pending<T> extends CompletableFuture<T> {
           }
           steps.completeExceptionally(Progress.nothingChanged(interrupt));
         });
+  }
+
+  /** Stops one step of a longer call, if there is one that can be stopped. */
+  public static void stop(@Nullable CompletableFuture<?> step, InterruptedException interrupt) {
+    if (step instanceof Pending<?> pending) {
+      pending.stop.accept(interrupt);
+    }
   }
 
   /**

@@ -284,6 +284,14 @@ public final class Calls {
     return within(timeout, send(only(target.name(), request(target.address(), call, timeout))));
   }
 
+  /** As the other {@code direct}, for a write that waits for the node's peers. */
+  public CompletableFuture<HttpResponse<byte[]>> direct(
+      Route.Target target, Request call, ReplicationLevel level, Duration timeout) {
+    HttpRequest.Builder request = only(target.name(), request(target.address(), call, timeout));
+    askFor(level, () -> timeout, request);
+    return within(timeout, send(request));
+  }
+
   private HttpRequest.Builder inSession(HttpRequest.Builder request, Versions after) {
     return demanding(session.versions().merge(after), request);
   }

@@ -23,7 +23,7 @@ final class EventLines implements Flow.Subscriber<String> {
   private volatile boolean ended;
   private volatile long lastLineAt = System.nanoTime();
   private volatile boolean handlingLine;
-  private boolean begun;
+  private volatile boolean begun;
   private String type = "";
 
   /**
@@ -47,6 +47,11 @@ final class EventLines implements Flow.Subscriber<String> {
   /** Whether the response has begun. */
   boolean hasBegun() {
     return subscription != null;
+  }
+
+  /** Whether a line has come. */
+  boolean hasLines() {
+    return begun;
   }
 
   /** How long it has waited for a line, in ns; 0 while the application handles an event. */

@@ -1,5 +1,6 @@
 package io.parley.client.internal.watch;
 
+import io.parley.client.internal.ClaimNames;
 import io.parley.client.Watch;
 import io.parley.client.internal.json.JsonObject;
 import java.util.HashMap;
@@ -110,6 +111,9 @@ public final class Subscription {
       syncedStream = number;
     } else if (signal == Signal.ITEM) {
       String name = selector.kind().nameIn(event);
+      if (selector.isCollection() && ClaimNames.includes(selector.shown(name))) {
+        return;
+      }
       unconfirmed.remove(name);
       if (event.has("deleted")) {
         unset(name);

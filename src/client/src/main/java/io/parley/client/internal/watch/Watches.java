@@ -19,14 +19,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.IntFunction;
+import java.util.HashSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Serves any number of {@link Subscription}s from one stream of server-sent events. If the stream
- * ends or goes silent, it starts over at another node. Unchanged values are not reported again.
- * Thread-safe.
+ * ends or goes silent, it starts over. Unchanged values are not reported again. Thread-safe.
+ *
+ * <p>The stream follows the node that takes the client's calls, so that both show the same values
+ * in a split. It uses another node only while that one refuses it.
  *
  * <p>A stream's query is fixed, so a new watch needs a new stream. The old one stays open until the
  * new one has begun. Streams are numbered, so that a watch can ignore late events of an old one.
@@ -36,6 +38,17 @@ import org.jspecify.annotations.Nullable;
  * itself.
  */
 public final class Watches {
+  /** The nodes that a stream can use. Its methods may call the application, so hold no lock. */
+  public interface Source {
+    /** The nodes that are up. The first takes the client's calls. */
+    List<URI> choice();
+
+    void opening(URI node);
+
+    /** Makes the client's calls leave a node too. */
+    void failedToAnswer(URI node);
+  }
+
   /** Applications configure this name, so it does not follow the package. */
   static final System.Logger LOG = System.getLogger("io.parley.client.Watches");
 
@@ -55,7 +68,11 @@ public final class Watches {
   private static final Duration FIRST_LINE = Duration.ofSeconds(5);
 
   private static final Duration SILENT = Duration.ofSeconds(40);
-  private static final Duration SILENCE_CHECK = Duration.ofSeconds(1);
+  private static final Duration CHECK = Duration.ofMillis(250);
+
+  /** How long a stream stays away from a node that has failed it, although that node is up. */
+  private static final Duration RETURN = Duration.ofSeconds(5);
+
   private static final long BACKLOG_CHARS = 4 << 20;
 
   /** How often the pause after a failure, {@link #SHORTEST_PAUSE} ms at first, may double. */
@@ -66,7 +83,7 @@ public final class Watches {
   private static final String CANNOT_OPEN = "The watches could not ask a node, and try again";
 
   private final Calls calls;
-  private final IntFunction<URI> node;
+  private final Source nodes;
   private final @Nullable Backlog backlog;
   private final Map<Selector, List<Subscription>> watches = new LinkedHashMap<>();
   private final Set<Selector> prefixes = new LinkedHashSet<>();
@@ -87,6 +104,17 @@ public final class Watches {
 
   private volatile boolean cutOff;
 
+  /** The node of the latest stream. */
+  private volatile @Nullable URI node;
+
+  /** The nodes that have failed a stream since the last event. The next stream avoids them. */
+  private final Set<URI> failed = new HashSet<>();
+
+  /** The node that has last refused a stream, and when, by {@link System#nanoTime}. */
+  private @Nullable URI refuser;
+
+  private long refusedAt;
+
   private boolean openScheduled;
 
   private volatile boolean closed;
@@ -96,23 +124,19 @@ public final class Watches {
   /** When a whole burst is allowed again, by {@link System#nanoTime}. */
   private long burstRestored = System.nanoTime();
 
-  private Watches(Calls calls, IntFunction<URI> node, @Nullable Backlog backlog) {
+  private Watches(Calls calls, Source nodes, @Nullable Backlog backlog) {
     this.calls = calls;
-    this.node = node;
+    this.nodes = nodes;
     this.backlog = backlog;
   }
 
-  /**
-   * Serves the application's callbacks, through a backlog.
-   *
-   * @param node chooses a node, given the number of failures
-   */
-  public static Watches forCallbacks(Calls calls, IntFunction<URI> node) {
-    return new Watches(calls, node, new Backlog(calls.threads(), BACKLOG_CHARS));
+  /** Serves the application's callbacks, through a backlog. */
+  public static Watches forCallbacks(Calls calls, Source nodes) {
+    return new Watches(calls, nodes, new Backlog(calls.threads(), BACKLOG_CHARS));
   }
 
-  public static Watches forLiveMaps(Calls calls, IntFunction<URI> node) {
-    return new Watches(calls, node, null);
+  public static Watches forLiveMaps(Calls calls, Source nodes) {
+    return new Watches(calls, nodes, null);
   }
 
   /** Adds a {@link Subscription} that reports the selected values to {@code listener}. */
@@ -147,6 +171,11 @@ public final class Watches {
   /** Whether the node has last reported that it reaches no majority of the cluster. */
   public boolean isCutOff() {
     return cutOff;
+  }
+
+  /** Whether the stream is at the node that takes the client's calls. */
+  public boolean followsCalls() {
+    return nodes.choice().getFirst().equals(node);
   }
 
   boolean isClosed() {
@@ -197,15 +226,19 @@ public final class Watches {
     var _ = calls.after(pause).thenRunAsync(task, calls.threads());
   }
 
-  private void open() {
-    int failed;
-    synchronized (this) {
-      failed = failures;
+  private synchronized URI choose(List<URI> choice) {
+    if (failed.containsAll(choice)) {
+      failed.clear();
     }
+    return choice.stream().filter(one -> !failed.contains(one)).findFirst().orElseThrow();
+  }
+
+  private void open() {
     URI asked;
     try {
       // Outside the lock, because this may call the application for a token.
-      asked = node.apply(failed);
+      asked = choose(nodes.choice());
+      nodes.opening(asked);
     } catch (Throwable e) {
       LOG.log(System.Logger.Level.WARNING, CANNOT_OPEN, e);
       synchronized (this) {
@@ -239,6 +272,7 @@ public final class Watches {
         unbegun = stream;
       }
       stream = lines;
+      node = asked;
     }
     if (unbegun != null) {
       unbegun.end();
@@ -252,7 +286,7 @@ public final class Watches {
     }
     lines.of(answer);
     var _ = answer.whenComplete((end, failure) -> ended(lines, asked, end));
-    checkSilenceLater(lines);
+    checkLater(lines);
   }
 
   /** Ends the previous stream once the new one has begun. */
@@ -275,6 +309,7 @@ public final class Watches {
     synchronized (this) {
       if (number == streamNumber) {
         failures = 0;
+        failed.clear();
         // A reset does not say whether the node is cut off.
         cutOff = type.equals("reset") ? cutOff : event.isTrue("cutOff");
       }
@@ -306,10 +341,10 @@ public final class Watches {
     return matching;
   }
 
-  /** Checks every second whether the stream has gone silent, and ends it if so. */
-  private void checkSilenceLater(EventLines lines) {
+  /** Keeps checking whether the stream has gone silent, or the calls have moved to another node. */
+  private void checkLater(EventLines lines) {
     later(
-        SILENCE_CHECK,
+        CHECK,
         () -> {
           synchronized (this) {
             if (lines != stream) {
@@ -320,9 +355,23 @@ public final class Watches {
           if (lines.silence() > timeout.toNanos()) {
             lines.end();
           } else {
-            checkSilenceLater(lines);
+            follow(nodes.choice(), lines);
+            checkLater(lines);
           }
         });
+  }
+
+  private synchronized void follow(List<URI> choice, EventLines lines) {
+    URI first = choice.getFirst();
+    boolean refuses = first.equals(refuser) && System.nanoTime() - refusedAt < RETURN.toNanos();
+    // A stream that is being opened gets its time, unless its node has gone down.
+    if (lines == stream
+        && !first.equals(node)
+        && !refuses
+        && (lines.hasBegun() || !choice.contains(node))) {
+      failed.clear();
+      openLater(0);
+    }
   }
 
   /** Schedules another stream after the current one has ended or was refused. */
@@ -333,11 +382,26 @@ public final class Watches {
         return;
       }
       stream = null;
-      onlyPrefixes |=
-          answer != null
-              && answer.statusCode() == Calls.FORBIDDEN
-              && calls.refusal(answer).isPresent();
+      if (!lines.hasLines()) {
+        failed.add(asked);
+      }
+      if (!lines.hasLines() && answer != null) {
+        refuser = asked;
+        refusedAt = System.nanoTime();
+      }
+      if (!onlyPrefixes
+          && answer != null
+          && answer.statusCode() == Calls.FORBIDDEN
+          && calls.refusal(answer).isPresent()) {
+        // The fault is the query's, and not the node's.
+        onlyPrefixes = true;
+        failed.remove(asked);
+        refuser = null;
+      }
       pause = nextPause();
+    }
+    if (answer == null && !lines.hasLines()) {
+      nodes.failedToAnswer(asked);
     }
     if (answer != null && answer.statusCode() != 200 && HostServer.expectsNode()) {
       LOG.log(
