@@ -18,7 +18,7 @@ import io.parley.client.internal.claim.Visit.FailedException;
 import io.parley.client.internal.http.Route;
 import io.parley.client.internal.http.Threads;
 import io.parley.client.internal.json.JsonObject;
-import io.parley.client.internal.write.Lane;
+import io.parley.client.internal.write.Endpoint;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -185,11 +185,11 @@ public final class Claim {
    */
   private void visitNodes() {
     for (int round = 0; hasTime(); round++) {
-      Set<Lane> visited = new HashSet<>();
+      Set<Endpoint> visited = new HashSet<>();
       boolean missed = false;
-      for (Lane lane = next(visited); lane != null && hasTime(); lane = next(visited)) {
+      for (Endpoint endpoint = next(visited); endpoint != null && hasTime(); endpoint = next(visited)) {
         try {
-          if (visit(lane, round) != Step.MISSED) {
+          if (visit(endpoint, round) != Step.MISSED) {
             return;
           }
           obstacle = NO_MAJORITY;
@@ -197,7 +197,7 @@ public final class Claim {
         } catch (FailedException e) {
           lastFailure = e.getCause() == null ? lastFailure : e.getCause();
         }
-        nodes.missedMajority(lane);
+        nodes.missedMajority(endpoint);
       }
       if (missed && round > 0) {
         return;
@@ -207,10 +207,10 @@ public final class Claim {
   }
 
   /** The nodes are listed anew each time, because a visit may discover further ones. */
-  private @Nullable Lane next(Set<Lane> visited) {
-    for (Lane lane : nodes.choiceForMajority()) {
-      if (visited.add(lane)) {
-        return lane;
+  private @Nullable Endpoint next(Set<Endpoint> visited) {
+    for (Endpoint endpoint : nodes.choiceForMajority()) {
+      if (visited.add(endpoint)) {
+        return endpoint;
       }
     }
     return null;
@@ -226,7 +226,7 @@ public final class Claim {
   }
 
   /** Makes attempts at one node, and withdraws there what has not won. */
-  private Step visit(Lane lane, int round) throws FailedException {
+  private Step visit(Endpoint endpoint, int round) throws FailedException {
     // Any level below "all" becomes a majority, which the guarantee needs.
     ReplicationLevel asked = nodes.level();
     ReplicationLevel level =
@@ -236,7 +236,7 @@ public final class Claim {
     if (round == 0) {
       turn = Duration.ofNanos(Math.min(turn.toNanos(), BRIEFLY.toNanos() * 3 / 2));
     }
-    Visit node = new Visit(nodes, lane, turn, lastAttempt);
+    Visit node = new Visit(nodes, endpoint, turn, lastAttempt);
     Step step = Step.AGAIN;
     try {
       for (int attempt = 0; step == Step.AGAIN && hasTime(); attempt++) {
@@ -247,11 +247,11 @@ public final class Claim {
         }
       }
     } catch (RefusedException e) {
-      withdrawQuietly(new Visit(nodes, lane, turn, end));
+      withdrawQuietly(new Visit(nodes, endpoint, turn, end));
       throw e;
     }
     if (step != Step.DONE) {
-      withdrawQuietly(new Visit(nodes, lane, turn, end));
+      withdrawQuietly(new Visit(nodes, endpoint, turn, end));
     }
     return step;
   }
@@ -394,7 +394,7 @@ public final class Claim {
     try {
       while (!ledger.isSettled()) {
         boolean closed = nodes.isClosed();
-        nodes.lanes().forEach(this::settleAt);
+        nodes.endpoints().forEach(this::settleAt);
         if (ledger.isSettled()
             || (closed && (ledger.unconfirmedAt().isEmpty() || System.nanoTime() - end >= 0))) {
           break;
@@ -422,11 +422,11 @@ public final class Claim {
                     lastFailure));
   }
 
-  private void settleAt(Lane lane) {
+  private void settleAt(Endpoint endpoint) {
     try {
       if (!ledger.isSettled()) {
         ledger.settle(
-            new Visit(nodes, lane, Route.SILENT, System.nanoTime() + Ledger.MEMORY.toNanos()));
+            new Visit(nodes, endpoint, Route.SILENT, System.nanoTime() + Ledger.MEMORY.toNanos()));
       }
     } catch (FailedException e) {
       lastFailure = e.getCause();

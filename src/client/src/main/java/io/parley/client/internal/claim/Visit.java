@@ -10,7 +10,7 @@ import io.parley.client.internal.http.Levels;
 import io.parley.client.internal.http.Request;
 import io.parley.client.internal.http.Route;
 import io.parley.client.internal.json.JsonObject;
-import io.parley.client.internal.write.Lane;
+import io.parley.client.internal.write.Endpoint;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -58,7 +58,7 @@ final class Visit {
   }
 
   private final Nodes nodes;
-  private final Lane lane;
+  private final Endpoint endpoint;
   private final Duration turn;
   private final long end;
   private final Route.Target target;
@@ -67,21 +67,21 @@ final class Visit {
    * @param turn how long a request may take, besides waiting for the node's peers
    * @param end the deadline of all requests, by {@link System#nanoTime}
    */
-  Visit(Nodes nodes, Lane lane, Duration turn, long end) throws FailedException {
+  Visit(Nodes nodes, Endpoint endpoint, Duration turn, long end) throws FailedException {
     this.nodes = nodes;
-    this.lane = lane;
+    this.endpoint = endpoint;
     this.turn = turn;
     this.end = end;
-    if (lane.route().target() == null) {
+    if (endpoint.route().target() == null) {
       identify();
     }
-    this.target = Objects.requireNonNull(lane.route().target());
+    this.target = Objects.requireNonNull(endpoint.route().target());
   }
 
   private void identify() throws FailedException {
     Duration limit = limit(turn);
     try {
-      lane.route().probe(limit).join();
+      endpoint.route().probe(limit).join();
     } catch (CompletionException e) {
       if (e.getCause() instanceof RefusedException refusal && !Calls.isTemporary(refusal)) {
         throw nodes.calls().failures().copy(refusal);
@@ -142,11 +142,11 @@ final class Visit {
         return new Attempt(calls, null, Calls.cause(e));
       }
       if (!calls.isWrongNode(response)) {
-        lane.route().hit();
+        endpoint.route().hit();
         return new Attempt(calls, response, null);
       }
       // A load balancer may reach the right node next time.
-      if (!lane.route().missed(target, response) || !target.equals(lane.route().target())) {
+      if (!endpoint.route().missed(target, response) || !target.equals(endpoint.route().target())) {
         throw new FailedException(calls.failure(response), false);
       }
     }
@@ -163,7 +163,7 @@ final class Visit {
   /** A timeout counts against the node only if it has had its whole turn. */
   private void unanswered(Throwable failure, Duration limit) {
     if (Calls.neverArrived(failure) || limit.compareTo(turn) >= 0) {
-      nodes.failedToAnswer(lane);
+      nodes.failedToAnswer(endpoint);
     }
   }
 }
