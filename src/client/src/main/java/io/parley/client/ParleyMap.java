@@ -1,11 +1,11 @@
 package io.parley.client;
 
-import io.parley.client.internal.claim.Claim;
 import io.parley.client.internal.Arguments;
 import io.parley.client.internal.call.ElementLines;
 import io.parley.client.internal.call.Nodes;
 import io.parley.client.internal.call.Outcome;
 import io.parley.client.internal.call.SharedReads;
+import io.parley.client.internal.claim.Claim;
 import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.json.JsonObject;
 import io.parley.client.internal.watch.Selector;

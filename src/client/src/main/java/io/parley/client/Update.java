@@ -1,16 +1,16 @@
 package io.parley.client;
 
-import io.parley.client.internal.http.Threads;
-import java.util.concurrent.atomic.AtomicBoolean;
+import io.parley.client.internal.call.ElementLines;
 import io.parley.client.internal.call.Nodes;
 import io.parley.client.internal.call.Pending;
-import io.parley.client.internal.call.ElementLines;
 import io.parley.client.internal.http.Calls;
+import io.parley.client.internal.http.Threads;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
-import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 

@@ -11,6 +11,10 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
@@ -32,18 +36,27 @@ class ExpiredClaimTest {
 
   /** Claims a key at a node that responds with a write that is alone and has these fields. */
   private static void assertMadeAgain(String fields) throws IOException {
-    try (LoopbackCluster cluster = new LoopbackCluster();
+    try (ExecutorService threads = Executors.newCachedThreadPool();
+        LoopbackCluster cluster = new LoopbackCluster(threads);
         Parley parley = Parley.at(URI.create(cluster.url("n1"))).login("a", "b").connect()) {
       ParleyMap<String> seats = parley.map("seats", Codec.text());
-      String stamp = seats.put("12A", "ann").version();
+      // The first write is the reservation. The second is stored too, but gets another response.
+      AtomicReference<String> stamp = new AtomicReference<>();
       cluster.next(
           "/batch",
-          LoopbackCluster.json(
-              200,
-              "{'items':[{'status':200,'body':{'stamp':'%s','alone':true,'timestamp':'2031-01-01T00:00:00Z',%s}}]}"
-                  .formatted(stamp, fields)));
+          cluster::serve,
+          exchange -> {
+            cluster.swallow(exchange);
+            stamp.set(seats.get("12A").orElseThrow().version());
+            String[] parts = stamp.get().split(":", 2);
+            LoopbackCluster.json(
+                    200,
+                    "{'items':[{'body':{'stamp':'%s:%d'}},{'body':{}},{'body':{'stamp':'%s','alone':true,'timestamp':'2031-01-01T00:00:00Z',%s}}]}"
+                        .formatted(parts[0], Long.parseLong(parts[1]) - 2, stamp.get(), fields))
+                .handle(exchange);
+          });
       Written won = seats.claim("12A", "ann").orElseThrow();
-      assertNotEquals(stamp, won.version());
+      assertNotEquals(Objects.requireNonNull(stamp.get()), won.version());
       assertEquals(won.version(), seats.get("12A").orElseThrow().version());
     }
   }

@@ -154,8 +154,7 @@ public interface CollectionsContract extends ClientContract {
     List<String> winners =
         NODES.stream().filter(node -> claims.get(NODES.indexOf(node)).join().isPresent()).toList();
     awaitReplication();
-    // All can lose if each finds a write that is withdrawn afterwards.
-    assertTrue(winners.size() <= 1, winners::toString);
+    assertEquals(1, winners.size(), winners::toString);
     assertEquals(winners, values(map("n1"), "seat"));
 
     assertTrue(set("n1").claim("ann").orElseThrow().alone());

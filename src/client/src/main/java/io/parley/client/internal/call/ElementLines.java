@@ -1,12 +1,12 @@
 package io.parley.client.internal.call;
 
-import io.parley.client.internal.ClaimNames;
 import io.parley.client.ParleyMap;
 import io.parley.client.ParleySet;
 import io.parley.client.RefusedException;
 import io.parley.client.ReplicationLevel;
 import io.parley.client.Written;
 import io.parley.client.internal.Arguments;
+import io.parley.client.internal.ClaimNames;
 import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.json.Json;
 import io.parley.client.internal.json.JsonObject;
@@ -131,7 +131,10 @@ public record ElementLines(Nodes nodes, Type type, String name, String expires) 
   public <T> CompletableFuture<Map<String, T>> list(Function<JsonObject, T> item) {
     boolean set = type == Type.SET;
     return new Listing(nodes, (set ? "sets/" : "maps/") + Nodes.segment(name))
-        .readBy(set ? "member" : "key", key -> !ClaimNames.includes(key), json -> item.apply(Json.members(json)));
+        .readBy(
+            set ? "member" : "key",
+            key -> !ClaimNames.includes(key),
+            json -> item.apply(Json.members(json)));
   }
 
   /** Removes the values that a listing finds. */

@@ -1,6 +1,5 @@
 package io.parley.client.internal.call;
 
-import java.util.function.Predicate;
 import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.json.Json;
 import io.parley.text.internal.PathNames;
@@ -9,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Reads all pages of a list of named items. */
 public record Listing(Nodes nodes, String path) {
@@ -27,12 +27,17 @@ public record Listing(Nodes nodes, String path) {
   }
 
   /** The same, without the items whose names are not wanted. */
-  public <T> CompletableFuture<Map<String, T>> readBy(String field, Predicate<String> wanted, Function<String, T> value) {
+  public <T> CompletableFuture<Map<String, T>> readBy(
+      String field, Predicate<String> wanted, Function<String, T> value) {
     return Pending.read(nodes, readFrom(field, wanted, "", value, new LinkedHashMap<>()));
   }
 
   private <T> CompletableFuture<Map<String, T>> readFrom(
-      String field, Predicate<String> wanted, String position, Function<String, T> value, Map<String, T> items) {
+      String field,
+      Predicate<String> wanted,
+      String position,
+      Function<String, T> value,
+      Map<String, T> items) {
     return nodes
         .read(Nodes.withParameter(path, "limit", "1000") + position)
         .thenApply(Calls::object)
@@ -40,10 +45,13 @@ public record Listing(Nodes nodes, String path) {
             page -> {
               for (String item : Json.items(page.json("items"))) {
                 String name = Json.members(item).text(field);
-if (wanted.test(name)) { items.put(name, value.apply(item)); }
+                if (wanted.test(name)) {
+                  items.put(name, value.apply(item));
+                }
               }
               return page.has("next")
-                  ? readFrom(field, wanted, "&after=" + PathNames.encoded(page.text("next")), value, items)
+                  ? readFrom(
+                      field, wanted, "&after=" + PathNames.encoded(page.text("next")), value, items)
                   : CompletableFuture.completedFuture(Collections.unmodifiableMap(items));
             });
   }

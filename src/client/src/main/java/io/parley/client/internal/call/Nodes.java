@@ -1,7 +1,5 @@
 package io.parley.client.internal.call;
 
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import io.parley.client.Parley;
 import io.parley.client.PartialResultException;
 import io.parley.client.RefusedException;
@@ -30,7 +28,9 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -89,7 +89,9 @@ public final class Nodes {
   private final Watches liveMaps;
   private final Closing closing;
 
-  /** Whether this view belongs to a call that began before {@link #close}, and may go on writing. */
+  /**
+   * Whether this view belongs to a call that began before {@link #close}, and may go on writing.
+   */
   private final boolean finishing;
 
   /** The ends of the queues of contended updates, by map and key. */
@@ -114,7 +116,8 @@ public final class Nodes {
    * @param timeout the longest that a call may take
    * @param capacity bytes that may wait
    */
-  public Nodes(List<URI> addresses, Endpoints endpoints, Calls calls, Duration timeout, int capacity) {
+  public Nodes(
+      List<URI> addresses, Endpoints endpoints, Calls calls, Duration timeout, int capacity) {
     this.addresses = addresses;
     this.calls = calls;
     this.endpoints = endpoints;
@@ -137,7 +140,8 @@ public final class Nodes {
     this.sharedReads = new SharedReads(this);
   }
 
-  private Nodes(Nodes client, Endpoints endpoints, Duration timeout, Versions after, boolean finishing) {
+  private Nodes(
+      Nodes client, Endpoints endpoints, Duration timeout, Versions after, boolean finishing) {
     this.client = client;
     this.after = after;
     this.checking = client.checking;
@@ -162,7 +166,8 @@ public final class Nodes {
 
   /** The same client with another level for its writes. */
   public Nodes withLevel(ReplicationLevel level) {
-    Endpoints ofLevel = levels.computeIfAbsent(level, added -> Endpoints.from(addresses, calls, added));
+    Endpoints ofLevel =
+        levels.computeIfAbsent(level, added -> Endpoints.from(addresses, calls, added));
     // Endpoints that were added during or after close() would otherwise go on probing.
     if (closing.isFinished()) {
       ofLevel.close();
@@ -226,7 +231,10 @@ public final class Nodes {
 
   /** Records that a node has not reached a majority of the cluster in time. */
   public void missedMajority(Endpoint endpoint) {
-    missedMajority.put(endpoint.route().node(), System.nanoTime());
+    String node = endpoint.route().node();
+    if (!node.isEmpty()) {
+      missedMajority.put(node, System.nanoTime());
+    }
   }
 
   /** As {@link #choice}, but the nodes that have lately missed a majority come last. */
@@ -236,8 +244,17 @@ public final class Nodes {
     Map<Boolean, List<Endpoint>> byMissed =
         client.choice().stream()
             .collect(
-                Collectors.partitioningBy(endpoint -> missedMajority.containsKey(endpoint.route().node())));
+                Collectors.partitioningBy(
+                    endpoint -> missedMajority.containsKey(endpoint.route().node())));
     return Stream.of(false, true).map(byMissed::get).flatMap(List::stream).toList();
+  }
+
+  /** The nodes that are nearer than this one, but have lately missed a majority. */
+  public List<Endpoint> passedOverFor(Endpoint chosen) {
+    return client.endpoints().stream()
+        .takeWhile(endpoint -> !endpoint.equals(chosen))
+        .filter(endpoint -> missedMajority.containsKey(endpoint.route().node()))
+        .toList();
   }
 
   /** What reads must see besides the session's versions. */
@@ -286,7 +303,8 @@ public final class Nodes {
    */
   private void check(Endpoint suspect) {
     if (!isClosed() && checking.compareAndSet(false, true)) {
-      List<Endpoint> order = Stream.concat(Stream.of(suspect), choice().stream()).distinct().toList();
+      List<Endpoint> order =
+          Stream.concat(Stream.of(suspect), choice().stream()).distinct().toList();
       var _ =
           readUntil("status", order, read -> read.isFinal() || isClosed())
               .whenComplete((_, _) -> checking.set(false));
@@ -408,7 +426,7 @@ public final class Nodes {
   /** Makes a call that only one node may take. */
   public CompletableFuture<HttpResponse<byte[]>> call(Request request) {
     return isClosed()
- ? refusedAsClosed()
+        ? refusedAsClosed()
         : new SingleCall(
                 this,
                 request,

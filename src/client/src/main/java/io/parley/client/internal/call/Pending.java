@@ -1,12 +1,12 @@
 package io.parley.client.internal.call;
 
-import org.jspecify.annotations.Nullable;
 import io.parley.client.UnconfirmedException;
 import java.net.URI;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The future of a call, which knows how to stop that call when the thread that waits for it in

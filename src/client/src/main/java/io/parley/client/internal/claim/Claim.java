@@ -15,7 +15,6 @@ import io.parley.client.internal.call.Nodes;
 import io.parley.client.internal.call.Pending;
 import io.parley.client.internal.claim.Visit.Commit;
 import io.parley.client.internal.claim.Visit.FailedException;
-import io.parley.client.internal.http.Route;
 import io.parley.client.internal.http.Threads;
 import io.parley.client.internal.json.JsonObject;
 import io.parley.client.internal.write.Endpoint;
@@ -146,8 +145,12 @@ public final class Claim {
             result.whenCompleteAsync((_, _) -> timer.cancel(), threads),
             interrupt -> stop("its caller was interrupted", interrupt));
     var _ = call.whenComplete((_, _) -> stop("its caller no longer waits", null));
-    Thread.ofVirtual().name("parley-claim").inheritInheritableThreadLocals(false).start(this::run);
+    startThread(this::run);
     return call;
+  }
+
+  static void startThread(Runnable work) {
+    Thread.ofVirtual().name("parley-claim").inheritInheritableThreadLocals(false).start(work);
   }
 
   /** Fails the claim, unless it has a result. Its thread then withdraws what it has written. */
@@ -187,7 +190,9 @@ public final class Claim {
     for (int round = 0; hasTime(); round++) {
       Set<Endpoint> visited = new HashSet<>();
       boolean missed = false;
-      for (Endpoint endpoint = next(visited); endpoint != null && hasTime(); endpoint = next(visited)) {
+      for (Endpoint endpoint = next(visited);
+          endpoint != null && hasTime();
+          endpoint = next(visited)) {
         try {
           if (visit(endpoint, round) != Step.MISSED) {
             return;
@@ -321,12 +326,10 @@ public final class Claim {
     if (commit != null && !commit.hasReachedLevel()) {
       return Step.MISSED;
     }
-    if (commit == null
-        || !node.read(reservation).isEmpty()
-        || !node.read(element).equals(values)) {
+    if (commit == null || !node.read(reservation).isEmpty() || !node.read(element).equals(values)) {
       return contended();
     }
-    nodes.calls().recordCursor(commit.response());
+    showToClient(node, commit);
     result.complete(Optional.empty());
     return Step.DONE;
   }
@@ -355,20 +358,20 @@ public final class Claim {
     }
     JsonObject response = commit.line(Ledger.VALUE);
     Written written = ElementLines.written(response);
-    if (!written.alone()) {
-      // The next attempt finds out whether the rival is still there, and whose it is.
-      return contended();
-    }
     // The client's time of day is not used, because it may differ from the node's.
     Optional<Duration> lifetime =
         response
             .find("expires")
             .map(Instant::parse)
             .map(expires -> Duration.between(Instant.parse(response.text("timestamp")), expires));
-    if (written.values() > 0 && lasts(lifetime, sent)) {
+    if (lasts(lifetime, sent) && (lifetime.isEmpty() || written.values() > 0)) {
+      if (!written.alone()) {
+        // The next attempt finds out whether the rival is still there, and whose it is.
+        return contended();
+      }
       ledger.setWon(true);
       withdrawQuietly(node);
-      nodes.calls().recordCursor(commit.response());
+      showToClient(node, commit);
       if (lasts(lifetime, sent) && result.complete(Optional.of(written))) {
         return Step.DONE;
       }
@@ -377,6 +380,14 @@ public final class Claim {
     obstacle = EXPIRED;
     ledger.withdraw(node);
     return lifetime.map(Duration::isPositive).orElse(true) ? Step.AGAIN : Step.HOPELESS;
+  }
+
+  /** Makes the client's later calls see what this node has confirmed. */
+  private void showToClient(Visit node, Commit commit) {
+    nodes.calls().recordCursor(commit.response());
+    for (Endpoint nearer : nodes.passedOverFor(node.endpoint())) {
+      new Rejoin(nodes, nearer, element.beside(ClaimNames.newTag())).start();
+    }
   }
 
   private static boolean lasts(Optional<Duration> lifetime, long sent) {
@@ -425,8 +436,7 @@ public final class Claim {
   private void settleAt(Endpoint endpoint) {
     try {
       if (!ledger.isSettled()) {
-        ledger.settle(
-            new Visit(nodes, endpoint, Route.SILENT, System.nanoTime() + Ledger.MEMORY.toNanos()));
+        ledger.settle(Visit.inBackground(nodes, endpoint));
       }
     } catch (FailedException e) {
       lastFailure = e.getCause();

@@ -33,8 +33,7 @@ final class Ledger {
   /** How long a value's tag lasts, and so for how long the value can be recognized. */
   static final Duration MEMORY = Duration.ofDays(1);
 
-  private static final ReplicationLevel MAJORITY =
-      ReplicationLevel.MAJORITY.within(Duration.ofSeconds(1));
+  static final ReplicationLevel MAJORITY = ReplicationLevel.MAJORITY.within(Duration.ofSeconds(1));
 
   /** One batch that a node has stored, or may have. */
   private static final class Write {
@@ -66,7 +65,8 @@ final class Ledger {
     /** Whether nothing remains to be done about it. */
     boolean settled;
 
-    Write(Element tag, Route.Target target, List<String> reserved, boolean hasValue, Duration life) {
+    Write(
+        Element tag, Route.Target target, List<String> reserved, boolean hasValue, Duration life) {
       this.tag = tag;
       this.target = target;
       this.reserved = reserved;
@@ -100,7 +100,9 @@ final class Ledger {
     this.reservation = reservation;
   }
 
-  /** A node that has or may have a value of this claim, whose withdrawal no majority has confirmed. */
+  /**
+   * A node that has or may have a value of this claim, whose withdrawal no majority has confirmed.
+   */
   Optional<URI> unconfirmedAt() {
     return Optional.ofNullable(unconfirmedAt);
   }

@@ -78,6 +78,11 @@ final class Visit {
     this.target = Objects.requireNonNull(endpoint.route().target());
   }
 
+  /** A visit for which no caller waits. */
+  static Visit inBackground(Nodes nodes, Endpoint endpoint) throws FailedException {
+    return new Visit(nodes, endpoint, Route.SILENT, System.nanoTime() + Ledger.MEMORY.toNanos());
+  }
+
   private void identify() throws FailedException {
     Duration limit = limit(turn);
     try {
@@ -89,6 +94,10 @@ final class Visit {
       unanswered(e, limit);
       throw new FailedException(e.getCause(), false);
     }
+  }
+
+  Endpoint endpoint() {
+    return endpoint;
   }
 
   Route.Target target() {

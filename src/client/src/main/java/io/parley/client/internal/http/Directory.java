@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The addresses at which the client has found each node, and those that nodes advertise. A {@link
@@ -31,6 +32,29 @@ public final class Directory {
 
   /** Addresses that have led to several nodes, such as a load balancer's. */
   private final Set<URI> shared = new LinkedHashSet<>();
+
+  /** The nodes that get calls only if no other is up, because they lack a claim's outcome. */
+  private final Set<String> passedOver = ConcurrentHashMap.newKeySet();
+
+  /** Returns false if the node is passed over already. */
+  public boolean passOver(String node) {
+    return passedOver.add(node);
+  }
+
+  public void readmit(String node) {
+    passedOver.remove(node);
+  }
+
+  /** Takes no lock, because each call asks. */
+  public boolean passesOverAny() {
+    return !passedOver.isEmpty();
+  }
+
+  /** A route that has yet to find its node is judged by its address. */
+  public synchronized boolean passesOver(Route route) {
+    return passedOver.contains(
+        route.node().isEmpty() ? lastNode.getOrDefault(route.address(), "") : route.node());
+  }
 
   /** Records that a node has responded at an address. */
   synchronized void found(String node, URI address) {

@@ -1,7 +1,7 @@
 package io.parley.client.internal.watch;
 
-import io.parley.client.internal.ClaimNames;
 import io.parley.client.Watch;
+import io.parley.client.internal.ClaimNames;
 import io.parley.client.internal.json.JsonObject;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -4,14 +4,17 @@ import io.parley.client.ReplicationLevel;
 import io.parley.client.UnavailableException;
 import io.parley.client.internal.HostServer;
 import io.parley.client.internal.http.Calls;
+import io.parley.client.internal.http.Directory;
 import io.parley.client.internal.http.Route;
 import io.parley.client.internal.http.Threads;
 import java.net.URI;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,9 +87,21 @@ public final class Endpoints {
     return List.copyOf(endpoints);
   }
 
+  /** All endpoints, the nearest first, but those that the client passes over last. */
+  private List<Endpoint> preferred() {
+    Directory directory = calls.directory();
+    if (!directory.passesOverAny()) {
+      return endpoints;
+    }
+    Map<Boolean, List<Endpoint>> last =
+        endpoints.stream()
+            .collect(Collectors.partitioningBy(one -> directory.passesOver(one.route())));
+    return Stream.of(false, true).map(last::get).flatMap(List::stream).toList();
+  }
+
   /** The endpoints that are up, or all if none is. */
   public List<Endpoint> choice() {
-    List<Endpoint> up = endpoints.stream().filter(Endpoint::isUp).toList();
+    List<Endpoint> up = preferred().stream().filter(Endpoint::isUp).toList();
     return up.isEmpty() ? all() : up;
   }
 
@@ -105,7 +120,7 @@ public final class Endpoints {
   }
 
   private boolean offer(Line line) {
-    for (Endpoint endpoint : endpoints) {
+    for (Endpoint endpoint : preferred()) {
       if (endpoint.offer(line)) {
         return true;
       }
