@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
@@ -211,6 +212,57 @@ class ClaimFaultsTest {
     assertTrue(version().isPresent());
     assertNothingIsLeft();
     assertThrows(UnavailableException.class, () -> seats(parley).claim("12B", "ann"));
+  }
+
+  @Test
+  void aClosedClientWithdrawsAClaimThatMissesTheMajorityAndItsThreadsEnd() throws Exception {
+    Set<Thread> threads = ConcurrentHashMap.newKeySet();
+    Faults holdingValue = holding(request -> request.writes("12A"));
+    Parley parley =
+        closedLater(
+            cluster
+                .connection(
+                    "n1",
+                    request -> {
+                      threads.add(Thread.currentThread());
+                      holdingValue.before(request);
+                    })
+                .timeout(Duration.ofSeconds(2))
+                .connect());
+    var claim = seats(parley).claimAsync("12A", "ann");
+    held.await();
+    parley.close();
+    cluster.isolate("n1", "n2");
+    released.countDown();
+    assertInstanceOf(
+        UnconfirmedException.class,
+        assertThrows(CompletionException.class, claim::join).getCause());
+    for (Thread thread : threads) {
+      // An open client's threads end after a minute.
+      assertTrue(thread.join(Duration.ofSeconds(50)));
+    }
+    cluster.heal();
+    assertEquals(Optional.empty(), version());
+    assertNothingIsLeft();
+  }
+
+  @Test
+  void aClaimLeavesAFrozenNodeWhoseLateWriteIsWithdrawn() throws Exception {
+    CompletableFuture<Sent> late = new CompletableFuture<>();
+    Faults frozen =
+        request -> {
+          if (request.node().equals("n1") && (late.isDone() || request.writes("12A"))) {
+            if (late.complete(request)) {
+              cluster.isolate("n1");
+            }
+            released.await();
+          }
+        };
+    Written won = seats(client(frozen)).claim("12A", "ann").orElseThrow();
+    late.join().deliver();
+    cluster.heal();
+    eventually("one value", this::version, Optional.of(won.version())::equals);
+    assertNothingIsLeft();
   }
 
   @Test

@@ -70,7 +70,7 @@ public final class Watches {
   private static final Duration SILENT = Duration.ofSeconds(40);
   private static final Duration CHECK = Duration.ofMillis(250);
 
-  /** How long a stream stays away from a node that has failed it, although that node is up. */
+  /** How long a stream stays away from a node that has refused it, although that node is up. */
   private static final Duration RETURN = Duration.ofSeconds(5);
 
   private static final long BACKLOG_CHARS = 4 << 20;
@@ -385,7 +385,7 @@ public final class Watches {
       if (!lines.hasLines()) {
         failed.add(asked);
       }
-      if (!lines.hasLines() && answer != null) {
+      if (!lines.hasLines() && (answer != null || lines.hasBegun())) {
         refuser = asked;
         refusedAt = System.nanoTime();
       }
@@ -400,7 +400,7 @@ public final class Watches {
       }
       pause = nextPause();
     }
-    if (answer == null && !lines.hasLines()) {
+    if (answer == null && !lines.hasBegun()) {
       nodes.failedToAnswer(asked);
     }
     if (answer != null && answer.statusCode() != 200 && HostServer.expectsNode()) {
