@@ -113,16 +113,27 @@ final class Update<R, T> {
                 (value, failure) -> {
                   if (failure == null) {
                     result.complete(value);
-                  } else if (!ElementLines.hasFailedCondition(failure)) {
-                    result.completeExceptionally(Calls.cause(failure));
-                  } else if (endWriting() instanceof InterruptedException why) {
-                    interrupted(why);
-                  } else if (System.nanoTime() - end < 0) {
-                    afterConflict.run();
+                  } else if (ElementLines.hasFailedCondition(failure)) {
+                    conflict(Calls.cause(failure), afterConflict);
                   } else {
-                    timeOut("other writes kept changing the key", Calls.cause(failure));
+                    result.completeExceptionally(Calls.cause(failure));
                   }
                 });
+  }
+
+  private void conflict(Throwable refusal, Runnable again) {
+    InterruptedException why;
+    synchronized (this) {
+      writing = false;
+      why = interrupt;
+    }
+    if (why != null) {
+      interrupted(why);
+    } else if (System.nanoTime() - end < 0) {
+      again.run();
+    } else {
+      timeOut("other writes kept changing the key", refusal);
+    }
   }
 
   private CompletableFuture<T> write(Change<T> next) {
@@ -134,12 +145,6 @@ final class Update<R, T> {
       writing = true;
     }
     return begun(map.send(next.line())).thenApply(_ -> next.result());
-  }
-
-  /** Returns the interrupt that has come meanwhile, if any. */
-  private synchronized @Nullable InterruptedException endWriting() {
-    writing = false;
-    return interrupt;
   }
 
   /** Records a step for {@link #stop}, or stops it if the interrupt has come already. */

@@ -120,7 +120,7 @@ class ClaimFaultsTest {
 
   @Test
   void aKeyIsNotTakenBecauseANodeThatIsCutOffStillHasItsValue() {
-    theirs.claim("12A", "bob").orElseThrow();
+    assertTrue(theirs.claim("12A", "bob").isPresent());
     cluster.isolate("n1");
     theirs.remove("12A");
     assertTrue(seats(client(_ -> {})).claim("12A", "ann").isPresent());

@@ -126,7 +126,8 @@ class ClaimSimulationTest {
     }
 
     private void changeNetwork() throws IOException, InterruptedException {
-      switch (random.nextInt(50)) {
+      // In every other run, faults outlast the claims that meet them.
+      switch (random.nextInt(seed % 2 == 0 ? 50 : 500)) {
         case 0, 1 -> reconnect(dead, NODES.get(random.nextInt(NODES.size())));
         case 2, 3, 4 -> reconnect(dead, "");
         case 5, 6, 7 -> reconnect("", cutOff);
@@ -144,7 +145,7 @@ class ClaimSimulationTest {
       // Most can go wrong with the value, so it gets more faults.
       switch (request.isWrite() ? random.nextInt(hasValue ? 10 : 60) : -1) {
         case 0 -> {
-          reconnect(request.node(), cutOff);
+          reconnect(request.node(), "");
           request.deliver();
           throw new IOException("Killed before it has replicated the write");
         }
@@ -157,7 +158,7 @@ class ClaimSimulationTest {
           late.add(request);
           throw new IOException("The request is held up");
         }
-        case 3 -> reconnect(dead, request.node());
+        case 3 -> reconnect("", request.node());
         default -> {}
       }
     }
