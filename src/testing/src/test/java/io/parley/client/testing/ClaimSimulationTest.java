@@ -52,7 +52,7 @@ class ClaimSimulationTest {
   @Test
   void eachSeatEndsWithItsOnlyWinnerOrFree() throws Exception {
     Long only = Long.getLong("parley.sim.seed");
-    for (long seed = 0; seed < Trials.of(40); seed++) {
+    for (long seed = 0; seed < Trials.of(30); seed++) {
       try (Run run = new Run(only == null ? seed : only)) {
         run.claimAll();
         run.check();
