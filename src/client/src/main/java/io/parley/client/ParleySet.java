@@ -5,6 +5,7 @@ import io.parley.client.internal.call.ElementLines;
 import io.parley.client.internal.call.Nodes;
 import io.parley.client.internal.call.Outcome;
 import io.parley.client.internal.call.SharedReads;
+import io.parley.client.internal.claim.Claim;
 import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.watch.Selector;
 import java.time.Duration;
@@ -80,7 +81,7 @@ public final class ParleySet {
 
   /** As {@link #claim(String)}, without waiting. */
   public CompletableFuture<Optional<Written>> claimAsync(String member) {
-    return new Claim(lines, member, "").make();
+    return Claim.make(lines, member, "");
   }
 
   /**

@@ -8,7 +8,6 @@ import io.parley.client.UnavailableException;
 import io.parley.client.internal.http.Attempt;
 import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.http.Request;
-import io.parley.client.internal.http.Route;
 import io.parley.client.internal.http.Versions;
 import io.parley.client.internal.watch.Watches;
 import io.parley.client.internal.write.AtLeastOnce;
@@ -28,7 +27,9 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -36,7 +37,7 @@ import java.util.stream.Stream;
  * It chooses the node for each call: the first one that is up, in the order in which they were
  * named. Thread-safe.
  *
- * <p>A call takes one of three paths. A {@linkplain #write(Write) write} is queued at an {@link
+ * <p>A call takes one of three paths. A {@linkplain #write(Write) write} is queued in a {@link
  * Endpoint}, and shares a batch request with concurrent writes. Any other change is a {@link
  * SingleCall}, with a request of its own. A read is a {@link FailoverRead}.
  *
@@ -61,6 +62,9 @@ public final class Nodes {
    */
   private static final int TURNS = 3;
 
+  /** For how long a node that has missed a majority is asked last for another. */
+  private static final Duration CUT_OFF = Duration.ofSeconds(10);
+
   private final List<URI> addresses;
   private final Calls calls;
   private final Endpoints endpoints;
@@ -82,7 +86,19 @@ public final class Nodes {
   private final Watches watches;
   private final SharedReads sharedReads;
   private final Watches liveMaps;
-  private final AtomicBoolean closed;
+  private final Closing closing;
+
+  /**
+   * Whether this view belongs to a call that began before {@link #close}, and may go on writing.
+   */
+  private final boolean finishing;
+
+  /** The ends of the queues of contended updates, by map and key. */
+  private final Map<List<String>, CompletableFuture<Void>> updateQueues;
+
+  /** When a node has last missed a majority, by its id and {@link System#nanoTime}. */
+  private final Map<String, Long> missedMajority;
+
   public final LossWarnings losses;
   final NodeWarnings warnings;
 
@@ -110,9 +126,12 @@ public final class Nodes {
     this.checking = new AtomicBoolean();
     this.capacity = capacity;
     this.room = new Semaphore(capacity);
-    this.watches = Watches.forCallbacks(calls, this::choose);
-    this.liveMaps = Watches.forLiveMaps(calls, this::choose);
-    this.closed = new AtomicBoolean();
+    this.watches = Watches.forCallbacks(calls, new StreamNodes());
+    this.liveMaps = Watches.forLiveMaps(calls, new StreamNodes());
+    this.closing = new Closing();
+    this.finishing = false;
+    this.updateQueues = new ConcurrentHashMap<>();
+    this.missedMajority = new ConcurrentHashMap<>();
     this.losses = new LossWarnings();
     this.warnings = new NodeWarnings();
     this.levels = new ConcurrentHashMap<>(Map.of(endpoints.level(), endpoints));
@@ -120,7 +139,8 @@ public final class Nodes {
     this.sharedReads = new SharedReads(this);
   }
 
-  private Nodes(Nodes client, Endpoints endpoints, Duration timeout, Versions after) {
+  private Nodes(
+      Nodes client, Endpoints endpoints, Duration timeout, Versions after, boolean finishing) {
     this.client = client;
     this.after = after;
     this.checking = client.checking;
@@ -132,7 +152,10 @@ public final class Nodes {
     this.room = client.room;
     this.watches = client.watches;
     this.liveMaps = client.liveMaps;
-    this.closed = client.closed;
+    this.closing = client.closing;
+    this.finishing = finishing;
+    this.updateQueues = client.updateQueues;
+    this.missedMajority = client.missedMajority;
     this.losses = client.losses;
     this.warnings = client.warnings;
     this.levels = client.levels;
@@ -145,10 +168,10 @@ public final class Nodes {
     Endpoints ofLevel =
         levels.computeIfAbsent(level, added -> Endpoints.from(addresses, calls, added));
     // Endpoints that were added during or after close() would otherwise go on probing.
-    if (isClosed()) {
+    if (closing.isFinished()) {
       ofLevel.close();
     }
-    return new Nodes(client, ofLevel, timeout, after);
+    return new Nodes(client, ofLevel, timeout, after, finishing);
   }
 
   /** The same client, whose writes go only to the node with this id. */
@@ -156,23 +179,81 @@ public final class Nodes {
     Endpoints only =
         pinned.computeIfAbsent(
             new Pin(node, level()), pin -> Endpoints.only(node, addresses, calls, pin.level()));
-    if (isClosed()) {
+    if (closing.isFinished()) {
       only.close();
     } else if (only.all().get(0).route().target() == null) {
       // The other nodes tell where it is, if its address was not given.
       endpoints().forEach(endpoint -> endpoint.route().refresh());
     }
-    return new Nodes(client, only, timeout, after);
+    return new Nodes(client, only, timeout, after, finishing);
   }
 
   /** The same client, whose reads see these versions too. */
   public Nodes after(Versions versions) {
-    return new Nodes(client, endpoints, timeout, versions.merge(after));
+    return new Nodes(client, endpoints, timeout, versions.merge(after), finishing);
   }
 
   /** The same client with another timeout for its calls. */
   public Nodes withTimeout(Duration max) {
-    return new Nodes(client, endpoints, max, after);
+    return new Nodes(client, endpoints, max, after, finishing);
+  }
+
+  /**
+   * Makes a call of several steps, unless the client is closed. The call gets a view that takes
+   * writes until the call has ended, even if the client is closed meanwhile.
+   */
+  public <T> CompletableFuture<T> finishing(Function<Nodes, CompletableFuture<T>> call) {
+    if (!closing.enter()) {
+      return refusedAsClosed();
+    }
+    CompletableFuture<T> result;
+    try {
+      result = call.apply(new Nodes(client, endpoints, timeout, after, true));
+    } catch (RuntimeException | Error e) {
+      closing.leave();
+      throw e;
+    }
+    var _ = result.whenComplete((_, _) -> closing.leave());
+    return result;
+  }
+
+  private static <T> CompletableFuture<T> refusedAsClosed() {
+    return CompletableFuture.failedFuture(
+        new UnavailableException(
+            "this client is closed. Create a new client with Parley.at(...)", null));
+  }
+
+  /** For each queue of updates, a future that completes when all of them have ended. */
+  public Map<List<String>, CompletableFuture<Void>> updateQueues() {
+    return updateQueues;
+  }
+
+  /** Records that a node has not reached a majority of the cluster in time. */
+  public void missedMajority(Endpoint endpoint) {
+    String node = endpoint.route().node();
+    if (!node.isEmpty()) {
+      missedMajority.put(node, System.nanoTime());
+    }
+  }
+
+  /** As {@link #choice}, but the nodes that have lately missed a majority come last. */
+  public List<Endpoint> choiceForMajority() {
+    long now = System.nanoTime();
+    missedMajority.values().removeIf(time -> now - time > CUT_OFF.toNanos());
+    Map<Boolean, List<Endpoint>> byMissed =
+        client.choice().stream()
+            .collect(
+                Collectors.partitioningBy(
+                    endpoint -> missedMajority.containsKey(endpoint.route().node())));
+    return Stream.of(false, true).map(byMissed::get).flatMap(List::stream).toList();
+  }
+
+  /** The nodes that are nearer than this one, but have lately missed a majority. */
+  public List<Endpoint> passedOverFor(Endpoint chosen) {
+    return client.endpoints().stream()
+        .takeWhile(endpoint -> !endpoint.equals(chosen))
+        .filter(endpoint -> missedMajority.containsKey(endpoint.route().node()))
+        .toList();
   }
 
   /** What reads must see besides the session's versions. */
@@ -186,7 +267,7 @@ public final class Nodes {
   }
 
   /** Records that a node has not responded to a call. */
-  void failedToAnswer(Endpoint endpoint) {
+  public void failedToAnswer(Endpoint endpoint) {
     if (mayFailAlone()) {
       client.check(endpoint);
     } else {
@@ -242,7 +323,7 @@ public final class Nodes {
   }
 
   /** The pause after all nodes have failed a call. A short timeout gets a shorter one. */
-  Duration pause() {
+  public Duration pause() {
     return Duration.ofNanos(Math.min(Calls.PAUSE.toNanos(), timeout.toNanos() / 10));
   }
 
@@ -266,15 +347,22 @@ public final class Nodes {
     return liveMaps;
   }
 
-  /**
-   * Returns the address for a stream of {@link Watches}. That is the first node that is up, and one
-   * node further for each failure of the stream.
-   */
-  private URI choose(int failures) {
-    List<Endpoint> choice = choice();
-    Route route = choice.get(failures % choice.size()).route();
-    route.refresh();
-    return route.address();
+  /** Lets the streams of {@link Watches} follow the client's calls. */
+  private final class StreamNodes implements Watches.Source {
+    @Override
+    public List<URI> choice() {
+      return Nodes.this.choice().stream().map(Endpoint::node).toList();
+    }
+
+    @Override
+    public void opening(URI node) {
+      endpointsAt(node).forEach(endpoint -> endpoint.route().refresh());
+    }
+
+    @Override
+    public void failedToAnswer(URI node) {
+      avoid(node);
+    }
   }
 
   /** All nodes, the nearest first. */
@@ -327,9 +415,11 @@ public final class Nodes {
   }
 
   private void avoid(URI node) {
-    endpoints().stream()
-        .filter(endpoint -> endpoint.node().equals(node))
-        .forEach(Endpoint::failedToAnswer);
+    endpointsAt(node).forEach(Endpoint::failedToAnswer);
+  }
+
+  private Stream<Endpoint> endpointsAt(URI node) {
+    return endpoints().stream().filter(endpoint -> endpoint.node().equals(node));
   }
 
   /** Makes a call that only one node may take. It has a number in a lane. */
@@ -344,9 +434,7 @@ public final class Nodes {
 
   private CompletableFuture<HttpResponse<byte[]>> call(Request request, boolean numbered) {
     return isClosed()
-        ? CompletableFuture.failedFuture(
-            new UnavailableException(
-                "this client is closed. Create a new client with Parley.at(...)", null))
+        ? refusedAsClosed()
         : new SingleCall(
                 this, request, numbered, System.nanoTime() + timeout.toNanos(), new Progress())
             .start()
@@ -356,10 +444,8 @@ public final class Nodes {
   private CompletableFuture<String> write(Write write, Duration timeLimit) {
     // A write that is larger than the whole capacity takes all of it, or it could never be sent.
     int size = Math.min(write.json().length + OVERHEAD, capacity);
-    if (isClosed()) {
-      return CompletableFuture.failedFuture(
-          new UnavailableException(
-              "this client is closed. Create a new client with Parley.at(...)", null));
+    if (isClosed() && !finishing) {
+      return refusedAsClosed();
     }
     if (!room.tryAcquire(size)) {
       return CompletableFuture.failedFuture(
@@ -462,14 +548,27 @@ public final class Nodes {
   }
 
   public boolean isClosed() {
-    return closed.get();
+    return closing.isClosed();
+  }
+
+  /** Waits for some time, but only until the client is closed. */
+  public void awaitClose(Duration max) {
+    closing.await(max);
+  }
+
+  /** Runs a task once the client is closed, and its {@linkplain #finishing calls} have ended. */
+  public void whenFinished(Runnable task) {
+    closing.whenFinished(task);
   }
 
   /** Stops accepting writes. */
   public void close() {
-    closed.set(true);
-    levels.values().forEach(Endpoints::close);
-    pinned.values().forEach(Endpoints::close);
+    closing.close();
+    whenFinished(
+        () -> {
+          levels.values().forEach(Endpoints::close);
+          pinned.values().forEach(Endpoints::close);
+        });
     watches.close();
     liveMaps.close();
   }
