@@ -7,7 +7,7 @@ info:
 
     Every path answers 405 (`method-not-allowed`) with Allow for a method that it does not have, and HEAD and OPTIONS where it has GET. A transfer coding other than `chunked` is answered by 501 (`unknown-transfer-coding`). There are no modification dates: date conditions are ignored. Every call needs credentials: `parley-reader` may make every GET but that of users, forks, erasures and the audit; `parley-monitor` GET /metrics, /retention and /status alone; `parley-auditor` only GET under /tlog, the keys and policies of sites, and receipts without attributes and payload; `parley-writer` what a reader may, and write to the log, counters, maxima and registers, submit states, and create and join groups; `parley-corrector` what a writer may, and correct events; `parley-admin` everything. Rights may restrict a caller to some streams and names: lists and feeds omit the others, and other calls get 403.
 
-    Every answer with a body has a header `Parley-Cursor`: what this node has. A request that sends it back is answered when the node that gets it has all of that, or by 503 (`behind`) after two seconds. `Parley-Served-By` gives the node's origin. A node that is far behind its peers adds `Parley-Behind` with the number of writes that it lacks. Until it has caught up after its start, it responds 503 (`behind`) to calls on a view, except for the view's status, its deletion and queries with `partial=true`. A route refuses a `Parley-` header that it cannot honour with 400. While a node does not reach a registered peer, it adds `Parley-Warning`, with the code `peers-unreached`, a colon and a message, to its responses to a change of a user or a retention policy, a revocation of tokens and a group's `PUT`.
+    Every answer with a body has a header `Parley-Cursor`: what this node has. A request that sends it back is answered when the node that gets it has all of that, or by 503 (`behind`) after two seconds. `Parley-Served-By` gives the node's origin, and `Parley-Time` its time. A node that is far behind its peers adds `Parley-Behind` with the number of writes that it lacks. Until it has caught up after its start, it responds 503 (`behind`) to calls on a view, except for the view's status, its deletion and queries with `partial=true`. A route refuses a `Parley-` header that it cannot honour with 400. While a node does not reach a registered peer, it adds `Parley-Warning`, with the code `peers-unreached`, a colon and a message, to its responses to a change of a user or a retention policy, a revocation of tokens and a group's `PUT`.
 
     JSON Lines may be sent as application/x-ndjson, or with the subtype ndjson, jsonl, x-jsonl, jsonlines, x-jsonlines, json-lines or json-seq (also with the separators of RFC 7464). A byte order mark and blank lines are ignored. Appends, CloudEvents and batches may have `Content-Encoding: gzip`; the size limits apply after decompression. An empty query parameter counts as absent, except for the prefixes of /watch. A slash in a name is written `%2F`. If a name in a path has a backslash, or `.` or `..` between its slashes, put `%1B` before it, and write `/`, `\` and `%` as `%252F`, `%255C` and `%2525`. A duration in a request is ISO 8601, or numbers with the units us, ms, s, m, h, d, w, mo and y, such as `1h30m`; responses use ISO 8601.
 
@@ -3379,6 +3379,25 @@ paths:
       parameters:
       - $ref: '#/components/parameters/idempotencyKey'
       - $ref: '#/components/parameters/lane'
+      - name: Parley-Deadline
+        in: header
+        description: 'The latest timestamp that the writes may get, in microseconds since 1970 by the nodes'' `Parley-Time`. It lets the request fail over, and needs a Parley-Lane, `atomic=false` and at most 10,000 lines.
+          If it has passed or is over two minutes ahead, the node writes nothing and responds 409 `deadline-missed`'
+        schema:
+          type: string
+          pattern: ^[0-9]{1,18}$
+      - name: Parley-Time
+        in: header
+        description: With a Parley-Deadline, the writes get later timestamps than this. The node ignores a time that is over half of `parley.clock.max-ahead` ahead of its clock
+        schema:
+          type: string
+          pattern: ^[0-9]{1,18}$
+      - name: Parley-Failover
+        in: header
+        description: 'Up to 15 earlier attempts that may have applied this request, the first one first, as in `n1@DEADLINE, n2@DEADLINE`. Send the same Parley-Lane and body, and a new Parley-Deadline.
+          Each item that succeeds takes effect once. An item that is refused, as with 409 `no-failover`, may have been applied by an earlier attempt'
+        schema:
+          type: string
       - name: atomic
         in: query
         description: 'By default all lines are written, or none, and the first line that cannot be written is the answer. `false`: each line succeeds or fails on its own, so check the status of each item'
@@ -3423,6 +3442,8 @@ paths:
               $ref: '#/components/headers/Parley-Cursor'
             Parley-Served-By:
               $ref: '#/components/headers/Parley-Served-By'
+            Parley-Time:
+              $ref: '#/components/headers/Parley-Time'
             Parley-Nodes:
               $ref: '#/components/headers/Parley-Nodes'
         '202':
@@ -12917,7 +12938,8 @@ components:
         `confirmation-required`: the change would lose what `loss` says; repeat with `confirm=true`.
         A write to a set or map also gets it if too many values would stay. `below-floor`: a decrement would take the counter below `atLeast`.
         `stale-state`: the checkpoint is not open any more, or not complete yet, or the logical time is behind that
-        of the node''s last complete one, or the number in Parley-Lane is below the lane''s last. `unknown-lane`: the node does not know the lane.'
+        of the node''s last complete one, or the number in Parley-Lane is below the lane''s last. `unknown-lane`: the node does not know the lane.
+        `deadline-missed`: the writes cannot get timestamps by the Parley-Deadline. `no-failover`, in an item of a batch: this attempt cannot apply the line.'
       content:
         application/problem+json:
           schema:
@@ -13369,6 +13391,10 @@ components:
         type: integer
     Parley-Cursor:
       description: Covers what the body shows. Send it with a later request to read your own writes on any node
+      schema:
+        type: string
+    Parley-Time:
+      description: The node's time in microseconds since 1970, and no earlier than any write that it has
       schema:
         type: string
     Parley-Served-By:

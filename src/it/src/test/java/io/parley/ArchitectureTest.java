@@ -159,7 +159,7 @@ class ArchitectureTest {
    */
   private static final Pattern PART =
       Pattern.compile(
-          "io\\.parley\\.((client|gossip)\\.internal\\.\\w+|replica\\.internal\\.(dedup|feed|field|fork|scan))");
+          "io\\.parley\\.((client|gossip)\\.internal\\.\\w+|replica\\.internal\\.(dedup|feed|field|fork|lane|scan))");
 
   private static final String[] CORE =
       packages(ROWS.subList(ROWS.indexOf(List.of("export", "retention")), ROWS.size()));
@@ -239,6 +239,8 @@ class ArchitectureTest {
           "MemoryNode",
           "NodeErasures",
           "WipeMark",
+          // Lanes
+          "OpenLanes",
           // Users
           "ChangeRecords",
           "ClusterUsers",

@@ -64,6 +64,18 @@ public final class Committer {
   }
 
   /**
+   * For Parley's other packages. Takes back the writes that a client has made twice in a failover,
+   * as far as the batch's cells reveal them, so that this node never shows both. Call it after the
+   * turn's messages, and again after its writes.
+   *
+   * @throws StoreException if the store fails; the caller must then call {@link #abandon}
+   * @since 2.0.0
+   */
+  public void takeBack(WriteBatch batch) {
+    gossip.lanes().takeBack(batch);
+  }
+
+  /**
    * Commits the batch, and then lets gossip send what follows from it.
    *
    * @throws StoreException if the store fails; nothing of the batch is visible, nothing was sent

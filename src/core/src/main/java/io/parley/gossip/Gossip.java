@@ -86,6 +86,7 @@ public final class Gossip {
   private final RestampingPlanner planner;
   private final TurnCycle turns;
   private final StatusReader status;
+  private final LaneUpkeep lanes;
   private GossipSettings settings;
   private boolean duplicate;
 
@@ -123,6 +124,7 @@ public final class Gossip {
             rounds,
             () -> duplicate);
     this.status = new StatusReader(replica, cluster, turns, rounds, outgoing, incoming);
+    this.lanes = new LaneUpkeep(replica, this);
   }
 
   /** Whether this node may take writes, which it may once it has joined (I7). */
@@ -202,7 +204,7 @@ public final class Gossip {
   /** What retention must know of the peers. Use the result within a turn. */
   public RetentionPeers retention() {
     return new RetentionPeers(
-        state(), cluster, incoming.bodies, cluster.peers.all(settings, rounds.number()));
+        state(), cluster, incoming.bodies, lanes, cluster.peers.all(settings, rounds.number()));
   }
 
   /** Sets what handles the messages of {@link Repairs}; otherwise they are ignored. */
@@ -386,6 +388,10 @@ public final class Gossip {
 
   TurnCycle turns() {
     return turns;
+  }
+
+  LaneUpkeep lanes() {
+    return lanes;
   }
 
   OriginGuard guard() {

@@ -4,6 +4,7 @@ import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.Limits;
 import io.parley.replica.ReplicaState;
+import io.parley.replica.internal.lane.LaneWrite;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -125,6 +126,23 @@ public record GossipStatus(
         .filter(peer -> peer.state() != Peer.State.REMOVED)
         .flatMap(peer -> peer.known().above(here.version()).keySet().stream())
         .anyMatch(origin -> origin.node().equals(self));
+  }
+
+  /**
+   * What a request that fails over must know. For Parley's other packages; programs cannot use the
+   * result's type.
+   *
+   * @since 2.0.0
+   */
+  public LaneWrite.Cluster lanes() {
+    return new LaneWrite.Cluster(this::expects, !forks.isEmpty());
+  }
+
+  private boolean expects(String node) {
+    return peers.stream()
+        .anyMatch(
+            peer ->
+                peer.node().equals(node) && peer.expected() && peer.state() != Peer.State.REMOVED);
   }
 
   /**

@@ -7,7 +7,7 @@ package io.parley.gossip;
  */
 public final class Protocol {
   /** Raise it with any change that a node of the present version would refuse or misread. */
-  public static final int VERSION = 20;
+  public static final int VERSION = 21;
 
   private Protocol() {}
 }

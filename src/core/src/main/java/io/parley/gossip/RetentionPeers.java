@@ -35,17 +35,24 @@ public final class RetentionPeers {
   private final ReplicaState state;
   private final ClusterView cluster;
   private final MissingBodies bodies;
+  private final LaneUpkeep lanes;
   private final List<Peer> peers;
 
   /** The number of all peers, including removed ones. */
   private final int known;
 
-  RetentionPeers(ReplicaState state, ClusterView cluster, MissingBodies bodies, List<Peer> all) {
+  RetentionPeers(
+      ReplicaState state,
+      ClusterView cluster,
+      MissingBodies bodies,
+      LaneUpkeep lanes,
+      List<Peer> all) {
 
     this.state = state;
     this.cluster = cluster;
 
     this.bodies = bodies;
+    this.lanes = lanes;
     this.known = all.size();
     this.peers =
         all.stream()
@@ -192,6 +199,22 @@ public final class RetentionPeers {
   /** Checks entries that arrived without a body, and returns whether to continue at once. */
   public boolean checkBodies(WriteBatch batch) {
     return bodies.step(batch);
+  }
+
+  /**
+   * For Parley's other packages. Takes back the writes that clients have made twice in a failover,
+   * and ends the marks of idle lanes.
+   *
+   * @param now the time that ages are measured by
+   * @since 2.0.0
+   */
+  public void keepLanes(WriteBatch batch, VersionVector stable, long now) {
+    lanes.step(batch, this, stable, now);
+  }
+
+  /** Whether stability waits for a node. */
+  boolean isPeer(String node) {
+    return peers.stream().anyMatch(peer -> peer.node().equals(node));
   }
 
   /** How many bodies are known to be absent without a record, and are being fetched. */

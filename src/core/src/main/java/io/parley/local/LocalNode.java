@@ -231,6 +231,7 @@ public final class LocalNode {
     T result;
     try {
       result = work.apply(batch);
+      committer.takeBack(batch);
     } catch (RuntimeException e) {
       committer.abandon();
       throw e;

@@ -48,7 +48,8 @@ public final class CellKinds {
           PatternLockCell.BEHAVIOR,
           RecordCell.BEHAVIOR,
           ElementBehavior.SET,
-          ElementBehavior.MAP);
+          ElementBehavior.MAP,
+          BatchLanes.MARKS);
 
   public static final List<CellKind<?>> ALL =
       BEHAVIORS.stream().<CellKind<?>>map(KindBehavior::kind).toList();

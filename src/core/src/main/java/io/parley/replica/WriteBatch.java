@@ -9,6 +9,7 @@ import io.parley.replica.internal.Overflow;
 import io.parley.replica.internal.Owners;
 import io.parley.replica.internal.dedup.IdentityCache;
 import io.parley.replica.internal.field.Checks;
+import io.parley.replica.internal.lane.LaneBatch;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -53,6 +54,7 @@ public final class WriteBatch {
   private final IdentityCache identities = new IdentityCache();
   private final LocalWrites local;
   private final RemoteWrites remote;
+  private final LaneBatch lanes;
   private WriteSet writeSet;
   private @Nullable Owners owners;
 
@@ -71,6 +73,7 @@ public final class WriteBatch {
     this.now = now;
     this.local = new LocalWrites(base.current(), clock, now, random);
     this.remote = new RemoteWrites(clock, now, maxAhead);
+    this.lanes = new BatchLanes(this, clock, maxAhead);
   }
 
   /** This node's time in microseconds, as given when the batch began. */
@@ -127,6 +130,15 @@ public final class WriteBatch {
       owners = new BatchOwners(this);
     }
     return owners;
+  }
+
+  /**
+   * For Parley's other packages. Programs cannot use the result's type.
+   *
+   * @since 2.0.0
+   */
+  public LaneBatch lanes() {
+    return lanes;
   }
 
   /**

@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Does the background work of retention in small steps, each within one write batch. A step applies
  * pending erasures, cuts logs, drops expired and archived bodies, plans new expiries, expires
- * values and idle counters, purges tombstones, and exchanges work with the archive.
+ * values, idle counters and the marks of lanes, purges tombstones, and exchanges work with the
+ * archive.
  *
  * <p>All of this follows from stored records, so it resumes after a crash. Only the node's writer
  * thread may use it.
@@ -157,6 +158,7 @@ public final class Cleaner {
     more |= logs.drop(step, current.cutter(), current.bodies(), current.progress(), busy);
     more |= logs.plan(step, current.planner(), busy);
     more |= keepIdentities(step, current.identities());
+    attempt(step, () -> keepLanes(step));
     more |= attempt(step, () -> Tombstones.expireValues(step));
     more |= attempt(step, () -> expireCounters(step, current.counters()));
     // A repair needs the tombstones to tell a peer's deleted value from a lost one.
@@ -184,6 +186,11 @@ public final class Cleaner {
       logs.endRun();
     }
     return more;
+  }
+
+  private static boolean keepLanes(Step step) {
+    step.peers().keepLanes(step.batch(), step.stable(), step.now());
+    return false;
   }
 
   private boolean expireCounters(Step step, IdleCounters counters) {

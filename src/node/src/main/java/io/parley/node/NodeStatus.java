@@ -2,6 +2,7 @@ package io.parley.node;
 
 import io.parley.gossip.Peer;
 import io.parley.node.monitor.ReplicaLag;
+import io.parley.replica.OriginState;
 import io.parley.replica.ReplicaState;
 import java.util.List;
 import java.util.Optional;
@@ -52,6 +53,12 @@ public interface NodeStatus {
 
   /** The time that the node goes by, in microseconds since the epoch. */
   long time();
+
+  /** As {@link #time}, but no earlier than any write that the node has. */
+  default long hybridTime() {
+    List<OriginState> latest = state().latestWritten();
+    return latest.isEmpty() ? time() : Math.max(time(), latest.getFirst().timestamp());
+  }
 
   /** The API addresses of the node and the other members, by node id; empty text for none. */
   SortedMap<String, String> httpAddresses();

@@ -15,6 +15,7 @@ public abstract sealed class ParleyException extends RuntimeException
         LimitReachedException,
         MergeConflictException,
         NodeNotRegisteredException,
+        NoFailoverException,
         PreconditionFailedException,
         ReplicationException,
         SerialisationException,

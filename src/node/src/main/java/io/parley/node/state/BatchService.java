@@ -9,6 +9,9 @@ import io.parley.node.writer.Writes;
 import io.parley.replica.CellKey;
 import io.parley.replica.Limits;
 import io.parley.replica.WriteBatch;
+import io.parley.replica.internal.lane.Attempt;
+import io.parley.replica.internal.lane.DeadlineMissedException;
+import io.parley.replica.internal.lane.LaneWrite;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -118,17 +121,46 @@ public final class BatchService {
         bytes(parts));
   }
 
+  /**
+   * The parts as one attempt of a lane's request, which commits the lane's mark with them. It fails
+   * as {@link #inOneCommit} does, or with {@link DeadlineMissedException}.
+   */
+  public Write<List<Part<?>>> attempting(List<Part<?>> parts, Attempt attempt) {
+    Operation<List<Part<?>>> staging =
+        batch -> {
+          long before = batch.replacedBytes();
+          List<PartItem> items = new ArrayList<>(parts.size());
+          for (Part<?> part : parts) {
+            int index = items.size();
+            items.add(new PartItem(part, () -> requireRoom(batch, before, index)));
+          }
+          prefetch(parts, batch);
+          LaneWrite.stage(batch, attempt, items, writer.status().lanes());
+          return parts;
+        };
+    return new Write<>(Operation.appending(identities(parts), staging), bytes(parts));
+  }
+
+  /**
+   * Refuses the part at an index if those before it have filled the commit.
+   *
+   * @param before the batch's replaced bytes before the first part
+   */
+  private static void requireRoom(WriteBatch batch, long before, int index) {
+    if (batch.replacedBytes() - before > Limits.MAX_REPLACED_BYTES) {
+      throw new PartRefusedException(
+          index,
+          new LimitReachedException(
+              "The batch replaces more than %d bytes of values, the limit for one that is atomic or has a key. Split it."
+                  .formatted(Limits.MAX_REPLACED_BYTES)));
+    }
+  }
+
   private static void stageAll(List<Part<?>> parts, WriteBatch batch, boolean atomic) {
     long before = batch.replacedBytes();
     prefetch(parts, batch);
     for (int i = 0; i < parts.size(); i++) {
-      if (batch.replacedBytes() - before > Limits.MAX_REPLACED_BYTES) {
-        throw new PartRefusedException(
-            i,
-            new LimitReachedException(
-                "The batch replaces more than %d bytes of values, the limit for one that is atomic or has a key. Split it."
-                    .formatted(Limits.MAX_REPLACED_BYTES)));
-      }
+      requireRoom(batch, before, i);
       parts.get(i).stage(batch);
       // Only an atomic batch fails for a refused part.
       int index = i;

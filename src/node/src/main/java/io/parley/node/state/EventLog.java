@@ -5,6 +5,7 @@ import io.parley.crdt.PnCounter;
 import io.parley.merkle.Hash;
 import io.parley.node.error.LimitReachedException;
 import io.parley.node.error.MergeConflictException;
+import io.parley.node.error.NoFailoverException;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.error.SerialisationException;
 import io.parley.node.writer.Operation;
@@ -20,6 +21,7 @@ import io.parley.replica.Identity;
 import io.parley.replica.LogIndex;
 import io.parley.replica.NewEntry;
 import io.parley.replica.WriteBatch;
+import io.parley.replica.internal.lane.Change;
 import io.parley.replica.internal.stream.Corrections;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -126,6 +128,26 @@ public final class EventLog {
     Operation<List<Appended>> operation =
         key == null ? batch -> stage(batch, entries, tenant) : once(entries, key, tenant);
     return new Write<>(Operation.appending(identities, operation), bytes);
+  }
+
+  /**
+   * How an append behaves in a request that has failed over. Any node recognises the repeat of an
+   * entry with an identity. One without cannot be taken back, because readers may have seen it.
+   */
+  public Repetition<List<Appended>> repetition(NewEntry entry, @Nullable String tenant) {
+    boolean identified = entry.identity() != null;
+    return new Repetition<>(
+        identified ? Change.REPEATABLE : Change.ONCE,
+        (batch, copy) -> {
+          Optional<Entry> first = batch.lanes().entry(copy);
+          if (first.isPresent()) {
+            return List.of(Appended.of(first.get(), false, false));
+          }
+          if (!identified) {
+            throw new NoFailoverException("this node no longer has the entry");
+          }
+          return stage(batch, List.of(entry), tenant);
+        });
   }
 
   /** Refuses the media type of corrections. */

@@ -24,8 +24,21 @@ public record LaneRequest(String lane, long number) {
     return " " + lane + "/" + number;
   }
 
+  /** The name of the lane's marks. Half of the hash is enough, and each commit writes it. */
+  public String markName() {
+    return lane.substring(lane.length() - Hash.SIZE);
+  }
+
+  /**
+   * Where the response to one of this request's attempts is stored. A failover is the only request
+   * of a lane of its own, because its node may also have had an earlier attempt.
+   */
+  public LaneRequest forAttempt(int ordinal) {
+    return ordinal == 1 ? this : of(number + "/" + ordinal, 1, lane);
+  }
+
   /** Reverses {@link #key}. Returns empty for any other key. */
-  static Optional<LaneRequest> ofKey(String key) {
+  public static Optional<LaneRequest> ofKey(String key) {
     if (!key.startsWith(" ")) {
       return Optional.empty();
     }

@@ -186,6 +186,11 @@ public final class GroupCommit {
         batch.refuseWrites(new ReplicationException(refusal));
       }
       messages.forEach(m -> gossip.receive(m, batch));
+      boolean validTime = NodeClock.fault(batch.now()).isEmpty();
+      if (validTime && !messages.isEmpty() && !writes.isEmpty()) {
+        // The writes must not build on a copy that is about to be taken back.
+        committer.takeBack(batch);
+      }
       // Announce all identities first, so that one lookup serves the whole batch.
       writes.forEach(w -> Deduplicator.expect(batch, w.operation().identities()));
       for (int i = 0; i < writes.size() && deferred.isEmpty(); i++) {
@@ -197,7 +202,10 @@ public final class GroupCommit {
       }
       // The maintenance stages its writes here, unless the clock gives no valid timestamp. It
       // returns whether it wants another turn, which it gets only if this commit succeeds.
-      again = work != null && NodeClock.fault(batch.now()).isEmpty() && work.test(batch);
+      again = work != null && validTime && work.test(batch);
+      if (validTime) {
+        committer.takeBack(batch);
+      }
     } catch (StoreException e) {
       committer.abandon();
       throw e;

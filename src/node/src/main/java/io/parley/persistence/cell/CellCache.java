@@ -8,6 +8,7 @@ import io.parley.replica.ElementCell;
 import io.parley.replica.MaxCell;
 import io.parley.replica.NamedCell;
 import io.parley.replica.RegisterCell;
+import io.parley.replica.internal.lane.MarkCell;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -21,8 +22,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The committed cells of recently used counters, maxima, registers and elements, within a limit on
- * memory. Thread-safe.
+ * The committed cells of recently used counters, maxima, registers, elements and marks, within a
+ * limit on memory. Thread-safe.
  *
  * <p>The cache never shows an uncommitted write, and never an older value than the database has
  * shown to anyone:
@@ -92,14 +93,15 @@ public final class CellCache {
     clear();
   }
 
-  /** Whether the kind is one that programs read and write by name. */
+  /** Whether the kind is one that programs read and write by name, or that their requests write. */
   public static boolean takes(CellKind<?> kind) {
     int tag = kind.tag();
     return tag == CounterCell.KIND.tag()
         || tag == RegisterCell.KIND.tag()
         || tag == MaxCell.KIND.tag()
         || tag == ElementCell.SET.tag()
-        || tag == ElementCell.MAP.tag();
+        || tag == ElementCell.MAP.tag()
+        || tag == MarkCell.KIND.tag();
   }
 
   /** The cells of a name; null if only the database can tell. */

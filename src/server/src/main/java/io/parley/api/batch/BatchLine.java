@@ -22,6 +22,7 @@ import io.parley.node.state.Appended;
 import io.parley.node.state.EventLog;
 import io.parley.node.state.Part;
 import io.parley.node.state.PartRefusedException;
+import io.parley.node.state.Repetition;
 import io.parley.node.state.Value;
 import io.parley.node.writer.Operation;
 import io.parley.node.writer.Write;
@@ -84,19 +85,15 @@ record BatchLine<T>(
     return fields.text(OP, ONE_OF_OPS).filter("atomic"::equals).isPresent();
   }
 
-  /**
-   * Reads one line; throws a {@link RequestException} if it is not a valid write.
-   *
-   * @param minimal whether the caller prefers a minimal response
-   */
-  static BatchLine<?> read(JsonFields fields, DataServices data, Caller caller, boolean minimal) {
+  /** Reads one line; throws a {@link RequestException} if it is not a valid write. */
+  static BatchLine<?> read(JsonFields fields, DataServices data, Caller caller, BatchTerms terms) {
     String op = fields.text(OP, ONE_OF_OPS).orElse("");
     if (op.equals(APPEND)) {
-      return append(fields, data, caller);
+      return append(fields, data, caller, terms);
     }
     for (DataType.BatchOp known : DATA_OPS) {
       if (known.name().equals(op)) {
-        return named(known, fields, data, caller, minimal);
+        return named(known, fields, data, caller, terms);
       }
     }
     throw RequestException.invalid("op: got \"%s\", want one of %s".formatted(op, OPS));
@@ -121,8 +118,9 @@ record BatchLine<T>(
           }
         };
     return new BatchLine<>(
-        new Part<>(
-            new Write<>(Operation.appending(all.operation().identities(), located), all.bytes())),
+        Part.group(
+            new Write<>(Operation.appending(all.operation().identities(), located), all.bytes()),
+            parts(lines)),
         done -> Response.Status.OK,
         done -> answer(lines, instance),
         Optional.empty(),
@@ -133,18 +131,21 @@ record BatchLine<T>(
     return lines.stream().<Part<?>>map(BatchLine::part).toList();
   }
 
-  private static BatchLine<?> append(JsonFields fields, DataServices data, Caller caller) {
+  private static BatchLine<?> append(
+      JsonFields fields, DataServices data, Caller caller, BatchTerms terms) {
     fields.requireOnly(APPEND_FIELDS);
     NewEntry entry = entry(fields, data, caller);
     String stream = entry.stream();
     String key = key(fields, caller);
-    Part<List<Appended>> part =
-        part(
-            () -> {
-              caller.rights().requireAppend(stream);
-              return data.log().appending(List.of(entry), key, caller.tenant());
-            },
-            null);
+    Supplier<Write<List<Appended>>> write =
+        () -> {
+          caller.rights().requireAppend(stream);
+          return data.log().appending(List.of(entry), key, caller.tenant());
+        };
+    Part<List<Appended>> part = part(write, null);
+    if (terms.isFailover()) {
+      part = part.repeated(checked(data.log().repetition(entry, caller.tenant()), write, key));
+    }
     boolean plain = key == null && EventLog.isPlain(entry) && caller.rights().mayAppend(stream);
     return new BatchLine<>(
         part,
@@ -168,7 +169,7 @@ record BatchLine<T>(
   }
 
   private static BatchLine<?> named(
-      DataType.BatchOp op, JsonFields fields, DataServices data, Caller caller, boolean minimal) {
+      DataType.BatchOp op, JsonFields fields, DataServices data, Caller caller, BatchTerms terms) {
     List<String> known = new ArrayList<>(List.of(OP, NAME));
     known.addAll(op.fields());
     known.add(KEY);
@@ -178,10 +179,34 @@ record BatchLine<T>(
     String key = key(fields, caller);
     Part<Supplier<JsonObjectBuilder>> part =
         part(
-            () -> (minimal ? write.get().minimal() : write.get()).under(key, data),
+            () -> (terms.minimal() ? write.get().minimal() : write.get()).under(key, data),
             op.key(name, fields));
+    if (terms.isFailover()) {
+      Repetition<JsonObjectBuilder> again = op.repetition(data, name, fields, caller.rights());
+      Repetition<Supplier<JsonObjectBuilder>> supplying =
+          new Repetition<>(again.change(), again.recall().andThen(json -> () -> json));
+      part = part.repeated(checked(supplying, write, key));
+    }
     return new BatchLine<>(
         part, done -> Response.Status.OK, Supplier::get, Optional.empty(), isElement(part.name()));
+  }
+
+  /**
+   * Gives the result of an earlier attempt only to a caller who could make the write now.
+   *
+   * @param write throws if the caller may not
+   */
+  private static <T> Repetition<T> checked(
+      Repetition<T> repetition, Supplier<?> write, @Nullable String key) {
+    if (key != null) {
+      return Repetition.refused("only the first node knows the line's idempotency key");
+    }
+    return new Repetition<>(
+        repetition.change(),
+        (batch, copy) -> {
+          var _ = write.get();
+          return repetition.recall().apply(batch, copy);
+        });
   }
 
   private static @Nullable String key(JsonFields fields, Caller caller) {

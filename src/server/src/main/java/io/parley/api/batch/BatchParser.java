@@ -5,6 +5,7 @@ import io.parley.api.http.JsonFields;
 import io.parley.api.http.Lines;
 import io.parley.api.problem.RequestException;
 import io.parley.node.DataServices;
+import io.parley.replica.internal.lane.Attempt;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -15,13 +16,11 @@ import org.jspecify.annotations.NullMarked;
  * line such as {@code {"op":"atomic","lines":2}} makes the next lines one <b>atomic group</b>,
  * which then takes the place of a single line.
  *
- * @param atomic whether the whole batch is atomic, and so may have no groups
- * @param minimal whether the caller prefers a minimal response
+ * @param terms an atomic batch may have no groups
  * @param instance the path of the request
  */
 @NullMarked
-record BatchParser(
-    DataServices data, Caller caller, boolean atomic, boolean minimal, String instance) {
+record BatchParser(DataServices data, Caller caller, BatchTerms terms, String instance) {
   /** To be able to undo a group, the writer copies all that its commit has staged before. */
   static final int MAX_GROUPS = 256;
 
@@ -35,6 +34,11 @@ record BatchParser(
   record Parsed(List<BatchLine<?>> lines, List<Integer> numbers) {}
 
   Parsed parse(List<Lines.Line> source) {
+    if (terms.attempt() != null && source.size() > Attempt.MAX_LINES) {
+      throw RequestException.tooLarge(
+          "body: got %d lines with a deadline, want at most %d"
+              .formatted(source.size(), Attempt.MAX_LINES));
+    }
     Parsed parsed = new Parsed(new ArrayList<>(), new ArrayList<>());
     int groups = 0;
     for (int next = 0; next < source.size(); ) {
@@ -51,14 +55,14 @@ record BatchParser(
         parsed.lines().add(group(source.subList(next, next + size)));
         next += size;
       } else {
-        parsed.lines().add(at(line, () -> BatchLine.read(fields, data, caller, minimal)));
+        parsed.lines().add(at(line, () -> BatchLine.read(fields, data, caller, terms)));
       }
     }
     return parsed;
   }
 
   private int groupSize(JsonFields fields, int left) {
-    if (atomic) {
+    if (terms.atomic()) {
       throw RequestException.invalid("op: got \"atomic\", want it only with atomic=false");
     }
     fields.requireOnly(List.of("op", LINES));
@@ -76,8 +80,7 @@ record BatchParser(
   private BatchLine<?> group(List<Lines.Line> source) {
     List<BatchLine<?>> lines = new ArrayList<>();
     for (Lines.Line line : source) {
-      lines.add(
-          at(line, () -> BatchLine.read(BatchLine.fields(line.json()), data, caller, minimal)));
+      lines.add(at(line, () -> BatchLine.read(BatchLine.fields(line.json()), data, caller, terms)));
     }
     return BatchLine.group(lines, source.getFirst().unit(), data, instance);
   }

@@ -31,6 +31,7 @@ import io.parley.node.state.Part;
 import io.parley.node.state.PartRefusedException;
 import io.parley.replica.Entry;
 import io.parley.replica.NewEntry;
+import io.parley.replica.internal.lane.Attempt;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonArrayBuilder;
@@ -81,7 +82,12 @@ public class BatchResource {
           "Content-Type: got %s, want %s, or an array as %s"
               .formatted(Quoted.of(mediaType), MediaTypes.LINES, MediaTypes.JSON));
     }
-    String key = IdempotencyKey.of(request);
+    BatchTerms terms =
+        BatchTerms.of(
+            IdempotencyKey.of(request),
+            all,
+            Preferences.minimal(Collections.list(request.getHeaders(Preferences.HEADER))),
+            header -> IdempotencyKey.single(request, header.label()));
     DataServices data = services.get();
     byte[] bytes =
         RequestBody.read(
@@ -103,9 +109,7 @@ public class BatchResource {
             RequestContext.of(request).caller(),
             bytes,
             source,
-            key,
-            all,
-            Preferences.minimal(Collections.list(request.getHeaders(Preferences.HEADER))),
+            terms,
             request.getRequestURI());
     responses.whenWritten(
         shared && source.size() > 1 ? SharedRequest.askingToSplit(written) : written,
@@ -127,26 +131,29 @@ public class BatchResource {
       boolean atomic,
       String instance) {
 
-    return write(data, caller, body, split(data.settings(), body), key, atomic, false, instance);
+    return write(data, caller, body, new BatchTerms(key, atomic, false, null), instance);
   }
 
-  static CompletionStage<JsonBody> write(
+  /** The same, on any terms. */
+  public static CompletionStage<JsonBody> write(
+      DataServices data, Caller caller, byte[] body, BatchTerms terms, String instance) {
+    return write(data, caller, body, split(data.settings(), body), terms, instance);
+  }
+
+  private static CompletionStage<JsonBody> write(
       DataServices data,
       Caller caller,
       byte[] body,
       List<Lines.Line> source,
-      @Nullable String key,
-      boolean atomic,
-      boolean minimal,
+      BatchTerms terms,
       String instance) {
     // Only the numbers are kept, so that the lines' bytes are freed while the batch waits.
     String unit = source.get(0).unit();
-    BatchParser.Parsed parsed =
-        new BatchParser(data, caller, atomic, minimal, instance).parse(source);
+    BatchParser.Parsed parsed = new BatchParser(data, caller, terms, instance).parse(source);
     List<Integer> numbers = parsed.numbers();
     List<BatchLine<?>> lines = parsed.lines();
     boolean hasElements = lines.stream().anyMatch(BatchLine::isOfElement);
-    return commit(data, caller, body, lines, key, atomic, instance)
+    return commit(data, caller, body, lines, terms, instance)
         // The wrapper lets the response count the concurrent values of sets and maps again, once
         // the write has reached the requested nodes.
         .thenApply(written -> hasElements ? new RivalReport(written, data) : written)
@@ -167,10 +174,14 @@ public class BatchResource {
       Caller caller,
       byte[] body,
       List<BatchLine<?>> lines,
-      @Nullable String key,
-      boolean atomic,
+      BatchTerms terms,
       String instance) {
-    if (key != null && lines.stream().allMatch(line -> line.plain().isPresent())) {
+    String key = terms.key();
+    boolean atomic = terms.atomic();
+    Attempt attempt = terms.attempt();
+    if (key != null
+        && attempt == null
+        && lines.stream().allMatch(line -> line.plain().isPresent())) {
       // Under an idempotency key, the node must remember the response. A batch of only plain
       // appends (see BatchLine) becomes one append, for which a range of entries is enough.
       List<NewEntry> entries = lines.stream().map(line -> line.plain().orElseThrow()).toList();
@@ -185,10 +196,10 @@ public class BatchResource {
                   !atomic
                           && (failure.getCause() instanceof TooLargeException
                               || failure.getCause() instanceof MergeConflictException)
-                      ? commitLines(data, caller, body, lines, key, false, instance)
+                      ? commitLines(data, caller, body, lines, terms, instance)
                       : CompletableFuture.failedStage(failure));
     }
-    return commitLines(data, caller, body, lines, key, atomic, instance);
+    return commitLines(data, caller, body, lines, terms, instance);
   }
 
   private static CompletionStage<JsonBody> commitLines(
@@ -196,9 +207,11 @@ public class BatchResource {
       Caller caller,
       byte[] body,
       List<BatchLine<?>> lines,
-      @Nullable String key,
-      boolean atomic,
+      BatchTerms terms,
       String instance) {
+    String key = terms.key();
+    boolean atomic = terms.atomic();
+    Attempt attempt = terms.attempt();
     List<Part<?>> parts = BatchLine.parts(lines);
     if (key != null) {
       // The rights are part of what identifies the request. A retry with other rights is then a
@@ -209,7 +222,9 @@ public class BatchResource {
               : List.of("batch", atomic, body);
       DataWrite<?> write =
           new DataWrite<>(
-              data.batches().inOneCommit(parts, atomic),
+              attempt == null
+                  ? data.batches().inOneCommit(parts, atomic)
+                  : data.batches().attempting(parts, attempt),
               done -> BatchLine.answer(lines, instance),
               request);
       return data.batches().commit(write.remembered(key, data)).thenApply(JsonBody::of);
@@ -218,7 +233,7 @@ public class BatchResource {
         .thenApply(done -> () -> BatchLine.answer(lines, instance));
   }
 
-  static List<Lines.Line> split(Settings settings, byte[] body) {
+  private static List<Lines.Line> split(Settings settings, byte[] body) {
     return Lines.split(
         body, settings.get(LimitSettings.MAX_LINES), settings.get(LimitSettings.MAX_LINES_BYTES));
   }

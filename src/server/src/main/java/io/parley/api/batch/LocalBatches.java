@@ -4,7 +4,6 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.parley.access.Caller;
 import io.parley.api.body.BatchBudget;
 import io.parley.api.guard.AccessControl;
-import io.parley.api.http.Lines;
 import io.parley.api.http.MediaTypes;
 import io.parley.api.http.Paths;
 import io.parley.api.http.Preferences;
@@ -34,6 +33,7 @@ import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -48,10 +48,11 @@ import org.jspecify.annotations.Nullable;
  * strings cross it, so the applications share no class.
  *
  * <p>A call has {@code origin}, {@code authorization}, {@code body}, {@code atomic}, which must be
- * false, and perhaps {@code key}, {@code lane}, {@code target}, {@code nodes} and {@code prefer},
- * which are as the headers. The answer has {@code status}, {@code mediaType}, {@code cursor},
- * {@code servedBy}, {@code body} and, for a level, {@code nodes}. It is empty if the call is for
- * another node or is not admitted. The client then uses HTTP, where a refusal is explained.
+ * false, and perhaps {@code key}, {@code lane}, {@code deadline}, {@code time}, {@code failover},
+ * {@code target}, {@code nodes} and {@code prefer}, which are as the headers. The answer has {@code
+ * status}, {@code mediaType}, {@code cursor}, {@code servedBy}, {@code time}, {@code body} and, for
+ * a level, {@code nodes}. It is empty if the call is for another node or is not admitted. The
+ * client then uses HTTP, where a refusal is explained.
  */
 @Singleton
 @ConcurrencyManagement(ConcurrencyManagementType.BEAN)
@@ -91,19 +92,24 @@ public class LocalBatches {
   private Map<String, String> respond(Caller caller, Map<?, ?> call, byte[] body) {
     String prefer = call.get("prefer") instanceof String text ? text : "";
     try {
+      String key = IdempotencyKey.of(text(call, "key"), text(call, "lane"), caller);
       return write(
           caller,
           body,
-          IdempotencyKey.of(
-              call.get("key") instanceof String key ? key : null,
-              call.get("lane") instanceof String lane ? lane : null,
-              caller),
-          Preferences.minimal(List.of(prefer)),
-          ReplicationLevel.of(call.get("nodes") instanceof String nodes ? nodes : null, prefer));
+          BatchTerms.of(
+              key,
+              false,
+              Preferences.minimal(List.of(prefer)),
+              header -> text(call, header.name().toLowerCase(Locale.ROOT))),
+          ReplicationLevel.of(text(call, "nodes"), prefer));
     } catch (RuntimeException e) {
       Problem problem = Problems.of(e);
       return answer(problem.status(), Problem.MEDIA_TYPE, problem.body(INSTANCE));
     }
+  }
+
+  private static @Nullable String text(Map<?, ?> call, String name) {
+    return call.get(name) instanceof String text ? text : null;
   }
 
   /**
@@ -131,16 +137,11 @@ public class LocalBatches {
   }
 
   private Map<String, String> write(
-      Caller caller,
-      byte[] body,
-      @Nullable String key,
-      boolean minimal,
-      Optional<ReplicationLevel> level) {
+      Caller caller, byte[] body, BatchTerms terms, Optional<ReplicationLevel> level) {
     metrics.get().counter("parley.local.batches").increment();
     try {
-      List<Lines.Line> lines = BatchResource.split(settings.get(), body);
       JsonBody written =
-          BatchResource.write(data.get(), caller, body, lines, key, false, minimal, INSTANCE)
+          BatchResource.write(data.get(), caller, body, terms, INSTANCE)
               .toCompletableFuture()
               .get(AsyncResponses.WAIT.toSeconds(), TimeUnit.SECONDS);
       if (level.isEmpty()) {
@@ -177,6 +178,7 @@ public class LocalBatches {
     answer.put("body", new String(body, StandardCharsets.UTF_8));
     try {
       answer.put("cursor", sessions.now(false));
+      answer.put("time", Long.toString(node.hybridTime()));
       answer.put("servedBy", node.state().current().toString());
     } catch (ReplicationException e) {
       // The node is stopping. That must not turn a committed write into a refusal.

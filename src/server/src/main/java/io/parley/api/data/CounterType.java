@@ -7,6 +7,7 @@ import io.parley.crdt.PnCounter;
 import io.parley.node.DataServices;
 import io.parley.node.NodeStatus;
 import io.parley.node.state.CounterService;
+import io.parley.node.state.Repetition;
 import io.parley.node.writer.Write;
 import io.parley.persistence.query.NamedCellReader;
 import io.parley.persistence.query.NamedPage;
@@ -15,6 +16,7 @@ import io.parley.replica.CounterCell;
 import io.parley.replica.Counters;
 import io.parley.replica.NamedCell;
 import io.parley.replica.ReplicaState;
+import io.parley.replica.internal.lane.Change;
 import jakarta.json.JsonObjectBuilder;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +52,8 @@ public final class CounterType implements DataType<PnCounter> {
             CounterCell.KIND,
             RESET,
             List.of(),
-            (data, name, fields) -> () -> resetting(data, name)));
+            (data, name, fields) -> () -> resetting(data, name),
+            Resets.repeater(Change.REPEATABLE)));
   }
 
   @Override
@@ -132,7 +135,11 @@ public final class CounterType implements DataType<PnCounter> {
                   // This differs from a single request, and must stay so, because its hash is
                   // stored.
                   request("count", name, change, floor));
-        });
+        },
+        (_, name, fields) ->
+            new Repetition<>(
+                new Change(Change.Type.ADD, name, sign * by(fields)),
+                (batch, _) -> CounterJson.brief(name, batch.counter(name))));
   }
 
   /** Identifies the request under an idempotency key. Its hash is stored, so its form must stay. */

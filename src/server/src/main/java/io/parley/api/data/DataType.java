@@ -12,12 +12,14 @@ import io.parley.api.text.Quoted;
 import io.parley.node.DataServices;
 import io.parley.node.NodeStatus;
 import io.parley.node.error.UnknownNameException;
+import io.parley.node.state.Repetition;
 import io.parley.persistence.query.NamedCellReader;
 import io.parley.persistence.query.NamedPage;
 import io.parley.replica.CellKey;
 import io.parley.replica.CellKind;
 import io.parley.replica.NamedCell;
 import io.parley.replica.ReplicaState;
+import io.parley.replica.internal.lane.Change;
 import jakarta.json.JsonObjectBuilder;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +43,8 @@ public interface DataType<V> {
    * @param kind of the cells that it writes
    * @param fields those besides {@code op}, {@code name} and {@code key}
    */
-  record BatchOp(CellKind<?> kind, String name, List<String> fields, Parser parser) {
+  record BatchOp(
+      CellKind<?> kind, String name, List<String> fields, Parser parser, Repeater repeater) {
     /** The name of the cells that a line writes. */
     public CellKey key(String item, JsonFields line) {
       return new CellKey(kind, DataTypes.of(kind).cellName(item, line));
@@ -61,11 +64,25 @@ public interface DataType<V> {
         return NameRights.write(rights, item, write.get());
       };
     }
+
+    /** How a valid line behaves in a request that has failed over. Only a reader sees the value. */
+    public Repetition<JsonObjectBuilder> repetition(
+        DataServices data, String item, JsonFields line, Rights rights) {
+      Repetition<JsonObjectBuilder> plain = repeater.of(data, item, line);
+      return new Repetition<>(
+          WriteTerms.isConditional(line) ? Change.ONCE : plain.change(),
+          plain.recall().andThen(json -> NameRights.shown(rights, item, json)));
+    }
   }
 
   /** Invalid fields fail the whole batch; a refusal by the returned supplier fails one line. */
   interface Parser {
     Supplier<DataWrite<?>> parse(DataServices data, String name, JsonFields fields);
+  }
+
+  /** Describes a line for a failover, as if it had no condition and its caller had all rights. */
+  interface Repeater {
+    Repetition<JsonObjectBuilder> of(DataServices data, String name, JsonFields fields);
   }
 
   /** The watch parameter for a name, and the member that has the name in events. */

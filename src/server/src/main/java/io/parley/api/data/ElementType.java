@@ -8,6 +8,7 @@ import io.parley.api.stream.WatchFilter;
 import io.parley.api.stream.Watchable;
 import io.parley.api.text.Json;
 import io.parley.api.text.Quoted;
+import io.parley.crdt.VersionVector;
 import io.parley.node.DataServices;
 import io.parley.node.NodeStatus;
 import io.parley.node.error.UnknownNameException;
@@ -15,14 +16,19 @@ import io.parley.node.state.Element;
 import io.parley.node.state.ElementService;
 import io.parley.node.state.ElementVersion;
 import io.parley.node.state.Expiry;
+import io.parley.node.state.Repetition;
 import io.parley.node.state.Value;
 import io.parley.persistence.query.NamedCellReader;
 import io.parley.persistence.query.NamedPage;
 import io.parley.replica.CellKind;
 import io.parley.replica.CellKinds;
 import io.parley.replica.ElementCell;
+import io.parley.replica.Elements;
 import io.parley.replica.NamedCell;
 import io.parley.replica.ReplicaState;
+import io.parley.replica.Stamp;
+import io.parley.replica.WriteBatch;
+import io.parley.replica.internal.lane.Change;
 import jakarta.json.JsonObjectBuilder;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -212,8 +218,8 @@ public final class ElementType implements DataType<Element> {
       ofWrite.addAll(List.of("json", "text", "base64", "mediaType"));
     }
     return List.of(
-        new BatchOp(kind, writeOp, ofWrite, this::writeLine),
-        new BatchOp(kind, removeOp, terms, this::removeLine));
+        new BatchOp(kind, writeOp, ofWrite, this::writeLine, this::writtenAgain),
+        new BatchOp(kind, removeOp, terms, this::removeLine, this::removedAgain));
   }
 
   private Supplier<DataWrite<?>> writeLine(DataServices data, String name, JsonFields line) {
@@ -226,6 +232,50 @@ public final class ElementType implements DataType<Element> {
   private Supplier<DataWrite<?>> removeLine(DataServices data, String name, JsonFields line) {
     ElementService.Target target = target(name, line);
     return () -> removing(data, target);
+  }
+
+  private Repetition<JsonObjectBuilder> writtenAgain(
+      DataServices data, String collection, JsonFields line) {
+    String name = cellName(collection, line);
+    Value value = hasValues() ? ValueFields.read(line, data.settings()) : null;
+    Expiry expiry = WriteTerms.expiry(line);
+    return new Repetition<>(
+        new Change(hasValues() ? Change.Type.ENTRY : Change.Type.MEMBER, name, 0),
+        (batch, copy) -> {
+          ElementCell cell =
+              batch.named(kind, name).stream()
+                  .filter(copy::has)
+                  .findFirst()
+                  .orElseGet(() -> rebuilt(name, copy.stamp(), value, expiry));
+          return json.written(new ElementService.Written(cell, values(batch, name), 0));
+        });
+  }
+
+  /** An earlier attempt's cell that a later write has replaced, as far as a response shows it. */
+  private ElementCell rebuilt(String name, Stamp stamp, @Nullable Value value, Expiry expiry) {
+    return new ElementCell(
+        kind,
+        stamp,
+        name,
+        0,
+        VersionVector.EMPTY,
+        value == null ? null : value.mediaType(),
+        value == null ? new byte[0] : value.bytes(),
+        expiry.time(stamp.timestamp()));
+  }
+
+  private Repetition<JsonObjectBuilder> removedAgain(
+      DataServices data, String collection, JsonFields line) {
+    String name = cellName(collection, line);
+    // A removal writes one tombstone if it finds any value, and none otherwise.
+    return new Repetition<>(
+        Change.REPEATABLE,
+        (batch, copy) ->
+            json.removed(name, new ElementService.Removed(copy.cells(), values(batch, name))));
+  }
+
+  private int values(WriteBatch batch, String name) {
+    return Elements.values(batch.named(kind, name), batch.now()).size();
   }
 
   private ElementService.Target target(String name, JsonFields line) {

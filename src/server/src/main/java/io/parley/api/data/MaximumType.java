@@ -6,12 +6,14 @@ import io.parley.api.response.DataWrite;
 import io.parley.api.text.Json;
 import io.parley.node.DataServices;
 import io.parley.node.NodeStatus;
+import io.parley.node.state.Repetition;
 import io.parley.persistence.query.NamedCellReader;
 import io.parley.persistence.query.NamedPage;
 import io.parley.replica.CellKind;
 import io.parley.replica.MaxCell;
 import io.parley.replica.NamedCell;
 import io.parley.replica.ReplicaState;
+import io.parley.replica.internal.lane.Change;
 import jakarta.json.JsonObjectBuilder;
 import java.util.List;
 import java.util.Optional;
@@ -39,9 +41,15 @@ public final class MaximumType implements DataType<MaxCell> {
   @Override
   public List<BatchOp> batchOps() {
     return List.of(
-        new BatchOp(MaxCell.KIND, "raise", List.of("value"), this::raiseLine),
         new BatchOp(
-            MaxCell.KIND, RESET, List.of(), (data, name, fields) -> () -> resetting(data, name)));
+            MaxCell.KIND, "raise", List.of("value"), this::raiseLine, MaximumType::raisedAgain),
+        // A late copy of a reset would also remove smaller values that were raised after it.
+        new BatchOp(
+            MaxCell.KIND,
+            RESET,
+            List.of(),
+            (data, name, fields) -> () -> resetting(data, name),
+            Resets.repeater(Change.ONCE)));
   }
 
   @Override
@@ -59,7 +67,11 @@ public final class MaximumType implements DataType<MaxCell> {
 
   @Override
   public JsonObjectBuilder json(String name, MaxCell cell) {
-    return Json.object().add("name", name).add("value", Long.toString(cell.value()));
+    return json(name, cell.value());
+  }
+
+  private static JsonObjectBuilder json(String name, long value) {
+    return Json.object().add("name", name).add("value", Long.toString(value));
   }
 
   @Override
@@ -85,6 +97,19 @@ public final class MaximumType implements DataType<MaxCell> {
 
   DataWrite<Optional<MaxCell>> resetting(DataServices data, String name) {
     return Resets.write(RESET, name, data.cells().removing(batch -> MaxCell.reset(batch, name)));
+  }
+
+  private static Repetition<JsonObjectBuilder> raisedAgain(
+      DataServices data, String name, JsonFields fields) {
+    long value = value(fields);
+    return new Repetition<>(
+        new Change(Change.Type.RAISE, name, 0),
+        (batch, _) ->
+            json(
+                name,
+                MaxCell.greatest(batch.named(MaxCell.KIND, name))
+                    .map(present -> Math.max(present.value(), value))
+                    .orElse(value)));
   }
 
   private Supplier<DataWrite<?>> raiseLine(DataServices data, String name, JsonFields fields) {

@@ -77,6 +77,11 @@ public final class NameRights {
         write.bytes());
   }
 
+  /** The part of a write's response that the caller may see. */
+  static JsonObjectBuilder shown(Rights rights, String name, JsonObjectBuilder response) {
+    return rights.mayReadName(name) ? response : ownFields(response.build());
+  }
+
   private static JsonObjectBuilder ownFields(JsonObject response) {
     JsonObjectBuilder json = Json.object();
     OWN_FIELDS.stream()

@@ -13,6 +13,7 @@ import io.parley.node.NodeStatus;
 import io.parley.node.state.Expiry;
 import io.parley.node.state.Precondition;
 import io.parley.node.state.RegisterService;
+import io.parley.node.state.Repetition;
 import io.parley.node.state.Value;
 import io.parley.persistence.query.NamedCellReader;
 import io.parley.persistence.query.NamedPage;
@@ -22,12 +23,14 @@ import io.parley.replica.NamedCell;
 import io.parley.replica.RegisterCell;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Stamp;
+import io.parley.replica.internal.lane.Change;
 import jakarta.json.JsonObjectBuilder;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Last-writer-wins values. */
@@ -63,12 +66,14 @@ public final class RegisterType implements DataType<RegisterCell> {
                 EXPIRES,
                 WriteTerms.IF_MATCH,
                 WriteTerms.IF_NONE_MATCH),
-            this::putLine),
+            this::putLine,
+            this::putAgain),
         new BatchOp(
             RegisterCell.KIND,
             "delete",
             List.of(WriteTerms.IF_MATCH, WriteTerms.IF_NONE_MATCH),
-            this::deleteLine));
+            this::deleteLine,
+            this::deletedAgain));
   }
 
   @Override
@@ -221,6 +226,43 @@ public final class RegisterType implements DataType<RegisterCell> {
     Precondition precondition = WriteTerms.precondition(fields);
     Expiry expiry = WriteTerms.expiry(fields);
     return () -> putting(data, name, value, precondition, expiry);
+  }
+
+  private Repetition<JsonObjectBuilder> putAgain(
+      DataServices data, String name, JsonFields fields) {
+    Value value = ValueFields.read(fields, data.settings());
+    Expiry expiry = WriteTerms.expiry(fields);
+    return repetition(
+        name,
+        stamp ->
+            new RegisterCell(
+                stamp,
+                name,
+                value.mediaType(),
+                value.bytes(),
+                expiry.time(stamp.timestamp()),
+                null));
+  }
+
+  private Repetition<JsonObjectBuilder> deletedAgain(
+      DataServices data, String name, JsonFields fields) {
+    return repetition(name, stamp -> new RegisterCell(stamp, name, null, null));
+  }
+
+  /**
+   * @param replaced builds the earlier attempt's cell again, if a later write has replaced it
+   */
+  private Repetition<JsonObjectBuilder> repetition(
+      String name, Function<Stamp, RegisterCell> replaced) {
+    return new Repetition<>(
+        Change.REPEATABLE,
+        (batch, copy) ->
+            json(
+                name,
+                batch
+                    .register(name)
+                    .filter(copy::has)
+                    .orElseGet(() -> replaced.apply(copy.stamp()))));
   }
 
   private Supplier<DataWrite<?>> deleteLine(DataServices data, String name, JsonFields fields) {

@@ -2,7 +2,10 @@ package io.parley.api.data;
 
 import io.parley.api.response.DataWrite;
 import io.parley.api.text.Json;
+import io.parley.node.state.Repetition;
 import io.parley.node.writer.Write;
+import io.parley.replica.internal.lane.Change;
+import jakarta.json.JsonObjectBuilder;
 import java.util.List;
 
 /**
@@ -13,6 +16,14 @@ final class Resets {
   private Resets() {}
 
   static <T> DataWrite<T> write(String op, String name, Write<T> reset) {
-    return new DataWrite<>(reset, before -> Json.object().add("name", name), List.of(op, name));
+    return new DataWrite<>(reset, before -> json(name), List.of(op, name));
+  }
+
+  static DataType.Repeater repeater(Change change) {
+    return (_, name, _) -> new Repetition<>(change, (_, _) -> json(name));
+  }
+
+  private static JsonObjectBuilder json(String name) {
+    return Json.object().add("name", name);
   }
 }

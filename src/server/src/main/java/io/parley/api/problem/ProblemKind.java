@@ -19,6 +19,8 @@ public enum ProblemKind {
   STALE_STATE("stale-state", 409, "The request is out of date"),
   STALE_EPOCH("stale-epoch", 409, "The group was rewound or created again"),
   UNKNOWN_LANE("unknown-lane", 409, "This node does not know the lane"),
+  DEADLINE_MISSED("deadline-missed", 409, "The request cannot be stamped by its deadline"),
+  NO_FAILOVER("no-failover", 409, "The write cannot fail over"),
   UNHANDLED_CORRECTION("unhandled-correction", 409, "The next entry is a correction"),
   NOT_OWNER("not-owner", 409, "The member does not own the partition"),
   STATE_MISSING("state-missing", 409, "This node lacks the bytes of a state"),

@@ -8,6 +8,7 @@ import io.parley.node.error.BelowFloorException;
 import io.parley.node.error.CheckpointVerificationFailedException;
 import io.parley.node.error.LimitReachedException;
 import io.parley.node.error.MergeConflictException;
+import io.parley.node.error.NoFailoverException;
 import io.parley.node.error.NodeNotRegisteredException;
 import io.parley.node.error.ParleyException;
 import io.parley.node.error.PreconditionFailedException;
@@ -24,6 +25,7 @@ import io.parley.persistence.transaction.FullDisk;
 import io.parley.replica.DamagedException;
 import io.parley.replica.InDoubtException;
 import io.parley.replica.StoreException;
+import io.parley.replica.internal.lane.DeadlineMissedException;
 import io.parley.retention.ErasureForbiddenException;
 import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.WebApplicationException;
@@ -56,6 +58,7 @@ public final class Problems {
           Map.entry(LimitReachedException.class, ProblemKind.LIMIT_REACHED),
           Map.entry(MergeConflictException.class, ProblemKind.MERGE_CONFLICT),
           Map.entry(NodeNotRegisteredException.class, ProblemKind.NODE_NOT_REGISTERED),
+          Map.entry(NoFailoverException.class, ProblemKind.NO_FAILOVER),
           Map.entry(PreconditionFailedException.class, ProblemKind.PRECONDITION_FAILED),
           Map.entry(ReplicationException.class, ProblemKind.REPLICATION),
           Map.entry(SerialisationException.class, ProblemKind.SERIALISATION),
@@ -89,6 +92,9 @@ public final class Problems {
     }
     if (cause instanceof ExchangeException refused) {
       return Problem.of(ProblemKind.named(refused.type()), String.valueOf(refused.getMessage()));
+    }
+    if (cause instanceof DeadlineMissedException) {
+      return Problem.of(ProblemKind.DEADLINE_MISSED, String.valueOf(cause.getMessage()));
     }
     if (cause instanceof ArchiveException) {
       return Problem.of(ProblemKind.ARCHIVE_UNAVAILABLE, String.valueOf(cause.getMessage()));

@@ -10,7 +10,9 @@ import java.util.Set;
 /** The request headers that ask for a guarantee. A route refuses those that it cannot honour. */
 public enum ParleyHeader {
   CURSOR("Parley-Cursor", "on any route"),
+  DEADLINE("Parley-Deadline", ParleyHeader.ON_BATCHES),
   EXPIRES("Parley-Expires", "only on a PUT of a register, a set's member or a map's entry"),
+  FAILOVER("Parley-Failover", ParleyHeader.ON_BATCHES),
   ID("Parley-Id", ParleyHeader.ON_APPENDS),
   KEY("Parley-Key", ParleyHeader.ON_APPENDS),
   LANE("Parley-Lane", "only on writes that remember an Idempotency-Key"),
@@ -19,9 +21,11 @@ public enum ParleyHeader {
   ROOT("Parley-Root", "only with a checkpoint's state"),
   SOURCE("Parley-Source", ParleyHeader.ON_APPENDS),
   SOURCE_SEQUENCE("Parley-Source-Sequence", ParleyHeader.ON_APPENDS),
-  TARGET("Parley-Target", "on any route");
+  TARGET("Parley-Target", "on any route"),
+  TIME("Parley-Time", ParleyHeader.ON_BATCHES);
 
   private static final String PREFIX = "Parley-";
+  private static final String ON_BATCHES = "only on a POST to /batch";
   private static final String ON_APPENDS =
       "only on a POST to /streams/{stream}/entries or /log/entries";
 

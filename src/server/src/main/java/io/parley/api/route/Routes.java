@@ -5,7 +5,9 @@ import static io.parley.access.Role.AUDITOR;
 import static io.parley.access.Role.MONITOR;
 import static io.parley.access.Role.READER;
 import static io.parley.access.Role.WRITER;
+import static io.parley.api.route.ParleyHeader.DEADLINE;
 import static io.parley.api.route.ParleyHeader.EXPIRES;
+import static io.parley.api.route.ParleyHeader.FAILOVER;
 import static io.parley.api.route.ParleyHeader.ID;
 import static io.parley.api.route.ParleyHeader.KEY;
 import static io.parley.api.route.ParleyHeader.LANE;
@@ -14,6 +16,7 @@ import static io.parley.api.route.ParleyHeader.REPLACES;
 import static io.parley.api.route.ParleyHeader.ROOT;
 import static io.parley.api.route.ParleyHeader.SOURCE;
 import static io.parley.api.route.ParleyHeader.SOURCE_SEQUENCE;
+import static io.parley.api.route.ParleyHeader.TIME;
 import static io.parley.api.route.RouteRow.log;
 import static io.parley.api.route.RouteRow.path;
 
@@ -108,7 +111,11 @@ public final class Routes {
           path("conflicts/**", READER).cells().indexed(),
           path("reads", READER).allow(READER, "POST").readOnly().cells().indexed(),
           path("watch/**", READER).with(Trait.EVENT_STREAM, "v1/watch").indexed(),
-          path("batch/**", ADMIN).allow(WRITER, "POST").accepts(NODES, LANE).gzip().indexed(),
+          path("batch/**", ADMIN)
+              .allow(WRITER, "POST")
+              .accepts(NODES, LANE, DEADLINE, TIME, FAILOVER)
+              .gzip()
+              .indexed(),
           // An application opens checkpoints so often that they would drown the audit log.
           path("checkpoints", READER).partlyAdmin(WRITER, "POST").accepts(NODES, LANE).indexed(),
           path("checkpoints/policy", READER).accepts(NODES, LANE).cells(),

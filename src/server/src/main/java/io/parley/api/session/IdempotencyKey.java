@@ -53,7 +53,8 @@ public final class IdempotencyKey {
     return LaneRequest.of(parts.group(1), Long.parseLong(parts.group(2)), caller.name()).key();
   }
 
-  private static @Nullable String single(HttpServletRequest request, String header) {
+  /** A header that may occur once; null if it is absent. */
+  public static @Nullable String single(HttpServletRequest request, String header) {
     List<String> values = Collections.list(request.getHeaders(header));
     if (values.size() > 1) {
       throw RequestException.invalid(

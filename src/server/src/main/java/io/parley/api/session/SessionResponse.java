@@ -1,5 +1,6 @@
 package io.parley.api.session;
 
+import io.parley.api.route.ParleyHeader;
 import io.parley.api.route.Route;
 import io.parley.node.error.ParleyException;
 import jakarta.servlet.ServletOutputStream;
@@ -26,6 +27,7 @@ public final class SessionResponse extends HttpServletResponseWrapper {
     if (!isCommitted()) {
       try {
         setHeader(Target.SERVED_BY, sessions.origin());
+        setHeader(ParleyHeader.TIME.label(), Long.toString(sessions.time()));
         sessions.lag().ifPresent(one -> setHeader("Parley-Behind", Long.toString(one.writes())));
         // A cursor that covers the cells that were read needs the store. A server error shows no
         // cells, and must not wait for a failing store a second time.

@@ -77,7 +77,11 @@ public class Sessions {
    * @param cellsRead whether the response shows named cells that were read from the store
    */
   public String now(boolean cellsRead) {
-    ReplicaState state = cellsRead ? cells.get().visibleState() : node.state();
+    return cursor(cellsRead ? cells.get().visibleState() : node.state());
+  }
+
+  /** A state's versions as a cursor. */
+  public static String cursor(ReplicaState state) {
     StringBuilder cursor = new StringBuilder();
     for (OriginState origin : state.latestWritten()) {
       String item = origin.origin() + "=" + origin.version();
@@ -116,13 +120,18 @@ public class Sessions {
     return node.lag();
   }
 
+  /** As {@link NodeStatus#hybridTime}. */
+  long time() {
+    return node.hybridTime();
+  }
+
   /** The origin under which this node writes. */
   String origin() {
     return node.state().current().toString();
   }
 
   /** Merges the cursors into one version vector. */
-  static VersionVector versions(List<String> cursors) {
+  public static VersionVector versions(List<String> cursors) {
     VersionVector all = VersionVector.empty();
     String items = String.join(" ", cursors).strip();
     // A node without writes sends an empty cursor.
@@ -215,16 +224,21 @@ public class Sessions {
   }
 
   private Problem behind(VersionVector seen) {
-    long lost = data.get().feed().surviving(seen).lacks(seen);
+    return Problems.of(behind(seen, node, data.get()));
+  }
+
+  /** The refusal of a cursor that the node does not cover. */
+  public static RequestException behind(VersionVector seen, NodeStatus node, DataServices data) {
+    long lost = data.feed().surviving(seen).lacks(seen);
     if (lost > 0) {
       // Waiting cannot help, but the kind is still BEHIND, because clients respond to that kind
       // by dropping their cursor.
-      return Problem.of(
+      return new RequestException(
           ProblemKind.BEHIND,
           "%s: no node has %d of these writes any more, as after a restore; continue without this cursor"
               .formatted(HEADER, lost));
     }
-    return Problem.of(
+    return new RequestException(
         ProblemKind.BEHIND,
         "%s: this node lacks %d of these writes; retry, or ask another node"
             .formatted(HEADER, node.state().version().lacks(seen)));

@@ -43,7 +43,9 @@ class BatchLineFuzzTest {
   }
 
   private static void write(byte[] line, WriteBatch batch) {
-    BatchLine<?> read = BatchLine.read(BatchLine.fields(line), DATA, CALLER, false);
+    BatchLine<?> read =
+        BatchLine.read(
+            BatchLine.fields(line), DATA, CALLER, new BatchTerms(null, false, false, null));
     if (JsonFields.ofLine(line, "json").has("key")) {
       return; // only the database can detect reuse
     }

@@ -35,6 +35,7 @@ import io.parley.replica.NamedCell;
 import io.parley.replica.OriginState;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.internal.CounterExpiry;
+import io.parley.replica.internal.lane.MarkCell;
 import io.parley.segment.MemoryPages;
 import io.parley.segment.Segments;
 import java.util.HashMap;
@@ -133,12 +134,16 @@ final class MemoryNode implements NodeStatus {
     // The policies of streams and of patterns are different kinds with this label.
     return CellKinds.traits(cell.kind()).label().equals("retention")
         || cell instanceof ErasureCell
+        || (cell instanceof MarkCell mark && mark.isOfFailover())
         || (cell.kind().equals(CellKinds.definitions().kind())
             && cell.name().startsWith(CounterExpiry.KIND))
         || CellKinds.traits(cell.kind()).expires(cell) > 0;
   }
 
-  /** Whether it has ever stored a policy, an erasure, an expiring value or a rule for counters. */
+  /**
+   * Whether it has ever stored a policy, an erasure, an expiring value, a rule for counters, or a
+   * failover.
+   */
   boolean needsCleaner() {
     return needsCleaner;
   }

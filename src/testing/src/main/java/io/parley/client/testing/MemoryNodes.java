@@ -7,7 +7,9 @@ import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.Problems;
 import io.parley.api.problem.RequestException;
 import io.parley.api.response.JsonBody;
+import io.parley.api.route.ParleyHeader;
 import io.parley.api.session.ReplicationLevel;
+import io.parley.api.session.Sessions;
 import io.parley.api.session.Target;
 import io.parley.crdt.VersionVector;
 import io.parley.local.LocalNetwork;
@@ -122,13 +124,25 @@ final class MemoryNodes {
     } catch (RuntimeException e) {
       reply = Reply.of(Problems.of(e), call);
     }
-    return reply.with("Parley-Served-By", node.state().current().toString());
+    return reply
+        .with("Parley-Served-By", node.state().current().toString())
+        .with(ParleyHeader.TIME.label(), Long.toString(node.hybridTime()))
+        .with(ParleyHeader.CURSOR.label(), Sessions.cursor(node.state()));
   }
 
   private Reply serve(MemoryNode node, Call call) {
     Optional<ReplicationLevel> level =
         ReplicationLevel.of(call.header(ReplicationLevel.HEADER), null);
-    Reply first = serveOnceCaughtUp(() -> routes.serve(node, call));
+    VersionVector seen =
+        Sessions.versions(call.request().headers().allValues(ParleyHeader.CURSOR.label()));
+    Reply first =
+        serveOnceCaughtUp(
+            () -> {
+              if (!node.state().version().covers(seen)) {
+                throw Sessions.behind(seen, node, node.data());
+              }
+              return routes.serve(node, call);
+            });
     Poll poll = first.poll();
     Reply reply = poll == null ? first : await(poll);
     replicate();

@@ -5,6 +5,7 @@ import io.parley.access.Role;
 import io.parley.api.admin.DiscoveryJson;
 import io.parley.api.admin.ReplicaResource;
 import io.parley.api.batch.BatchResource;
+import io.parley.api.batch.BatchTerms;
 import io.parley.api.data.DataType;
 import io.parley.api.data.DataTypes;
 import io.parley.api.data.ElementType;
@@ -103,8 +104,11 @@ final class Routes {
                 node.data(),
                 CALLER,
                 call.bodyWithin(node.data().settings(), LimitSettings.MAX_LINES_BYTES),
-                call.idempotencyKey(),
-                BatchResource.isAtomic(call.parameter("atomic")),
+                BatchTerms.of(
+                    call.idempotencyKey(),
+                    BatchResource.isAtomic(call.parameter("atomic")),
+                    false,
+                    header -> call.header(header.label())),
                 call.path())
             .toCompletableFuture()
             .join()
