@@ -74,7 +74,7 @@ public final class AppendOptions {
   /**
    * Uses the application's own idempotency key, 1 to 200 printable ASCII characters. For a day, the
    * same node repeats its first response to an append with it, even after this process has ended.
-   * Other nodes do not know it, so an unconfirmed append waits for its node. Prefer {@link
+   * Other nodes do not know it, so the append ends unconfirmed if its node fails. Prefer {@link
    * #withId}.
    */
   public AppendOptions withIdempotencyKey(String idempotencyKey) {
@@ -92,7 +92,7 @@ public final class AppendOptions {
         key, identity, idempotencyKey, Objects.requireNonNull(level, "level"), atLeastOnce);
   }
 
-  /** Prefers a duplicate to waiting for an unreachable node; see {@link EventLog#atLeastOnce}. */
+  /** Prefers a duplicate to an unknown outcome; see {@link EventLog#atLeastOnce}. */
   public AppendOptions atLeastOnce() {
     return new AppendOptions(key, identity, idempotencyKey, level, true);
   }

@@ -24,9 +24,4 @@ final class ClientFailures implements Failures {
   public RefusedException copy(RefusedException refusal) {
     return refusal.copy();
   }
-
-  @Override
-  public NotReplicatedException ofOneWrite(NotReplicatedException request, String response) {
-    return request.withResponse(response);
-  }
 }

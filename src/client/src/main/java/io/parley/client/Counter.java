@@ -103,8 +103,8 @@ public final class Counter {
 
   /**
    * Removes what the responding node has counted, and with it the name. Changes that it has not
-   * received survive, and concurrent resets remove nothing twice. Retries go only to that node,
-   * which resets once.
+   * received survive, and concurrent resets remove nothing twice. It resets once, even if it takes
+   * retries.
    *
    * <p>It reports no amount, because resets at two nodes would each report the same one. To take an
    * amount exactly once, {@link AtomicBatch#subtract subtract} it with a floor.

@@ -52,9 +52,9 @@ public final class EventLog extends LogView {
   }
 
   /**
-   * The same log, for callers who prefer a duplicate to waiting for an unreachable node. It matters
-   * only for appends with an idempotency key, because all others have an identity. If one stays
-   * unconfirmed for a few seconds, it goes to the next node, and consumers may get it twice.
+   * The same log, for callers who prefer a duplicate to an unknown outcome. It matters only for
+   * appends with an idempotency key, because all others have an identity. If one stays unconfirmed
+   * for about two seconds, it goes to the next node, and consumers may get it twice.
    */
   public EventLog atLeastOnce() {
     return new EventLog(nodes, filter, stream, true);
@@ -89,9 +89,12 @@ public final class EventLog extends LogView {
   /** As {@link #append(Object, Codec, AppendOptions)}, without waiting. */
   public <T> CompletableFuture<Appended> appendAsync(
       T value, Codec<? super T> codec, AppendOptions options) {
-    Write write = options.append(stream, codec.mediaType(), codec.encode(value)).write();
+    Write write =
+        options
+            .append(stream, codec.mediaType(), codec.encode(value))
+            .write(atLeastOnce || options.isAtLeastOnce());
     Nodes to = options.level().map(nodes::withLevel).orElse(nodes);
-    return (atLeastOnce || options.isAtLeastOnce() ? to.writeAtLeastOnce(write) : to.write(write))
+    return to.write(write)
         .thenApply(response -> Appended.of(Json.members(response), options.identity().isPresent()));
   }
 

@@ -5,7 +5,8 @@ package io.parley.client;
  *
  * <p>The floor holds if every subtraction from the counter names the same node, because that node
  * then knows them all. So the write never fails over: while the node is away, it fails with an
- * {@link UnavailableException}.
+ * {@link UnavailableException}, or with an {@link UnconfirmedException} if the node may have taken
+ * it.
  *
  * @param node the node's id, such as {@code n1}
  * @see Counter#trySubtract

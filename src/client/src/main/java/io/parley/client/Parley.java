@@ -380,7 +380,8 @@ public final class Parley implements AutoCloseable {
     for (int i = 0; i < endpoints.size(); i++) {
       Duration turn = Duration.ofNanos((end - System.nanoTime()) / (endpoints.size() - i));
       try {
-        if (Outcome.of(Pending.read(nodes, endpoints.get(i).route().probe(turn)))) {
+        if (Outcome.of(
+            Pending.read(nodes, endpoints.get(i).watch(endpoints.get(i).route().probe(turn))))) {
           return true;
         }
       } catch (RefusedException e) {

@@ -94,7 +94,7 @@ class FailoverTest {
   }
 
   @Test
-  void aBatchWithACounterWaitsForItsNode() {
+  void aBatchWithACounterIsRepeatedAtANodeThatIsAlive() {
     first.failNext(Fault.LOST_AFTER);
     parley.batch().append(parley.stream("orders"), "a", TEXT).add(parley.counter("b"), 1).commit();
     assertEquals(List.of("a", "b"), first.entries());
@@ -102,7 +102,7 @@ class FailoverTest {
   }
 
   @Test
-  void anAppendWithAnIdempotencyKeyWaitsForItsNode() {
+  void anAppendWithAnIdempotencyKeyIsRepeatedAtANodeThatIsAlive() {
     first.failNext(Fault.LOST_AFTER);
     parley.stream("orders").append("a", TEXT, DEFAULT.withIdempotencyKey("k"));
     assertEquals(List.of(""), first.stored("id"));

@@ -145,7 +145,7 @@ class ParleyTest {
   }
 
   @Test
-  void whileANodeIsFrozenNewWritesGoToTheNextAndOldOnesWaitForIt() throws IOException {
+  void whileANodeIsFrozenWritesGoToTheNextUnlessOnlyItHasTheirKey() throws IOException {
     try (UnreliableNode frozen = new UnreliableNode(1, 0);
         UnreliableNode other = new UnreliableNode(1, 0);
         Parley parley = connect(Eventually.DEADLINE, frozen, other)) {
@@ -155,14 +155,10 @@ class ParleyTest {
       for (int i = 0; i < 50; i++) {
         later.add(parley.log().appendAsync("later", Codec.text()));
       }
-      while (other.entries().isEmpty()) {
-        end(parley.log().appendAsync("new", Codec.text()).orTimeout(1, TimeUnit.SECONDS));
-      }
-      assertTrue(!old.isDone());
-      frozen.thaw();
-      assertEquals("done", end(old));
+      assertEquals("UnconfirmedException", end(old));
       later.forEach(write -> assertEquals("done", end(write)));
-      assertEquals(1, Collections.frequency(frozen.entries(), "old"));
+      frozen.thaw();
+      assertEquals(0, Collections.frequency(other.entries(), "old"));
       assertEquals(50, Collections.frequency(UnreliableNode.merged(frozen, other), "later"));
     }
   }
@@ -359,7 +355,9 @@ class ParleyTest {
                       UnconfirmedException.class,
                       () -> parley.checkpoints().open("c", Set.of("n1")));
               assertEquals(frozen.uri(), doubt.node());
-              assertEquals(0, other.asked());
+              assertTrue(
+                  other.received().stream()
+                      .allMatch(one -> one.uri().getPath().endsWith("/status")));
               assertEquals(
                   "r", parley.checkpoints().submit("c", "n1", 1, new byte[1]), "the next call");
             }

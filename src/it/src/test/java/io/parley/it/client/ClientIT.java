@@ -159,6 +159,12 @@ class ClientIT extends ClusterTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
+  void writesFailOverAndCountOnce() throws Exception {
+    FailoverLoad.run(cluster);
+  }
+
+  @Test
   void aCheckpointIsWrittenAtOneNodeAndRestoredFromAnother() throws Exception {
     String id = "client-" + System.nanoTime();
     byte[] state = CheckpointApi.random(200_000);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.it.Tier;
+import io.parley.it.client.FailoverLoad;
 import io.parley.it.cluster.Cluster;
 import io.parley.it.server.Server;
 import io.parley.it.server.ServerSetup;
@@ -164,6 +165,11 @@ class WithPostgresIT {
       all.forEach(client -> client.check(log));
       assertEquals(0, each.client().verify().getJsonArray("mismatches").size());
     }
+  }
+
+  @Test
+  void writesFailOverAndCountOnce() throws Exception {
+    FailoverLoad.run(cluster);
   }
 
   @Test

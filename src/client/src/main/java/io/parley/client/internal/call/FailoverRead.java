@@ -85,6 +85,7 @@ record FailoverRead(
                 nodes.demanded(),
                 timeout,
                 large ? Duration.ofNanos(left) : timeout);
+    var _ = endpoint.watch(request);
     BooleanSupplier ready =
         path.startsWith("log/") ? probeIfSlow(endpoint, timeout, request) : () -> false;
     return request.handle(

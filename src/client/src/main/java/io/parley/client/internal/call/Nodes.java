@@ -10,7 +10,6 @@ import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.http.Request;
 import io.parley.client.internal.http.Versions;
 import io.parley.client.internal.watch.Watches;
-import io.parley.client.internal.write.AtLeastOnce;
 import io.parley.client.internal.write.Endpoint;
 import io.parley.client.internal.write.Endpoints;
 import io.parley.client.internal.write.Line;
@@ -37,7 +36,7 @@ import java.util.stream.Stream;
  * It chooses the node for each call: the first one that is up, in the order in which they were
  * named. Thread-safe.
  *
- * <p>A call takes one of three paths. A {@linkplain #write(Write) write} is queued in a {@link
+ * <p>A call takes one of three paths. A {@linkplain #write(Write) write} is queued at an {@link
  * Endpoint}, and shares a batch request with concurrent writes. Any other change is a {@link
  * SingleCall}, with a request of its own. A read is a {@link FailoverRead}.
  *
@@ -166,7 +165,7 @@ public final class Nodes {
   /** The same client with another level for its writes. */
   public Nodes withLevel(ReplicationLevel level) {
     Endpoints ofLevel =
-        levels.computeIfAbsent(level, added -> Endpoints.from(addresses, calls, added));
+        levels.computeIfAbsent(level, added -> endpoints.withLevel(addresses, added));
     // Endpoints that were added during or after close() would otherwise go on probing.
     if (closing.isFinished()) {
       ofLevel.close();
@@ -177,8 +176,7 @@ public final class Nodes {
   /** The same client, whose writes go only to the node with this id. */
   public Nodes at(String node) {
     Endpoints only =
-        pinned.computeIfAbsent(
-            new Pin(node, level()), pin -> Endpoints.only(node, addresses, calls, pin.level()));
+        pinned.computeIfAbsent(new Pin(node, level()), _ -> endpoints.at(node, addresses));
     if (closing.isFinished()) {
       only.close();
     } else if (only.all().get(0).route().target() == null) {
@@ -395,25 +393,6 @@ public final class Nodes {
     return Math.min(endpoints().size(), Math.max(TURNS, addresses.size()));
   }
 
-  /** Writes a line; fails at once if the queue is full. */
-  public CompletableFuture<String> write(Write write) {
-    return write(write, timeout);
-  }
-
-  /** Like {@link #write}, but each node gets only a part of the time to confirm it. */
-  public CompletableFuture<String> writeAtLeastOnce(Write write) {
-    if (turns() == 1) {
-      return write(write);
-    }
-    long turn = Math.min(READ.toNanos(), timeout.toNanos() / turns());
-    return new AtLeastOnce(
-            timeLimit -> write(write, timeLimit),
-            this::avoid,
-            turn,
-            System.nanoTime() + timeout.toNanos())
-        .write();
-  }
-
   private void avoid(URI node) {
     endpointsAt(node).forEach(Endpoint::failedToAnswer);
   }
@@ -441,7 +420,8 @@ public final class Nodes {
             .thenApply(warnings::logged);
   }
 
-  private CompletableFuture<String> write(Write write, Duration timeLimit) {
+  /** Writes a line; fails at once if the queue is full. */
+  public CompletableFuture<String> write(Write write) {
     // A write that is larger than the whole capacity takes all of it, or it could never be sent.
     int size = Math.min(write.json().length + OVERHEAD, capacity);
     if (isClosed() && !finishing) {
@@ -455,7 +435,7 @@ public final class Nodes {
                   + " bytes wait to be written already. Wait for earlier asynchronous writes to complete, and check that a node is reachable",
               null));
     }
-    Line line = new Line(write, timeLimit, endpoints);
+    Line line = new Line(write, timeout, endpoints);
     CompletableFuture<String> answer = line.answer();
     var _ = answer.whenComplete((body, failure) -> room.release(size));
     endpoints.dispatch(line);

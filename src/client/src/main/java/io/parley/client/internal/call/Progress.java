@@ -36,6 +36,11 @@ final class Progress {
     current = null;
   }
 
+  /** Prevents further attempts. */
+  synchronized void stop() {
+    stopped = true;
+  }
+
   /** Prevents further attempts, and returns the failure of the call. */
   synchronized ParleyException stop(InterruptedException interrupt) {
     stopped = true;

@@ -25,8 +25,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A request that is safe to repeat at any node, and on which a healthy node may spend seconds, such
  * as a view's query or the closing of a period. A short timeout cannot tell such a node from a
- * frozen one, so the node is probed while the request is open. The call moves on from a node that
- * fails or does not respond to the probe. Its attempts run one after another.
+ * frozen one, so the node is {@linkplain Endpoint#watch probed} while the request is open. The call
+ * moves on from a node that fails or does not respond to the probe. Its attempts run one after
+ * another.
  */
 public final class RepeatableCall {
   /** A node works on a view for this long before it says that the view is behind. */
@@ -36,8 +37,6 @@ public final class RepeatableCall {
   private static final Duration CLOSING_WAIT = Duration.ofSeconds(20);
 
   private static final int ACCEPTED = 202;
-
-  private static final Duration PROBE_AFTER = Duration.ofSeconds(1);
 
   private enum Kind {
     /** A request without a response has changed nothing that the caller must know of. */
@@ -227,8 +226,7 @@ public final class RepeatableCall {
     long left = Math.max(1_000_000, end - System.nanoTime());
     boolean cutShort = left < limit.toNanos();
     CompletableFuture<HttpResponse<byte[]>> open =
-        sender.apply(endpoint, cutShort ? Duration.ofNanos(left) : limit);
-    abandonIfSilent(endpoint, open);
+        endpoint.watch(sender.apply(endpoint, cutShort ? Duration.ofNanos(left) : limit));
     return open.handle(
         (response, failure) -> {
           if (response != null) {
@@ -242,31 +240,6 @@ public final class RepeatableCall {
           progress.end(SingleCall.mayBeTaken(result));
           return result;
         });
-  }
-
-  /**
-   * Probes the node once if the request is still open after {@link #PROBE_AFTER}, and fails the
-   * request if the probe fails. Only a probe tells a busy node from a frozen one. If no other node
-   * is up, there is nothing to gain, and the request stays open.
-   */
-  private void abandonIfSilent(Endpoint endpoint, CompletableFuture<HttpResponse<byte[]>> open) {
-    var _ =
-        nodes
-            .calls()
-            .ifOpenAfter(PROBE_AFTER, open)
-            .thenCompose(
-                later ->
-                    !hasAlternative(endpoint)
-                        ? CompletableFuture.completedFuture(true)
-                        : endpoint.route().probe())
-            .exceptionally(
-                failure ->
-                    open.completeExceptionally(
-                        new IOException(endpoint.node() + " has stopped responding", failure)));
-  }
-
-  private boolean hasAlternative(Endpoint endpoint) {
-    return nodes.endpoints().stream().anyMatch(other -> !other.equals(endpoint) && other.isUp());
   }
 
   /**

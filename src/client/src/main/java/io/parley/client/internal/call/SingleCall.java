@@ -8,6 +8,7 @@ import io.parley.client.internal.http.Lane;
 import io.parley.client.internal.http.Levels;
 import io.parley.client.internal.http.Request;
 import io.parley.client.internal.http.Route;
+import io.parley.client.internal.write.AbandonedException;
 import io.parley.client.internal.write.Endpoint;
 import io.parley.client.internal.write.Endpoints;
 import java.net.http.HttpResponse;
@@ -18,12 +19,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A write that has a request of its own instead of a line in a batch, such as the definition of a
  * view. It goes to the next node only if the previous one has certainly not taken it. Otherwise it
- * is retried at that node with the same number in the same {@link Lane}.
+ * is retried at that node with the same number in the same {@link Lane}. No other node can take it
+ * over, so it ends unconfirmed if its node fails while another is healthy.
  *
  * @param numbered whether it needs a lane
  * @param end the deadline, by {@link System#nanoTime}
@@ -54,11 +57,11 @@ public record SingleCall(
     }
     Optional<Lane> lane =
         numbered ? Optional.of(nodes.calls().lanes().take(target.name())) : Optional.empty();
-    return send(endpoint, target, lane)
+    return send(endpoint, target, lane, endpoint::watch)
         .thenCompose(
             result -> {
               if (!result.isFinal() && mayBeTaken(result)) {
-                return retry(endpoint, target, lane, result)
+                return retryWhileReady(endpoint, target, lane, result)
                     .whenComplete((_, _) -> lane.ifPresent(Lane::release));
               }
               if (isUnknownLane(result)) {
@@ -94,8 +97,7 @@ public record SingleCall(
     Endpoint endpoint = endpoints.getFirst();
     Duration turn = Duration.ofNanos(Math.min(nodes.turn(0).toNanos(), end - System.nanoTime()));
     return endpoint
-        .route()
-        .probe(turn)
+        .watch(endpoint.route().probe(turn))
         .handle((ready, failure) -> Optional.ofNullable(failure).map(Calls::cause))
         .thenCompose(
             failure -> {
@@ -112,16 +114,18 @@ public record SingleCall(
   }
 
   private CompletableFuture<Attempt> send(
-      Endpoint endpoint, Route.Target target, Optional<Lane> lane) {
+      Endpoint endpoint,
+      Route.Target target,
+      Optional<Lane> lane,
+      UnaryOperator<CompletableFuture<HttpResponse<byte[]>>> watch) {
     if (!progress.begin(target.address())) {
       return CompletableFuture.failedFuture(new CancellationException());
     }
     Duration left = Duration.ofNanos(Math.max(1, end - System.nanoTime()));
     Map<String, String> headers =
         lane.map(own -> Map.of(Lane.HEADER, own.header())).orElse(Map.of());
-    return nodes
-        .calls()
-        .call(target, request, headers, nodes.level(), left)
+    return watch
+        .apply(nodes.calls().call(target, request, headers, nodes.level(), left))
         .handle(
             (response, failure) -> {
               if (response == null) {
@@ -137,6 +141,22 @@ public record SingleCall(
               progress.end(mayBeTaken(result));
               return result;
             });
+  }
+
+  private CompletableFuture<HttpResponse<byte[]>> retryWhileReady(
+      Endpoint endpoint, Route.Target target, Optional<Lane> lane, Attempt first) {
+    CompletableFuture<HttpResponse<byte[]>> retries =
+        first.failure() instanceof AbandonedException abandoned
+            ? CompletableFuture.failedFuture(abandoned)
+            : endpoint.watchRetries(retry(endpoint, target, lane, first));
+    return retries.exceptionallyCompose(
+        failure -> {
+          progress.stop();
+          return CompletableFuture.failedFuture(
+              failure instanceof AbandonedException
+                  ? new UnconfirmedException(target.address(), failure)
+                  : failure);
+        });
   }
 
   /**
@@ -156,7 +176,9 @@ public record SingleCall(
         .calls()
         .after(nodes.pause())
         .thenCompose(
-            later -> send(endpoint, new Route.Target(endpoint.node(), target.name()), lane))
+            later ->
+                send(
+                    endpoint, new Route.Target(endpoint.node(), target.name()), lane, open -> open))
         .thenCompose(
             result -> result.isSuccess() ? outcome(result) : retry(endpoint, target, lane, result));
   }

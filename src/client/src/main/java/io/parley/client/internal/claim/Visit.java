@@ -86,7 +86,7 @@ final class Visit {
   private void identify() throws FailedException {
     Duration limit = limit(turn);
     try {
-      endpoint.route().probe(limit).join();
+      endpoint.watch(endpoint.route().probe(limit)).join();
     } catch (CompletionException e) {
       if (e.getCause() instanceof RefusedException refusal && !Calls.isTemporary(refusal)) {
         throw nodes.calls().failures().copy(refusal);
@@ -145,7 +145,7 @@ final class Visit {
       Duration limit = limit(Levels.needsPeers(level) ? turn.plus(level.timeout()) : turn);
       HttpResponse<byte[]> response;
       try {
-        response = calls.direct(target, request, level, limit).join();
+        response = endpoint.watch(calls.direct(target, request, level, limit)).join();
       } catch (CompletionException e) {
         unanswered(e, limit);
         return new Attempt(calls, null, Calls.cause(e));

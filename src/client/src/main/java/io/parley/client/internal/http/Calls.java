@@ -70,6 +70,7 @@ public final class Calls {
   private final Exchanges exchanges;
   private final Directory directory = new Directory();
   private final Lanes lanes = new Lanes();
+  private final NodeClocks clocks = new NodeClocks();
   private final LocalTransport local;
   private final Supplier<String> authorization;
   private final Failures failures;
@@ -98,6 +99,10 @@ public final class Calls {
 
   public Lanes lanes() {
     return lanes;
+  }
+
+  public NodeClocks clocks() {
+    return clocks;
   }
 
   /** Completes after a pause. */
@@ -302,7 +307,7 @@ public final class Calls {
   }
 
   private HttpRequest.Builder inSession(HttpRequest.Builder request, Versions after) {
-    return demanding(session.versions().merge(after), request);
+    return demanding(session.demanded().merge(after), request);
   }
 
   private static HttpRequest.Builder demanding(Versions versions, HttpRequest.Builder request) {
@@ -327,14 +332,15 @@ public final class Calls {
     return within(timeout, send(only(target, request(node, "status", timeout))));
   }
 
-  /** Records an answer's cursor. Call this before the application gets the answer. */
+  /** Records an answer's cursor and time. Call this before the application gets the answer. */
   public void recordCursor(HttpResponse<byte[]> answer) {
+    clocks.record(answer);
     session.record(Versions.of(answer.headers()), Route.servedBy(answer).orElse(""));
   }
 
   /** Whether requests in the session demand these versions anyway. */
   public boolean hasSeen(Versions versions) {
-    return versions.isEmpty() || session.versions().covers(versions);
+    return versions.isEmpty() || session.demanded().covers(versions);
   }
 
   /** A cursor for another process, which covers the session and the given versions. */
@@ -352,6 +358,12 @@ public final class Calls {
                 ? BodySubscribers.mapping(
                     BodySubscribers.fromLineSubscriber(lines), end -> new byte[0])
                 : BodySubscribers.ofByteArray());
+  }
+
+  /** Until a node responds again, demands only those of its writes that these others have. */
+  public void limitSession(String node, List<Route> others) {
+    session.limit(
+        node, others.stream().map(Route::versions).reduce(Versions.NONE, Versions::merge));
   }
 
   /** Resets the session cursor, because no reachable node has caught up with it. */

@@ -1,6 +1,5 @@
 package io.parley.client.internal.http;
 
-import io.parley.client.NotReplicatedException;
 import io.parley.client.RefusedException;
 import io.parley.client.internal.json.JsonObject;
 import java.net.URI;
@@ -19,9 +18,4 @@ public interface Failures {
 
   /** Each caller needs its own exception, because the caller's stack trace is added to it. */
   RefusedException copy(RefusedException refusal);
-
-  /**
-   * The failure of one write in a request that has missed its level, with that write's response.
-   */
-  NotReplicatedException ofOneWrite(NotReplicatedException request, String response);
 }

@@ -46,6 +46,12 @@ final class LocalTransport {
           "Authorization",
           "lane",
           Lane.HEADER,
+          "deadline",
+          NodeClocks.DEADLINE,
+          "time",
+          NodeClocks.TIME,
+          "failover",
+          Attempts.FAILOVER,
           "target",
           Route.TARGET,
           "nodes",
@@ -61,6 +67,8 @@ final class LocalTransport {
           Versions.HEADER,
           "nodes",
           Levels.HEADER,
+          "time",
+          NodeClocks.TIME,
           "servedBy",
           Route.SERVED_BY);
 

@@ -29,6 +29,9 @@ public final class Route {
   /** The first request also pays for a handshake, and for the node's check of the password. */
   private static final Duration FIRST_CONTACT = Duration.ofSeconds(5);
 
+  /** How long a search waits for one address, before it tries the next one too. */
+  private static final Duration STAGGER = Duration.ofMillis(400);
+
   /** How often a route in use asks for the members and their addresses. */
   private static final Duration REFRESH = Duration.ofMinutes(1);
 
@@ -46,6 +49,7 @@ public final class Route {
 
   private volatile String node;
   private volatile @Nullable Target target;
+  private volatile Versions versions = Versions.NONE;
   private @Nullable CompletableFuture<Boolean> probing;
   private volatile long nextRefresh = System.nanoTime();
 
@@ -78,6 +82,11 @@ public final class Route {
   /** Null until a probe has found the node. */
   public @Nullable Target target() {
     return target;
+  }
+
+  /** What the node had at its last probe. */
+  Versions versions() {
+    return versions;
   }
 
   public URI address() {
@@ -128,9 +137,24 @@ public final class Route {
 
   private CompletableFuture<Boolean> search(List<URI> addresses) {
     CompletableFuture<Boolean> first = ask(addresses.get(0), 1);
-    return addresses.size() == 1
-        ? first
-        : first.exceptionallyCompose(failure -> search(addresses.subList(1, addresses.size())));
+    if (addresses.size() == 1) {
+      return first;
+    }
+    CompletableFuture<Boolean> found = new CompletableFuture<>();
+    // The first address may lead to another node, which is frozen.
+    CompletableFuture<Void> nextTurn = calls.ifOpenAfter(STAGGER, first);
+    var _ =
+        first.handle(
+            (ready, failure) -> failure == null ? found.complete(ready) : nextTurn.complete(null));
+    var _ =
+        nextTurn
+            .thenCompose(_ -> search(addresses.subList(1, addresses.size())))
+            .exceptionallyCompose(
+                last -> first.exceptionallyCompose(_ -> CompletableFuture.failedFuture(last)))
+            .handle(
+                (ready, failure) ->
+                    failure == null ? found.complete(ready) : found.completeExceptionally(failure));
+    return found;
   }
 
   /**
@@ -144,7 +168,10 @@ public final class Route {
             response -> {
               if (response.statusCode() == 200) {
                 JsonObject status = Calls.object(response);
+                // Before the node becomes the target, because a write needs its time.
+                calls.clocks().record(response);
                 if (adopt(address, status)) {
+                  versions = Versions.of(response.headers());
                   return CompletableFuture.completedFuture(status.json("ready").equals("true"));
                 }
               } else if (calls.isWrongNode(response)) {

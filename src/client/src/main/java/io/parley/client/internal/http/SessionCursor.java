@@ -1,6 +1,7 @@
 package io.parley.client.internal.http;
 
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SequencedMap;
@@ -40,6 +41,9 @@ final class SessionCursor {
   /** The origin that has written last is at the end. Keeps the most recent origins when full. */
   private final SequencedMap<String, Seen> origins = new LinkedHashMap<>();
 
+  /** For each origin whose node is silent, the highest version that another node has shown. */
+  private final Map<String, Long> available = new HashMap<>();
+
   private long responses;
 
   /**
@@ -48,6 +52,10 @@ final class SessionCursor {
    * @param server the origin that has responded
    */
   synchronized void record(Versions shown, String server) {
+    if (!available.isEmpty()) {
+      available.keySet().removeIf(origin -> Route.nodeOf(origin).equals(Route.nodeOf(server)));
+      available.replaceAll((origin, version) -> Math.max(version, shown.get(origin)));
+    }
     // A node lists the latest write first.
     shown.byOrigin().reversed().forEach(this::raise);
     Seen own = origins.get(server);
@@ -66,7 +74,7 @@ final class SessionCursor {
       own.number = ++responses;
     }
     while (origins.size() > MAX_ORIGINS) {
-      origins.pollFirstEntry();
+      available.remove(origins.pollFirstEntry().getKey());
     }
   }
 
@@ -79,6 +87,30 @@ final class SessionCursor {
   /** Resets the cursor, because only unreachable nodes have these versions. */
   synchronized void forget() {
     origins.clear();
+    available.clear();
+  }
+
+  /**
+   * Stops demanding the writes that only a silent node has, until it responds again. A cursor for
+   * another process still covers them.
+   *
+   * @param elsewhere what the other nodes have
+   */
+  synchronized void limit(String node, Versions elsewhere) {
+    origins.keySet().stream()
+        .filter(origin -> Route.nodeOf(origin).equals(node))
+        .forEach(origin -> available.merge(origin, elsewhere.get(origin), Math::max));
+  }
+
+  /** What a node must have to serve this client. */
+  synchronized Versions demanded() {
+    if (available.isEmpty()) {
+      return versions();
+    }
+    SequencedMap<String, Long> versions = new LinkedHashMap<>(versions().byOrigin());
+    versions.replaceAll((origin, seen) -> Math.min(seen, available.getOrDefault(origin, seen)));
+    versions.values().removeIf(version -> version == 0);
+    return new Versions(versions);
   }
 
   /** All that has been seen. */

@@ -56,6 +56,6 @@ public record OutboxRow(String id, long written, String mediaType, byte[] payloa
     }
     Append append = Append.plain(mediaType, payload);
     return (node.startsWith(IDENTIFIED) ? append.identified(id) : append.withIdempotencyKey(id))
-        .write();
+        .write(/* atLeastOnce= */ false);
   }
 }

@@ -55,11 +55,14 @@ public record Append(
   /**
    * Encodes the append, and chooses how a node is to recognize its retry. Unless it has an identity
    * or an idempotency key, it gets a random id, which every node recognizes.
+   *
+   * @param atLeastOnce whether a node that does not know its key may get a retry
    */
-  public Write write() {
+  public Write write(boolean atLeastOnce) {
     if (idempotencyKey.isPresent() && !hasIdentity()) {
       // A random id would make the application's own retry a different request.
-      return Write.of(json(), Line.Repetition.OWN_KEY);
+      return Write.of(
+          json(), atLeastOnce ? Line.Repetition.AT_LEAST_ONCE : Line.Repetition.OWN_KEY);
     }
     return Write.of(identified(newId()).json(), Line.Repetition.IDENTITY);
   }

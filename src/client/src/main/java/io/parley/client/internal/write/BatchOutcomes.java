@@ -1,11 +1,13 @@
 package io.parley.client.internal.write;
 
 import io.parley.client.RefusedException;
+import io.parley.client.internal.http.Attempts;
 import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.http.Lane;
 import io.parley.client.internal.http.Levels;
 import io.parley.client.internal.http.Route;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
@@ -24,8 +26,10 @@ import org.jspecify.annotations.Nullable;
  *   <li>If one line may have caused the refusal of the whole batch, the lines are retried in halves
  *       until that line is alone.
  * </ul>
+ *
+ * @param took how long the request was open
  */
-record BatchOutcomes(Calls calls, Endpoint endpoint, Health health) {
+record BatchOutcomes(Calls calls, Endpoint endpoint, Health health, Slack slack, Duration took) {
   /** Handles the end of a request, which has either a response or a failure. */
   void ended(
       Batch batch,
@@ -47,38 +51,21 @@ record BatchOutcomes(Calls calls, Endpoint endpoint, Health health) {
         return;
       }
       endpoint.route().hit();
-      batch.lane().ifPresent(Lane::release);
+      if (batch.lane().isPresent()) {
+        batch.lane().get().release();
+        calls.clocks().pass(answer);
+        slack.met(took);
+      }
       answered(batch, answers, answer);
     } else {
       refused(batch, target, answer);
     }
   }
 
-  /**
-   * Handles the late response to a request whose writes were also sent to another node. It
-   * completes the writes that have succeeded, and leaves the rest to that other attempt.
-   */
-  static void endedAfterHedge(Calls calls, Batch batch, HttpResponse<byte[]> response) {
-    if (response.statusCode() != 200) {
-      return;
-    }
-    List<LineResult> answers;
-    try {
-      answers = LineResult.all(calls, response, batch);
-    } catch (RuntimeException malformed) {
-      return;
-    }
-    for (int i = 0; i < answers.size(); i++) {
-      if (answers.get(i).refusal() == null) {
-        batch.lines().get(i).recordResponse(answers.get(i).body(), null);
-        batch.lines().get(i).done();
-      }
-    }
-  }
-
   private void failed(Batch batch, Throwable failure) {
     health.fail();
     if (Calls.neverArrived(failure)) {
+      batch.attempts().ifPresent(Attempts::neverArrived);
       notTaken(batch, failure);
     } else {
       doubtful(batch, failure);
@@ -101,12 +88,16 @@ record BatchOutcomes(Calls calls, Endpoint endpoint, Health health) {
       if (!endpoint.route().missed(target, answer)) {
         health.fail();
       }
+      batch.attempts().ifPresent(Attempts::neverArrived);
       notTaken(batch, refusal);
     } else if (Calls.isTemporary(refusal)) {
       health.fail();
       refusedTemporarily(batch, refusal);
-    } else if (refusal.type().equals(Lane.UNKNOWN) && !batch.isDoubtful()) {
+    } else if (refusal.type().equals(Attempts.DEADLINE_MISSED)) {
+      missedDeadline(batch, refusal, answer);
+    } else if (refusal.type().equals(Lane.UNKNOWN)) {
       batch.lane().ifPresent(Lane::retire);
+      batch.attempts().ifPresent(Attempts::laneIsUnknown);
       notTaken(batch, refusal);
     } else if (lines.size() == 1
         && lines.getFirst().isGroup()
@@ -120,7 +111,11 @@ record BatchOutcomes(Calls calls, Endpoint endpoint, Health health) {
       endpoint.handOverIfDown();
     } else if (lines.size() == 1 || !maySucceedInPart(batch, refusal) || batch.isDoubtful()) {
       // Halves cannot help here, or are not allowed: a doubtful batch must stay unchanged.
-      batch.lane().ifPresent(batch.isDoubtful() ? Lane::retire : Lane::refused);
+      if (batch.isDoubtful()) {
+        batch.attempts().ifPresent(Attempts::abandon);
+      } else {
+        batch.lane().ifPresent(Lane::refused);
+      }
       lines.forEach(line -> line.refused(calls.failures().copy(refusal)));
     } else {
       // The node applied no line. Retry in halves to isolate the cause.
@@ -129,6 +124,18 @@ record BatchOutcomes(Calls calls, Endpoint endpoint, Health health) {
       endpoint.keep(lines);
       endpoint.handOverIfDown();
     }
+  }
+
+  /** The node is healthy, and has written nothing this time. */
+  private void missedDeadline(Batch batch, RefusedException refusal, HttpResponse<byte[]> answer) {
+    calls.clocks().missed(answer);
+    if (batch.isDoubtful() && batch.attempts().orElseThrow().missedDeadline()) {
+      batch.lines().forEach(Line::clearDoubt);
+    }
+    if (!slack.missed(took)) {
+      health.fail();
+    }
+    notTaken(batch, refusal);
   }
 
   /**
@@ -151,12 +158,7 @@ record BatchOutcomes(Calls calls, Endpoint endpoint, Health health) {
       RefusedException refusal = answers.get(i).refusal();
       if (refusal == null) {
         // Record all results first, so that a slow callback cannot time out the others.
-        String body = answers.get(i).body();
-        line.recordResponse(
-            body,
-            Levels.missed(response)
-                .map(missed -> calls.failures().ofOneWrite(missed, body))
-                .orElse(null));
+        line.recordResponse(answers.get(i).body(), Levels.missed(response).orElse(null));
       } else {
         failing |= Calls.isTemporary(refusal);
       }
@@ -171,6 +173,11 @@ record BatchOutcomes(Calls calls, Endpoint endpoint, Health health) {
       RefusedException refusal = answers.get(i).refusal();
       if (refusal == null) {
         line.done();
+        continue;
+      }
+      if (batch.hasFailedOver()) {
+        // An earlier attempt may have succeeded, so the write ends as unconfirmed.
+        line.refused(refusal);
         continue;
       }
       if (batch.lane().isPresent()) {

@@ -2,6 +2,7 @@ package io.parley.client.internal.write;
 
 import io.parley.client.RefusedException;
 import io.parley.client.ReplicationLevel;
+import io.parley.client.internal.http.Attempts;
 import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.http.Levels;
 import io.parley.client.internal.http.Route;
@@ -15,7 +16,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,12 +27,11 @@ import org.jspecify.annotations.Nullable;
  * When the node fails, the writes divide:
  *
  * <ul>
- *   <li>A write that the node cannot have taken is <b>handed over</b> to another endpoint. So is an
- *       append with an identity, because every node recognizes its repeat.
- *   <li>Such an append is <b>hedged</b> if its request is still open: another node gets it too, and
- *       the first success counts.
- *   <li>Any other write that the node may have taken is <b>pinned</b>. It waits here, because only
- *       this node knows its lane or key.
+ *   <li>A write that the node cannot have taken is <b>handed over</b> to another endpoint at once.
+ *       So is an append with an identity, because every node recognizes its repeat.
+ *   <li>Any other write that the node may have taken is <b>stranded</b>. It waits for a retry here,
+ *       because only this node can tell why it has refused a condition. But if the {@link Watchdog}
+ *       finds the node failed and another healthy, the write fails over, or else ends unconfirmed.
  * </ul>
  *
  * <p>After a response, the endpoint <b>lingers</b> for up to 5 ms, so that the callers that it has
@@ -62,12 +61,13 @@ public final class Endpoint {
   private final Calls calls;
   private final Endpoints endpoints;
   private final Health health;
+  private final Watchdog watchdog;
+  private final Slack slack = new Slack();
 
   /** Whether the first probe, which finds out which node this is, is under way. */
   private final AtomicBoolean identifying = new AtomicBoolean();
 
   private final SendQueue queue = new SendQueue();
-  private final AtomicLong requests = new AtomicLong();
 
   /** When the last response came, by {@link System#nanoTime}. */
   private long lastResponseAt = System.nanoTime();
@@ -87,14 +87,15 @@ public final class Endpoint {
    */
   private int lingerTimerFor = -1;
 
-  /** Open requests by number. */
-  private final Map<Long, OpenRequest> underWay = new ConcurrentHashMap<>();
+  /** The open requests, by their responses. */
+  private final Map<CompletableFuture<?>, Batch> underWay = new ConcurrentHashMap<>();
 
   Endpoint(Route route, Calls calls, Endpoints endpoints) {
     this.route = route;
     this.level = endpoints.level();
     this.calls = calls;
     this.endpoints = endpoints;
+    this.watchdog = new Watchdog(this, endpoints, calls);
     this.health =
         new Health(
             route,
@@ -102,7 +103,7 @@ public final class Endpoint {
             Levels.needsPeers(level),
             () -> {
               handOver();
-              hedge();
+              watchdog.alarm();
             },
             this::recovered);
   }
@@ -122,7 +123,11 @@ public final class Endpoint {
 
   /** Cancels requests from before a failure after a grace period. They may never be answered. */
   private void giveUpLater() {
-    underWay.values().forEach(request -> request.cancelAfter(calls, GRACE));
+    underWay.keySet().forEach(request -> cancelAfter(request, GRACE));
+  }
+
+  private void cancelAfter(CompletableFuture<?> request, Duration delay) {
+    var _ = calls.ifOpenAfter(delay, request).thenRun(() -> request.cancel(true));
   }
 
   public URI node() {
@@ -149,6 +154,105 @@ public final class Endpoint {
     route.refresh();
   }
 
+  /**
+   * Fails an open request with an {@link AbandonedException} if the node is dead or frozen, while
+   * another is healthy. A node that is only busy may take its time.
+   *
+   * @return the request
+   */
+  public <T> CompletableFuture<T> watch(CompletableFuture<T> request) {
+    watchdog.watch(request, Watchdog.State.SILENT);
+    return request;
+  }
+
+  /** As {@link #watch}, for a series of retries, which also ends if the node is not ready. */
+  public <T> CompletableFuture<T> watchRetries(CompletableFuture<T> retries) {
+    watchdog.watch(retries, Watchdog.State.NOT_READY);
+    return retries;
+  }
+
+  /** Whether both are known to lead to the same node. */
+  boolean isAt(Endpoint other) {
+    return equals(other) || (!route.node().isEmpty() && route.node().equals(other.route.node()));
+  }
+
+  /** Records what a probe has found while another node was failing. */
+  void found(Watchdog.State state) {
+    if (state == Watchdog.State.READY) {
+      health.recover(Optional.empty());
+    } else if (state == Watchdog.State.SILENT) {
+      health.fail();
+    }
+  }
+
+  /** Starts the watchdog for writes that have no open request. */
+  void wake() {
+    watchdog.wake();
+  }
+
+  private synchronized List<Batch> stranded() {
+    return queue.stranded();
+  }
+
+  /** Whether writes wait for this very node without an open request. */
+  boolean hasStranded() {
+    return !stranded().isEmpty() || endpoints.hasParkedForOneNode();
+  }
+
+  /** Whether some writes have waited so long that they may leave. */
+  boolean hasOverdue() {
+    return underWay.values().stream().anyMatch(this::leavesSlowNode)
+        || stranded().stream().anyMatch(Batch::isOverdue)
+        || endpoints.hasParkedForOneNode();
+  }
+
+  /** A request that waits for peers may be slow at any node. */
+  private boolean leavesSlowNode(Batch batch) {
+    return !Levels.needsPeers(level) && batch.isOverdue() && batch.mayLeaveSlowNode();
+  }
+
+  /** Moves or ends the writes that should not wait any longer for a node in this state. */
+  void leaveFor(Endpoint healthy, Watchdog.State state) {
+    boolean silent = state == Watchdog.State.SILENT;
+    if (silent) {
+      endpoints.markSilent(this);
+    }
+    // The writes of these requests are then handed over, or stranded.
+    underWay.forEach(
+        (request, batch) -> {
+          if (silent || leavesSlowNode(batch)) {
+            request.completeExceptionally(new AbandonedException(node()));
+          }
+        });
+    boolean ready = state == Watchdog.State.READY;
+    List<Batch> leaving;
+    synchronized (this) {
+      leaving =
+          queue.takeStranded(
+              batch -> silent || (batch.isOverdue() && (!ready || batch.mayLeaveSlowNode())));
+    }
+    if (!leaving.isEmpty()) {
+      health.fail();
+      leaving.forEach(batch -> move(batch, healthy));
+    }
+    if (!ready) {
+      endpoints.giveUpParkedForOneNode();
+    }
+  }
+
+  private void move(Batch batch, Endpoint healthy) {
+    Line first = batch.lines().getFirst();
+    if (first.repetition() == Line.Repetition.AT_LEAST_ONCE) {
+      endpoints.dispatch(first);
+    } else if (!endpoints.isForOneNode()
+        && batch.attempts().filter(Attempts::canFailOver).isPresent()) {
+      healthy.repeat(batch);
+      healthy.sendNext();
+    } else {
+      batch.giveUp(calls);
+    }
+  }
+
   /** Takes a write, unless the node is down. */
   boolean offer(Line line) {
     if (!health.isUp()) {
@@ -156,6 +260,9 @@ public final class Endpoint {
     }
     synchronized (this) {
       queue.add(line);
+    }
+    if (line.isPinned()) {
+      wake();
     }
     sendNext();
     // The node may have gone down between the checks, and its handover missed this write.
@@ -173,16 +280,6 @@ public final class Endpoint {
     takeFree().forEach(endpoints::dispatch);
   }
 
-  /** Moves appends out of open requests while this node is down and another is up. */
-  private void hedge() {
-    if (!health.isUp() && underWay.values().stream().anyMatch(OpenRequest::mayHedge)) {
-      if (endpoints.all().stream().anyMatch(Endpoint::isUp)) {
-        underWay.values().forEach(OpenRequest::hedgeIfOverdue);
-      }
-      var _ = calls.after(Calls.PAUSE).thenRun(this::hedge);
-    }
-  }
-
   /** Removes and returns the queued writes that are not pinned to this node. */
   private synchronized List<Line> takeFree() {
     return queue.takeFree();
@@ -191,7 +288,7 @@ public final class Endpoint {
   /** Finds the node before the first write, because a retry must name it. */
   private void identify() {
     if (health.isUp() && identifying.compareAndSet(false, true)) {
-      var _ = route.probe().whenComplete((ready, failure) -> identified(failure));
+      var _ = watch(route.probe().copy()).whenComplete((ready, failure) -> identified(failure));
     }
   }
 
@@ -237,9 +334,7 @@ public final class Endpoint {
         break;
       }
       Route.Target target = Objects.requireNonNull(route.target());
-      // On another thread, because the application's callbacks must not run under this lock.
-      Batch batch =
-          queue.next().sentTo(target, calls.lanes(), lost -> calls.threads().execute(lost::giveUp));
+      Batch batch = queue.next().sentTo(target, slack.get(), calls);
       if (!batch.isEmpty()) {
         begun++;
         linesUnderWay += batch.lines().size();
@@ -292,45 +387,41 @@ public final class Endpoint {
 
   private void send(Batch batch, Route.Target target, int generation) {
     route.refresh();
+    long start = System.nanoTime();
     CompletableFuture<HttpResponse<byte[]>> request =
-        calls.batch(target, batch, level, REQUEST_TIMEOUT);
-    long number = requests.incrementAndGet();
-    OpenRequest open = new OpenRequest(batch, request);
-    underWay.put(number, open);
+        watch(calls.batch(target, batch, level, REQUEST_TIMEOUT));
+    underWay.put(request, batch);
     var _ =
         request.whenComplete(
             (answer, failure) -> {
-              underWay.remove(number);
+              underWay.remove(request);
               hasAnswered(batch.lines().size());
               health.end(generation);
               if (answer != null) {
                 calls.recordCursor(answer);
               }
-              // If a hedge has taken over the writes, this response may only complete them.
-              if (open.release()) {
-                new BatchOutcomes(calls, this, health).ended(batch, target, answer, failure);
-              } else if (answer != null) {
-                BatchOutcomes.endedAfterHedge(calls, batch, answer);
-              }
+              Duration took = Duration.ofNanos(System.nanoTime() - start);
+              new BatchOutcomes(calls, this, health, slack, took)
+                  .ended(batch, target, answer, failure);
               sendNext();
             });
   }
 
-  /**
-   * Queues a batch that the node may have taken, to be sent again unchanged and in the same lane.
-   */
+  /** Queues a batch that a node may have taken, to be sent again unchanged and in the same lane. */
   synchronized void repeat(Batch batch) {
     queue.repeat(batch);
+    wake();
   }
 
   /** Puts writes back at the front of the queue. */
   synchronized void keep(List<Line> lines) {
     queue.addFirst(lines);
+    wake();
   }
 
   /** Stops probing the node, and waits for no response longer than its callers do. */
   void close() {
     health.close();
-    underWay.values().forEach(request -> request.cancelAfter(calls, request.timeLeft()));
+    underWay.forEach((request, batch) -> cancelAfter(request, batch.timeUntilDone()));
   }
 }

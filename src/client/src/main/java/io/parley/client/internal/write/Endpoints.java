@@ -8,6 +8,7 @@ import io.parley.client.internal.http.Directory;
 import io.parley.client.internal.http.Route;
 import io.parley.client.internal.http.Threads;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * write is <b>parked</b> here until a node recovers or the write times out. Thread-safe.
  */
 public final class Endpoints {
+  /** How long a write waits for the only node that may take it, if that is away and others not. */
+  private static final Duration BLIP = Duration.ofMillis(500);
+
   private final Calls calls;
   private final ReplicationLevel level;
   private final List<Endpoint> endpoints = new CopyOnWriteArrayList<>();
@@ -30,26 +34,61 @@ public final class Endpoints {
   /** Writes that wait for any node to come up. */
   private final Queue<Line> parked = new ConcurrentLinkedQueue<>();
 
+  /** Whether it has only the one node that may take its writes. */
+  private final boolean forOneNode;
+
+  /** Where to look for a healthy node when one fails; null if its writes outwait any failure. */
+  private final @Nullable Endpoints cluster;
+
+  /** These endpoints and the client's others, which share the news of a silent node. */
+  private final List<Endpoints> family;
+
   private boolean closed;
 
-  private Endpoints(Calls calls, ReplicationLevel level) {
+  /**
+   * @param parent the endpoints from which these are derived, if any
+   */
+  private Endpoints(
+      Calls calls, ReplicationLevel level, boolean forOneNode, @Nullable Endpoints parent) {
     this.calls = calls;
     this.level = level;
+    this.forOneNode = forOneNode;
+    this.cluster = !forOneNode ? this : parent == null ? null : parent.cluster;
+    this.family = parent == null ? new CopyOnWriteArrayList<>() : parent.family;
+    family.add(this);
   }
 
   /** Endpoints to the nodes at these addresses, and to their peers. */
   public static Endpoints from(List<URI> addresses, Calls calls, ReplicationLevel level) {
-    Endpoints endpoints = new Endpoints(calls, level);
-    addresses.forEach(address -> endpoints.add("", List.of(address), endpoints::discover));
-    return endpoints;
+    return new Endpoints(calls, level, false, null).toAll(addresses);
   }
 
-  /** One endpoint to one node; see {@link Route#Route}. */
+  /** As {@link #from}, for another level of the same client. */
+  public Endpoints withLevel(List<URI> addresses, ReplicationLevel other) {
+    return new Endpoints(calls, other, false, this).toAll(addresses);
+  }
+
+  /** One endpoint to one node; see {@link Route#Route}. Its writes wait until their timeout. */
   public static Endpoints only(
       String node, List<URI> addresses, Calls calls, ReplicationLevel level) {
-    Endpoints endpoints = new Endpoints(calls, level);
-    endpoints.add(node, addresses, () -> {});
-    return endpoints;
+    return new Endpoints(calls, level, true, null).toOne(node, addresses);
+  }
+
+  /**
+   * As {@link #only}, but its writes end early if that node fails while one of these is healthy.
+   */
+  public Endpoints at(String node, List<URI> addresses) {
+    return new Endpoints(calls, level, true, this).toOne(node, addresses);
+  }
+
+  private Endpoints toAll(List<URI> addresses) {
+    addresses.forEach(address -> add("", List.of(address), this::discover));
+    return this;
+  }
+
+  private Endpoints toOne(String node, List<URI> addresses) {
+    add(node, addresses, () -> {});
+    return this;
   }
 
   private void add(String node, List<URI> addresses, Runnable onProbed) {
@@ -99,6 +138,45 @@ public final class Endpoints {
     return Stream.of(false, true).map(last::get).flatMap(List::stream).toList();
   }
 
+  /** The endpoints to the cluster's other nodes, the preferred first. */
+  List<Endpoint> besides(Endpoint failing) {
+    Endpoints all = cluster;
+    if (all == null) {
+      return List.of();
+    }
+    // Another level's endpoints may have learnt of further nodes.
+    all.discover();
+    return all.preferred().stream().filter(other -> !other.isAt(failing)).toList();
+  }
+
+  /** Marks a node as down at all levels, so that no further call has to find that out. */
+  void markSilent(Endpoint silent) {
+    family.stream()
+        .flatMap(relatives -> relatives.endpoints.stream())
+        .filter(endpoint -> endpoint.isAt(silent))
+        .forEach(Endpoint::failedToAnswer);
+  }
+
+  boolean isForOneNode() {
+    return forOneNode;
+  }
+
+  boolean hasParkedForOneNode() {
+    return forOneNode && parked.stream().anyMatch(line -> !line.isDone());
+  }
+
+  /** Ends the parked writes that no other node may take. */
+  void giveUpParkedForOneNode() {
+    if (forOneNode) {
+      // Only who removes a write from the queue may decide about it.
+      List<Line> ended =
+          parked.stream().filter(line -> line.hasWaited(BLIP)).toList().stream()
+              .filter(parked::remove)
+              .toList();
+      Batch.of(ended).giveUp(calls);
+    }
+  }
+
   /** The endpoints that are up, or all if none is. */
   public List<Endpoint> choice() {
     List<Endpoint> up = preferred().stream().filter(Endpoint::isUp).toList();
@@ -115,6 +193,9 @@ public final class Endpoints {
       parked.remove(head);
     }
     parked.add(line);
+    if (forOneNode) {
+      endpoints.forEach(Endpoint::wake);
+    }
     // An endpoint may have recovered since the offer, and found nothing parked.
     unpark();
   }

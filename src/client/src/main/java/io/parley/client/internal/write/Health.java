@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks whether the node of an {@link Endpoint} takes new calls, and limits the endpoint's open
@@ -18,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Each recovery begins a new <b>generation</b>. Requests of earlier generations may never end,
  * so they do not count against the limit.
  */
-public final class Health {
+final class Health {
   /** Returned instead of a generation when no request may start. */
   static final int NOT_NOW = 0;
 
@@ -59,12 +58,9 @@ public final class Health {
   private boolean down;
   private boolean closed;
 
-  /** The next check for silence; null if none is scheduled. */
-  private Threads.@Nullable Timer nextWatch;
-
   /**
-   * @param waitsForPeers whether a healthy node may be slow to respond; if so, silence only leads
-   *     to a probe
+   * @param waitsForPeers whether a healthy node may be slow to respond; if so, only the {@link
+   *     Watchdog} judges its silence
    * @param onFailure called when the node goes down
    * @param onRecovery called when the node is up again, with its refusal of the first contact, if
    *     any
@@ -107,9 +103,6 @@ public final class Health {
    * @return the generation to pass to {@link #end}, or {@link #NOT_NOW}
    */
   synchronized int begin() {
-    if (nextWatch == null && !down) {
-      watchLater();
-    }
     if (down || underWay == AT_ONCE) {
       return NOT_NOW;
     }
@@ -123,42 +116,6 @@ public final class Health {
     if (begunIn == generation) {
       underWay--;
       heard = System.nanoTime();
-    }
-    stopWatchingIfDone();
-  }
-
-  /** A pending check would keep a closed client's timer alive. */
-  private void stopWatchingIfDone() {
-    if (closed && underWay == 0 && nextWatch != null) {
-      nextWatch.cancel();
-      nextWatch = null;
-    }
-  }
-
-  /** Schedules a check, because all callers may be blocked on a silent node. */
-  private void watchLater() {
-    nextWatch = threads.schedule(Route.SILENT, this::watch);
-  }
-
-  /** Checks for silence, and repeats itself while the node is up and has open requests. */
-  private void watch() {
-    if (waitsForPeers && isSilent()) {
-      var _ =
-          route
-              .probe()
-              .whenComplete(
-                  (ready, failure) -> {
-                    if (failure != null || !ready) {
-                      fail();
-                    }
-                  });
-    }
-    boolean up = isUp();
-    synchronized (this) {
-      nextWatch = null;
-      if (up && underWay > 0) {
-        watchLater();
-      }
     }
   }
 
@@ -183,11 +140,16 @@ public final class Health {
     if (!closed) {
       long pause = SHORTEST_PAUSE_MILLIS << Math.min(failures++, DOUBLINGS);
       long chosen = ThreadLocalRandom.current().nextLong(pause / 2, pause + 1);
-      threads.schedule(Duration.ofMillis(chosen), this::ask);
+      int failed = generation;
+      threads.schedule(Duration.ofMillis(chosen), () -> ask(failed));
     }
   }
 
-  private void ask() {
+  /** Probes the node, unless it has recovered since it failed in this generation. */
+  private void ask(int failed) {
+    if (!isDownIn(failed)) {
+      return;
+    }
     var _ =
         route
             .probe()
@@ -195,10 +157,14 @@ public final class Health {
                 (ready, failure) -> {
                   if (failure == null ? ready : refusesFirstContact(failure)) {
                     recover(Optional.ofNullable(failure));
-                  } else {
+                  } else if (isDownIn(failed)) {
                     askLater();
                   }
                 });
+  }
+
+  private synchronized boolean isDownIn(int failed) {
+    return down && generation == failed;
   }
 
   /**
@@ -211,8 +177,12 @@ public final class Health {
         && !Calls.isTemporary(refusal);
   }
 
-  private void recover(Optional<Throwable> refusal) {
+  /** Marks the node as up. */
+  void recover(Optional<Throwable> refusal) {
     synchronized (this) {
+      if (!down) {
+        return;
+      }
       down = false;
       underWay = 0;
       generation++;
@@ -224,6 +194,5 @@ public final class Health {
   /** Stops probing. */
   synchronized void close() {
     closed = true;
-    stopWatchingIfDone();
   }
 }

@@ -30,6 +30,8 @@ public final class Line {
     LANE,
     /** By a key of its own. */
     OWN_KEY,
+    /** As {@link #OWN_KEY}, but its caller prefers a duplicate to an unknown outcome. */
+    AT_LEAST_ONCE,
     /** By its identity, at any node. */
     IDENTITY
   }
@@ -50,7 +52,11 @@ public final class Line {
 
   private volatile boolean doubtful;
 
-  private final AtomicInteger hedges = new AtomicInteger();
+  /** How often it has gone to another node while it was doubtful. */
+  private final AtomicInteger moves = new AtomicInteger();
+
+  /** When it began to wait for its present node, by {@link System#nanoTime}. */
+  private volatile long waitingSince = System.nanoTime();
 
   /** The most lines that a request with this line may have. */
   private volatile int maxBatchLines = Integer.MAX_VALUE;
@@ -92,27 +98,23 @@ public final class Line {
     return repetition() == Repetition.IDENTITY;
   }
 
-  /**
-   * Whether the write must wait for the node that may have taken it, because no other node would
-   * recognize the repeat.
-   */
+  /** Whether the write waits for the node that may have taken it, because only that has its key. */
   boolean isPinned() {
     return doubtful && !hasIdentity();
   }
 
-  /**
-   * Whether another node may get it while its request is open. The limit keeps a slow link from
-   * filling with copies.
-   */
-  boolean mayHedge() {
-    return hasIdentity() && !isDone() && hedges.get() < endpoints.all().size() - 1;
+  /** Whether it has been waiting for its present node for this long. */
+  boolean hasWaited(Duration time) {
+    return !isDone() && System.nanoTime() - waitingSince >= time.toNanos();
   }
 
-  /** Sends it to another node, although its request is still open. */
-  void hedge() {
-    doubtful = true;
-    hedges.incrementAndGet();
-    endpoints.dispatch(this);
+  /**
+   * Whether it should leave a node that is alive, but slow. Another node must be able to confirm
+   * it. Each gets one chance, because the link may be what is slow.
+   */
+  boolean mayLeaveSlowNode() {
+    return (hasIdentity() || repetition() == Repetition.AT_LEAST_ONCE)
+        && moves.get() < endpoints.all().size() - 1;
   }
 
   Duration timeout() {
@@ -229,6 +231,12 @@ public final class Line {
    * never be sent.
    */
   boolean sentTo(Route.Target target) {
+    if (!doubtful) {
+      waitingSince = System.nanoTime();
+    } else if (!target.equals(node)) {
+      waitingSince = System.nanoTime();
+      moves.incrementAndGet();
+    }
     // Set the node before checking for the end. A timeout in between then reports the write as
     // unconfirmed, and never as not taken.
     node = target;
@@ -236,13 +244,16 @@ public final class Line {
   }
 
   /**
-   * Whether the write may be sent to this target. A pinned write may go only to the incarnation
-   * that may have taken it, because a new one may have lost its lane or key while its peers have
-   * the write.
+   * Whether the write may be sent to this target. A doubtful write with its own key may go only to
+   * the incarnation that may have taken it, because a new one may have lost the key while its peers
+   * have the write.
    */
   boolean mayGoTo(Route.Target target) {
     Route.Target taker = node;
-    return !isPinned() || taker == null || taker.name().equals(target.name());
+    return !doubtful
+        || repetition() != Repetition.OWN_KEY
+        || taker == null
+        || taker.name().equals(target.name());
   }
 
   /** Ends the write as its timeout would, because its caller no longer waits. */
@@ -251,7 +262,7 @@ public final class Line {
     answer.cancel(false);
   }
 
-  /** Ends a write whose outcome will stay unknown. */
+  /** Ends the write as its timeout would, because no further attempt is to follow. */
   void giveUp() {
     answer.completeExceptionally(late());
   }

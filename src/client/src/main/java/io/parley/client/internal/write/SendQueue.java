@@ -1,11 +1,12 @@
 package io.parley.client.internal.write;
 
-import io.parley.client.internal.http.Lane;
+import io.parley.client.internal.http.Attempts;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -55,9 +56,13 @@ final class SendQueue {
     toRepeat.addLast(batch);
   }
 
-  @SuppressWarnings("EnumOrdinal") // The index is never stored.
   private Deque<Line> of(Line line) {
-    return kinds.get(2 * line.repetition().ordinal() + (line.isAtomic() ? 1 : 0));
+    return of(line.repetition(), line.isAtomic());
+  }
+
+  @SuppressWarnings("EnumOrdinal") // The index is never stored.
+  private Deque<Line> of(Line.Repetition repetition, boolean atomic) {
+    return kinds.get(2 * repetition.ordinal() + (atomic ? 1 : 0));
   }
 
   /**
@@ -65,7 +70,7 @@ final class SendQueue {
    * out, from the heads of the queues.
    */
   boolean isEmpty() {
-    toRepeat.removeIf(SendQueue::releaseIfDone);
+    toRepeat.removeIf(SendQueue::abandonIfDone);
     kinds.forEach(SendQueue::dropDone);
     return toRepeat.isEmpty() && size() == 0;
   }
@@ -84,10 +89,10 @@ final class SendQueue {
     return !toRepeat.isEmpty();
   }
 
-  private static boolean releaseIfDone(Batch batch) {
+  private static boolean abandonIfDone(Batch batch) {
     boolean done = batch.isDone();
     if (done) {
-      batch.lane().ifPresent(Lane::release);
+      batch.attempts().ifPresent(Attempts::abandon);
     }
     return done;
   }
@@ -147,6 +152,39 @@ final class SendQueue {
           && jsonLines + line.jsonLines() <= MAX_JSON_LINES
           && (groups < MAX_GROUPS || !line.isAtomic());
     }
+  }
+
+  /**
+   * The <b>stranded</b> writes, which this node may have taken, and which wait for a retry here.
+   * Each that has a key of its own counts as a batch.
+   */
+  List<Batch> stranded() {
+    return Stream.concat(
+            toRepeat.stream(),
+            withOwnKeys().flatMap(Deque::stream).filter(Line::isPinned).map(SendQueue::alone))
+        .filter(batch -> !batch.isDone())
+        .toList();
+  }
+
+  /** Removes and returns some of the {@linkplain #stranded stranded} writes. */
+  List<Batch> takeStranded(Predicate<Batch> leaves) {
+    List<Batch> taken = new ArrayList<>();
+    toRepeat.removeIf(batch -> leaves.test(batch) && taken.add(batch));
+    withOwnKeys()
+        .forEach(
+            kind ->
+                kind.removeIf(
+                    line -> line.isPinned() && leaves.test(alone(line)) && taken.add(alone(line))));
+    return taken;
+  }
+
+  private Stream<Deque<Line>> withOwnKeys() {
+    return Stream.of(Line.Repetition.OWN_KEY, Line.Repetition.AT_LEAST_ONCE)
+        .map(repetition -> of(repetition, false));
+  }
+
+  private static Batch alone(Line line) {
+    return Batch.of(List.of(line));
   }
 
   /** Removes and returns the writes that may go to another node; see {@link Line#isPinned}. */
