@@ -1,7 +1,7 @@
 package io.parley.client;
 
 import io.parley.client.internal.Arguments;
-import io.parley.client.internal.write.Append;
+import io.parley.client.internal.operation.Append;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

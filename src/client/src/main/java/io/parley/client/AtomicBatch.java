@@ -4,18 +4,20 @@ import io.parley.client.internal.call.ElementLines;
 import io.parley.client.internal.call.Nodes;
 import io.parley.client.internal.call.Outcome;
 import io.parley.client.internal.json.Json;
+import io.parley.client.internal.json.JsonObject;
+import io.parley.client.internal.operation.Append;
+import io.parley.client.internal.operation.Condition;
+import io.parley.client.internal.operation.Operation;
 import io.parley.client.internal.outbox.OrderedWrite;
-import io.parley.client.internal.write.Append;
-import io.parley.client.internal.write.Line;
 import io.parley.client.internal.write.Write;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,35 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @since 1.0.0
  */
 public final class AtomicBatch {
-  private enum Kind {
-    ENTRY,
-    COUNTER,
-    MAXIMUM,
-    REGISTER,
-    ELEMENT,
-    COUNTER_RESET,
-    MAXIMUM_RESET
-  }
-
-  /**
-   * One write of the batch.
-   *
-   * @param name the counter, maximum or register under which the result is reported; otherwise
-   *     empty
-   * @param line its JSON; empty for an append, which gets a new id in each commit
-   */
-  private record Part(Kind kind, String name, String line, @Nullable Append append) {
-    boolean hasIdentity() {
-      return append != null && append.hasIdentity();
-    }
-
-    /** Its JSON, in which an append without an identity has this id. */
-    String json(String id) {
-      return append == null ? line : append.identified(id).json();
-    }
-  }
-
-  private final List<Part> writes = new ArrayList<>();
+  private final List<Operation> writes = new ArrayList<>();
   private Nodes nodes;
 
   /** The only node that may get the batch; null if it has no floor. */
@@ -90,10 +64,8 @@ public final class AtomicBatch {
       EventLog stream, T value, Codec<? super T> codec, AppendOptions options) {
     // A copy, because the caller may reuse its array before the commit.
     byte[] bytes = codec.encode(value).clone();
-    Append append =
-        options.requireOnlyAttributes("a batch").append(stream.stream(), codec.mediaType(), bytes);
-    writes.add(new Part(Kind.ENTRY, "", "", append));
-    return this;
+    return with(
+        options.requireOnlyAttributes("a batch").append(stream.stream(), codec.mediaType(), bytes));
   }
 
   /**
@@ -116,7 +88,7 @@ public final class AtomicBatch {
 
   /** As {@link Counter#add}. Adding 0 writes nothing, and has no result. */
   public AtomicBatch add(Counter counter, long change) {
-    return change == 0 ? this : with(Kind.COUNTER, counter.name(), counter.adding(change));
+    return change == 0 ? this : with(new Operation.Add(counter.name(), change));
   }
 
   /**
@@ -127,49 +99,49 @@ public final class AtomicBatch {
    * @since 1.2.0
    */
   public AtomicBatch subtract(Counter counter, long amount, Floor floor) {
-    String line = counter.subtracting(amount, floor);
+    Operation subtraction = new Operation.Subtract(counter.name(), amount, floor.atLeast());
     if (floorNode != null && !floorNode.equals(floor.node())) {
       throw new IllegalArgumentException(
           "One node commits a batch, but its floors name %s and %s. Use a batch for each node"
               .formatted(floorNode, floor.node()));
     }
     floorNode = floor.node();
-    return with(Kind.COUNTER, counter.name(), line);
+    return with(subtraction);
   }
 
   /** As {@link Maximum#raise}. */
   public AtomicBatch raise(Maximum maximum, long value) {
-    return with(Kind.MAXIMUM, maximum.name(), maximum.raising(value));
+    return with(new Operation.Raise(maximum.name(), value));
   }
 
   /** As {@link Counter#reset}. The result has no value for it, unless a later write sets one. */
   public AtomicBatch reset(Counter counter) {
-    return with(Kind.COUNTER_RESET, counter.name(), counter.resetting());
+    return with(new Operation.ResetCounter(counter.name()));
   }
 
   /** As {@link #reset(Counter)}, for a maximum. */
   public AtomicBatch reset(Maximum maximum) {
-    return with(Kind.MAXIMUM_RESET, maximum.name(), maximum.resetting());
+    return with(new Operation.ResetMaximum(maximum.name()));
   }
 
   /** As {@link Register#put}. */
   public <T> AtomicBatch put(Register<T> register, T value) {
-    return withValue(register, register.putting(value));
+    return with(register.putting(value, Condition.NONE));
   }
 
   /** As {@link Register#create}. If the register is set, the whole batch is refused. */
   public <T> AtomicBatch create(Register<T> register, T value) {
-    return withValue(register, register.creating(value));
+    return with(register.putting(value, Condition.ABSENT));
   }
 
   /** As {@link Register#replace}. If the stamp differs, the whole batch is refused. */
   public <T> AtomicBatch replace(Register<T> register, String stamp, T value) {
-    return withValue(register, register.replacing(stamp, value));
+    return with(register.putting(value, new Condition.Unchanged(stamp)));
   }
 
   /** As {@link Register#delete}. */
   public AtomicBatch delete(Register<?> register) {
-    return with(Kind.REGISTER, register.name(), register.deleting());
+    return with(new Operation.Delete(register.name()));
   }
 
   /**
@@ -178,7 +150,7 @@ public final class AtomicBatch {
    * @since 1.2.0
    */
   public AtomicBatch add(ParleySet set, String member) {
-    return withElement(set.lines.writing(member, ""));
+    return with(set.lines.writing(member, Optional.empty(), Condition.NONE));
   }
 
   /**
@@ -187,7 +159,7 @@ public final class AtomicBatch {
    * @since 1.2.0
    */
   public AtomicBatch remove(ParleySet set, String member) {
-    return withElement(set.lines.removing(member, ""));
+    return with(set.lines.removing(member, Condition.NONE));
   }
 
   /**
@@ -196,7 +168,7 @@ public final class AtomicBatch {
    * @since 1.2.0
    */
   public AtomicBatch remove(ParleySet set, String member, String version) {
-    return withElement(set.lines.removing(member, ElementLines.replacing(version)));
+    return with(set.lines.removing(member, new Condition.Replacing(version)));
   }
 
   /**
@@ -205,7 +177,7 @@ public final class AtomicBatch {
    * @since 1.2.0
    */
   public <V> AtomicBatch put(ParleyMap<V> map, String key, V value) {
-    return withElement(map.lines.writing(key, map.fields(value)));
+    return with(map.lines.writing(key, map.encoded(value), Condition.NONE));
   }
 
   /**
@@ -214,7 +186,7 @@ public final class AtomicBatch {
    * @since 1.2.0
    */
   public <V> AtomicBatch put(ParleyMap<V> map, String key, V value, String version) {
-    return withElement(map.lines.writing(key, map.fields(value) + ElementLines.replacing(version)));
+    return with(map.lines.writing(key, map.encoded(value), new Condition.Replacing(version)));
   }
 
   /**
@@ -223,7 +195,7 @@ public final class AtomicBatch {
    * @since 1.2.0
    */
   public <V> AtomicBatch create(ParleyMap<V> map, String key, V value) {
-    return withElement(map.lines.writing(key, map.fields(value) + ElementLines.IF_ABSENT));
+    return with(map.lines.writing(key, map.encoded(value), Condition.ABSENT));
   }
 
   /**
@@ -232,7 +204,7 @@ public final class AtomicBatch {
    * @since 1.2.0
    */
   public AtomicBatch remove(ParleyMap<?> map, String key) {
-    return withElement(map.lines.removing(key, ""));
+    return with(map.lines.removing(key, Condition.NONE));
   }
 
   /**
@@ -241,19 +213,11 @@ public final class AtomicBatch {
    * @since 1.2.0
    */
   public AtomicBatch remove(ParleyMap<?> map, String key, String version) {
-    return withElement(map.lines.removing(key, ElementLines.replacing(version)));
+    return with(map.lines.removing(key, new Condition.Replacing(version)));
   }
 
-  private AtomicBatch withElement(String line) {
-    return with(Kind.ELEMENT, "", line);
-  }
-
-  private AtomicBatch withValue(Register<?> register, String line) {
-    return with(Kind.REGISTER, register.name(), line);
-  }
-
-  private AtomicBatch with(Kind kind, String name, String line) {
-    writes.add(new Part(kind, name, line, null));
+  private AtomicBatch with(Operation operation) {
+    writes.add(operation);
     return this;
   }
 
@@ -268,11 +232,11 @@ public final class AtomicBatch {
 
   /** As {@link #commit}, without waiting. */
   public CompletableFuture<BatchResult> commitAsync() {
-    List<Part> sent = List.copyOf(writes);
+    List<Operation> sent = List.copyOf(writes);
     if (sent.isEmpty()) {
       return CompletableFuture.completedFuture(result(sent, List.of()));
     }
-    return send(write(sent))
+    return send(Write.atomic(identified(sent)))
         .thenApply(body -> result(sent, Json.items(Json.members(body).json("items"))));
   }
 
@@ -285,54 +249,47 @@ public final class AtomicBatch {
       throw new IllegalArgumentException(
           "An outbox cannot take a batch with a floor, which would be checked only after the transaction has committed. Commit that batch directly");
     }
-    return OrderedWrite.batch(nodes.level(), lines(writes));
-  }
-
-  /** The JSON of each write. The appends share one random id, to which each adds its position. */
-  private static Stream<String> lines(List<Part> parts) {
-    String id = Append.newId();
-    return IntStream.range(0, parts.size()).mapToObj(i -> parts.get(i).json(id + "." + i));
+    return OrderedWrite.batch(nodes.level(), identified(writes));
   }
 
   /**
-   * Encodes the batch, and chooses where a retry may go. A batch of appends can be repeated at any
-   * node.
+   * Gives each append without an identity a new id. They share a random one, to which each adds its
+   * position.
    */
-  private static Write write(List<Part> parts) {
-    // Without a lane, a node would recognize the appends, but apply the other writes again.
-    boolean onlyAppends = parts.stream().allMatch(part -> part.kind() == Kind.ENTRY);
-    return Write.atomic(
-        lines(parts).toList(), onlyAppends ? Line.Repetition.IDENTITY : Line.Repetition.LANE);
+  private static List<Operation> identified(List<Operation> writes) {
+    String id = Append.newId();
+    return IntStream.range(0, writes.size())
+        .mapToObj(
+            i ->
+                writes.get(i) instanceof Append append
+                    ? append.identified(id + "." + i)
+                    : writes.get(i))
+        .toList();
   }
 
-  private static BatchResult result(List<Part> sent, List<String> items) {
+  private static BatchResult result(List<Operation> sent, List<String> items) {
     List<Appended> entries = new ArrayList<>();
     Map<String, BigInteger> counters = new HashMap<>();
     Map<String, Long> maxima = new HashMap<>();
     Map<String, String> stamps = new HashMap<>();
     List<Written> elements = new ArrayList<>();
     for (int i = 0; i < sent.size(); i++) {
-      Part write = sent.get(i);
-      String body = Json.members(items.get(i)).json("body");
-      switch (write.kind()) {
-        case ENTRY -> entries.add(Appended.of(Json.members(body), write.hasIdentity()));
-        case COUNTER ->
-            Json.members(body)
-                .find("value")
-                .ifPresent(value -> counters.put(write.name(), new BigInteger(value)));
-        case MAXIMUM ->
-            Json.members(body)
-                .find("value")
-                .ifPresent(value -> maxima.put(write.name(), Long.parseLong(value)));
-        case REGISTER -> stamps.put(write.name(), Register.stamp(body));
-        case ELEMENT -> {
-          // Only an add or a put has a stamp. A removal has no place in the result.
-          if (Json.members(body).has("stamp")) {
-            elements.add(ElementLines.written(body));
-          }
-        }
-        case COUNTER_RESET -> counters.remove(write.name());
-        case MAXIMUM_RESET -> maxima.remove(write.name());
+      JsonObject body = Json.members(items.get(i)).object("body");
+      Optional<String> value = body.find("value");
+      switch (sent.get(i)) {
+        case Append append -> entries.add(Appended.of(body, append.hasIdentity()));
+        case Operation.Add add ->
+            value.ifPresent(sum -> counters.put(add.name(), new BigInteger(sum)));
+        case Operation.Subtract subtract ->
+            value.ifPresent(sum -> counters.put(subtract.name(), new BigInteger(sum)));
+        case Operation.ResetCounter(String name) -> counters.remove(name);
+        case Operation.Raise raise ->
+            value.ifPresent(max -> maxima.put(raise.name(), Long.parseLong(max)));
+        case Operation.ResetMaximum(String name) -> maxima.remove(name);
+        case Operation.Put put -> stamps.put(put.name(), body.text("stamp"));
+        case Operation.Delete(String name) -> stamps.put(name, body.text("stamp"));
+        case Operation.PutElement _ -> elements.add(ElementLines.written(body));
+        case Operation.RemoveElement _, Operation.StoredAppend _ -> {}
       }
     }
     return new BatchResult(entries, counters, maxima, stamps, elements);

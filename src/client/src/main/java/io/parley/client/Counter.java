@@ -7,6 +7,7 @@ import io.parley.client.internal.call.SharedReads;
 import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.json.Json;
 import io.parley.client.internal.json.JsonObject;
+import io.parley.client.internal.operation.Operation;
 import io.parley.client.internal.watch.Selector;
 import io.parley.client.internal.write.Write;
 import java.math.BigInteger;
@@ -54,14 +55,7 @@ public final class Counter {
     if (change == 0) {
       return valueAsync();
     }
-    return nodes.write(Write.update(adding(change))).thenApply(Counter::value);
-  }
-
-  String adding(long change) {
-    // The amount is printed as unsigned, because Math.abs(Long.MIN_VALUE) stays negative.
-    return (change > 0 ? "{\"op\":\"increment\"" : "{\"op\":\"decrement\"")
-        + (",\"name\":" + Json.quoted(name))
-        + (",\"by\":\"" + Long.toUnsignedString(Math.abs(change)) + "\"}");
+    return nodes.write(Write.of(new Operation.Add(name, change))).thenApply(Counter::value);
   }
 
   /**
@@ -81,7 +75,7 @@ public final class Counter {
    * @since 1.2.0
    */
   public CompletableFuture<Boolean> trySubtractAsync(long amount, Floor floor) {
-    Write write = Write.update(subtracting(amount, floor));
+    Write write = Write.of(new Operation.Subtract(name, amount, floor.atLeast()));
     return nodes
         .at(floor.node())
         .write(write)
@@ -91,14 +85,6 @@ public final class Counter {
                 Calls.cause(failure) instanceof BelowFloorException
                     ? CompletableFuture.completedFuture(false)
                     : CompletableFuture.failedFuture(failure));
-  }
-
-  String subtracting(long amount, Floor floor) {
-    if (amount < 1) {
-      throw new IllegalArgumentException("amount: got " + amount + ", want 1 or more");
-    }
-    return ("{\"op\":\"decrement\",\"name\":" + Json.quoted(name))
-        + (",\"by\":\"" + amount + "\",\"atLeast\":\"" + floor.atLeast() + "\"}");
   }
 
   /**
@@ -115,11 +101,7 @@ public final class Counter {
 
   /** As {@link #reset}, without waiting. */
   public CompletableFuture<Void> resetAsync() {
-    return nodes.write(Write.update(resetting())).thenAccept(response -> {});
-  }
-
-  String resetting() {
-    return "{\"op\":\"resetCounter\",\"name\":" + Json.quoted(name) + "}";
+    return nodes.write(Write.of(new Operation.ResetCounter(name))).thenAccept(response -> {});
   }
 
   /** The value at the node that answers; 0 if nobody has counted yet. */

@@ -2,7 +2,7 @@ package io.parley.client;
 
 import io.parley.client.internal.json.Json;
 import io.parley.client.internal.json.JsonObject;
-import io.parley.client.internal.write.Append;
+import io.parley.client.internal.operation.Append;
 import java.net.URLDecoder;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;

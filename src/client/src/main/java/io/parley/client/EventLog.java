@@ -9,8 +9,8 @@ import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.http.Request;
 import io.parley.client.internal.json.Json;
 import io.parley.client.internal.json.JsonObject;
+import io.parley.client.internal.operation.Append;
 import io.parley.client.internal.view.ViewPages;
-import io.parley.client.internal.write.Append;
 import io.parley.client.internal.write.Write;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;
@@ -89,12 +89,9 @@ public final class EventLog extends LogView {
   /** As {@link #append(Object, Codec, AppendOptions)}, without waiting. */
   public <T> CompletableFuture<Appended> appendAsync(
       T value, Codec<? super T> codec, AppendOptions options) {
-    Write write =
-        options
-            .append(stream, codec.mediaType(), codec.encode(value))
-            .write(atLeastOnce || options.isAtLeastOnce());
+    Write write = Write.of(options.append(stream, codec.mediaType(), codec.encode(value)));
     Nodes to = options.level().map(nodes::withLevel).orElse(nodes);
-    return to.write(write)
+    return to.write(atLeastOnce || options.isAtLeastOnce() ? write.atLeastOnce() : write)
         .thenApply(response -> Appended.of(Json.members(response), options.identity().isPresent()));
   }
 

@@ -7,6 +7,7 @@ import io.parley.client.internal.call.SharedReads;
 import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.json.Json;
 import io.parley.client.internal.json.JsonObject;
+import io.parley.client.internal.operation.Operation;
 import io.parley.client.internal.watch.Selector;
 import io.parley.client.internal.write.Write;
 import java.util.Optional;
@@ -51,11 +52,7 @@ public final class Maximum {
 
   /** As {@link #raise}, without waiting. */
   public CompletableFuture<Long> raiseAsync(long value) {
-    return nodes.write(Write.update(raising(value))).thenApply(Maximum::parse);
-  }
-
-  String raising(long value) {
-    return "{\"op\":\"raise\",\"name\":" + Json.quoted(name) + ",\"value\":\"" + value + "\"}";
+    return nodes.write(Write.of(new Operation.Raise(name, value))).thenApply(Maximum::parse);
   }
 
   /**
@@ -68,11 +65,7 @@ public final class Maximum {
 
   /** As {@link #reset}, without waiting. */
   public CompletableFuture<Void> resetAsync() {
-    return nodes.write(Write.update(resetting())).thenAccept(response -> {});
-  }
-
-  String resetting() {
-    return "{\"op\":\"resetMaximum\",\"name\":" + Json.quoted(name) + "}";
+    return nodes.write(Write.of(new Operation.ResetMaximum(name))).thenAccept(response -> {});
   }
 
   /** The value at the responding node; empty if it was never raised, or was reset. */

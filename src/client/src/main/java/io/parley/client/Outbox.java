@@ -2,13 +2,13 @@ package io.parley.client;
 
 import io.parley.client.internal.call.Nodes;
 import io.parley.client.internal.database.ApplicationTable;
+import io.parley.client.internal.operation.Append;
 import io.parley.client.internal.outbox.OrderedSender;
 import io.parley.client.internal.outbox.OrderedWrite;
 import io.parley.client.internal.outbox.OutboxProblems;
 import io.parley.client.internal.outbox.OutboxRow;
 import io.parley.client.internal.outbox.OutboxSender;
 import io.parley.client.internal.outbox.OutboxTable;
-import io.parley.client.internal.write.Append;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -138,7 +138,7 @@ public final class Outbox implements Runnable, AutoCloseable {
     if (ordered) {
       insert(
           connection,
-          OrderedWrite.batch(nodes.level(), Stream.of(append.identified(Append.newId()).json())));
+          OrderedWrite.batch(nodes.level(), List.of(append.identified(Append.newId()))));
     } else {
       insert(connection, OutboxRow.of(append));
     }

@@ -10,7 +10,7 @@ import io.parley.client.internal.call.RepeatableCall;
 import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.http.Request;
 import io.parley.client.internal.http.Versions;
-import io.parley.client.internal.write.Append;
+import io.parley.client.internal.operation.Append;
 import io.parley.client.internal.write.Endpoint;
 import java.net.URI;
 import java.time.Duration;

@@ -8,6 +8,10 @@ import io.parley.client.internal.call.SharedReads;
 import io.parley.client.internal.claim.Claim;
 import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.json.JsonObject;
+import io.parley.client.internal.operation.CollectionType;
+import io.parley.client.internal.operation.Condition;
+import io.parley.client.internal.operation.Expiry;
+import io.parley.client.internal.operation.Value;
 import io.parley.client.internal.watch.Selector;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,7 +43,7 @@ public final class ParleyMap<V> {
   private final @Nullable BinaryOperator<V> merge;
 
   ParleyMap(Nodes nodes, String name, Codec<V> codec) {
-    this(new ElementLines(nodes, ElementLines.Type.MAP, name, ""), codec, null);
+    this(new ElementLines(nodes, CollectionType.MAP, name, Expiry.NEVER), codec, null);
   }
 
   private ParleyMap(ElementLines lines, Codec<V> codec, @Nullable BinaryOperator<V> merge) {
@@ -62,12 +66,12 @@ public final class ParleyMap<V> {
    * The same map, but each value that it writes disappears after this time, by the node's clock.
    */
   public ParleyMap<V> expiringAfter(Duration time) {
-    return new ParleyMap<>(lines.expiring(Arguments.lifetime(time)), codec, merge);
+    return new ParleyMap<>(lines.expiring(new Expiry.After(time)), codec, merge);
   }
 
   /** As {@link #expiringAfter}, at a fixed time. */
   public ParleyMap<V> expiringAt(Instant time) {
-    return new ParleyMap<>(lines.expiring(time.toString()), codec, merge);
+    return new ParleyMap<>(lines.expiring(new Expiry.At(time)), codec, merge);
   }
 
   /**
@@ -155,7 +159,7 @@ public final class ParleyMap<V> {
 
   /** As {@link #put(String, V)}, without waiting. */
   public CompletableFuture<Written> putAsync(String key, V value) {
-    return lines.write(key, fields(value));
+    return lines.write(key, encoded(value), Condition.NONE);
   }
 
   /**
@@ -168,7 +172,7 @@ public final class ParleyMap<V> {
 
   /** As {@link #put(String, V, String)}, without waiting. */
   public CompletableFuture<Written> putAsync(String key, V value, String version) {
-    return lines.write(key, fields(value) + ElementLines.replacing(version));
+    return lines.write(key, encoded(value), new Condition.Replacing(version));
   }
 
   /**
@@ -181,7 +185,7 @@ public final class ParleyMap<V> {
 
   /** As {@link #create(String, V)}, without waiting. */
   public CompletableFuture<Written> createAsync(String key, V value) {
-    return lines.write(key, fields(value) + ElementLines.IF_ABSENT);
+    return lines.write(key, encoded(value), Condition.ABSENT);
   }
 
   /**
@@ -202,7 +206,7 @@ public final class ParleyMap<V> {
 
   /** As {@link #claim(String, V)}, without waiting. */
   public CompletableFuture<Optional<Written>> claimAsync(String key, V value) {
-    return Claim.make(lines, key, fields(value));
+    return Claim.make(lines, key, encoded(value));
   }
 
   /**
@@ -242,11 +246,11 @@ public final class ParleyMap<V> {
               .formatted(key, name()));
     }
     Optional<V> next = change.apply(read.map(Versioned::value));
-    String condition =
-        read.map(one -> ElementLines.ifUnchanged(one.version())).orElse(ElementLines.IF_ABSENT);
+    Condition condition =
+        read.<Condition>map(one -> new Condition.Unchanged(one.version())).orElse(Condition.ABSENT);
     return new Update.Change<>(
         next.isPresent()
-            ? keepingExpiry(read).writing(key, fields(next.get()) + condition)
+            ? keepingExpiry(read).writing(key, encoded(next.get()), condition)
             : lines.removing(key, condition),
         next);
   }
@@ -259,8 +263,8 @@ public final class ParleyMap<V> {
             .map(value -> value.expires().orElse(Instant.MAX))
             .max(Comparator.naturalOrder())
             .orElse(Instant.MAX);
-    return lines.expires().isEmpty() && !last.equals(Instant.MAX)
-        ? lines.expiring(last.toString())
+    return lines.expires().equals(Expiry.NEVER) && !last.equals(Instant.MAX)
+        ? lines.expiring(new Expiry.At(last))
         : lines;
   }
 
@@ -274,7 +278,7 @@ public final class ParleyMap<V> {
 
   /** As {@link #remove(String)}, without waiting. */
   public CompletableFuture<Boolean> removeAsync(String key) {
-    return lines.remove(key, "");
+    return lines.remove(key, Condition.NONE);
   }
 
   /** As {@link #remove(String)}, but values that were written after this version was read stay. */
@@ -284,7 +288,7 @@ public final class ParleyMap<V> {
 
   /** As {@link #remove(String, String)}, without waiting. */
   public CompletableFuture<Boolean> removeAsync(String key, String version) {
-    return lines.remove(key, ElementLines.replacing(version));
+    return lines.remove(key, new Condition.Replacing(version));
   }
 
   /** Removes the values that the node lists. Concurrent writes stay, and it is not atomic. */
@@ -320,8 +324,7 @@ public final class ParleyMap<V> {
     return Selector.collection(Selector.Kind.MAP, name());
   }
 
-  /** The fields of a value in a batch line. */
-  String fields(V value) {
-    return Register.fields(value, codec);
+  Optional<Value> encoded(V value) {
+    return Optional.of(Register.encoded(value, codec));
   }
 }

@@ -7,6 +7,9 @@ import io.parley.client.internal.call.Outcome;
 import io.parley.client.internal.call.SharedReads;
 import io.parley.client.internal.claim.Claim;
 import io.parley.client.internal.http.Calls;
+import io.parley.client.internal.operation.CollectionType;
+import io.parley.client.internal.operation.Condition;
+import io.parley.client.internal.operation.Expiry;
 import io.parley.client.internal.watch.Selector;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,7 +34,7 @@ public final class ParleySet {
   final ElementLines lines;
 
   ParleySet(Nodes nodes, String name) {
-    this(new ElementLines(nodes, ElementLines.Type.SET, name, ""));
+    this(new ElementLines(nodes, CollectionType.SET, name, Expiry.NEVER));
   }
 
   private ParleySet(ElementLines lines) {
@@ -53,12 +56,12 @@ public final class ParleySet {
    * Adding it again renews it.
    */
   public ParleySet expiringAfter(Duration time) {
-    return new ParleySet(lines.expiring(Arguments.lifetime(time)));
+    return new ParleySet(lines.expiring(new Expiry.After(time)));
   }
 
   /** As {@link #expiringAfter}, at a fixed time. */
   public ParleySet expiringAt(Instant time) {
-    return new ParleySet(lines.expiring(time.toString()));
+    return new ParleySet(lines.expiring(new Expiry.At(time)));
   }
 
   /** Adds a member, also if the set has it already. */
@@ -68,7 +71,7 @@ public final class ParleySet {
 
   /** As {@link #add(String)}, without waiting. */
   public CompletableFuture<Written> addAsync(String member) {
-    return lines.write(member, "");
+    return lines.write(member, Optional.empty(), Condition.NONE);
   }
 
   /**
@@ -81,7 +84,7 @@ public final class ParleySet {
 
   /** As {@link #claim(String)}, without waiting. */
   public CompletableFuture<Optional<Written>> claimAsync(String member) {
-    return Claim.make(lines, member, "");
+    return Claim.make(lines, member, Optional.empty());
   }
 
   /**
@@ -94,7 +97,7 @@ public final class ParleySet {
 
   /** As {@link #remove(String)}, without waiting. */
   public CompletableFuture<Boolean> removeAsync(String member) {
-    return lines.remove(member, "");
+    return lines.remove(member, Condition.NONE);
   }
 
   /** As {@link #remove(String)}, but adds that were made after this version was read stay. */
@@ -104,7 +107,7 @@ public final class ParleySet {
 
   /** As {@link #remove(String, String)}, without waiting. */
   public CompletableFuture<Boolean> removeAsync(String member, String version) {
-    return lines.remove(member, ElementLines.replacing(version));
+    return lines.remove(member, new Condition.Replacing(version));
   }
 
   /** Removes the members that the node lists. Concurrent adds stay, and it is not atomic. */

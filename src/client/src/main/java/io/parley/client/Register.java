@@ -7,13 +7,16 @@ import io.parley.client.internal.call.SharedReads;
 import io.parley.client.internal.json.CheckingCodec;
 import io.parley.client.internal.json.Json;
 import io.parley.client.internal.json.JsonObject;
+import io.parley.client.internal.operation.Condition;
+import io.parley.client.internal.operation.Expiry;
+import io.parley.client.internal.operation.Operation;
+import io.parley.client.internal.operation.Value;
 import io.parley.client.internal.watch.Selector;
 import io.parley.client.internal.write.Write;
 import io.parley.text.internal.UsualTime;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -25,21 +28,17 @@ import java.util.function.Consumer;
  * @since 1.0.0
  */
 public final class Register<T> {
-  /** As the value of {@code ifNoneMatch}, this requires that the register has no value. */
-  private static final String ANY = "*";
-
   private final Nodes nodes;
   private final String name;
   private final Codec<T> codec;
 
-  /** A duration or a time; empty for never. */
-  private final String expires;
+  private final Expiry expires;
 
   Register(Nodes nodes, String name, Codec<T> codec) {
-    this(nodes, name, codec, "");
+    this(nodes, name, codec, Expiry.NEVER);
   }
 
-  private Register(Nodes nodes, String name, Codec<T> codec, String expires) {
+  private Register(Nodes nodes, String name, Codec<T> codec, Expiry expires) {
     this.nodes = nodes;
     this.name = Arguments.wellFormed(name);
     this.codec = codec;
@@ -56,12 +55,12 @@ public final class Register<T> {
    * clock. That holds in batches too. A later write replaces the expiry.
    */
   public Register<T> expiringAfter(Duration time) {
-    return new Register<>(nodes, name, codec, Arguments.lifetime(time));
+    return new Register<>(nodes, name, codec, new Expiry.After(time));
   }
 
   /** As {@link #expiringAfter}, at a fixed time. */
   public Register<T> expiringAt(Instant time) {
-    return new Register<>(nodes, name, codec, time.toString());
+    return new Register<>(nodes, name, codec, new Expiry.At(time));
   }
 
   /** Its name. */
@@ -102,7 +101,7 @@ public final class Register<T> {
 
   /** As {@link #put}, without waiting. */
   public CompletableFuture<String> putAsync(T value) {
-    return write(putting(value));
+    return write(putting(value, Condition.NONE));
   }
 
   /**
@@ -116,7 +115,7 @@ public final class Register<T> {
 
   /** As {@link #replace}, without waiting. */
   public CompletableFuture<String> replaceAsync(String stamp, T value) {
-    return write(replacing(stamp, value));
+    return write(putting(value, new Condition.Unchanged(stamp)));
   }
 
   /** As {@link #replace}, but only if the register has no value yet. */
@@ -126,40 +125,20 @@ public final class Register<T> {
 
   /** As {@link #create}, without waiting. */
   public CompletableFuture<String> createAsync(T value) {
-    return write(creating(value));
+    return write(putting(value, Condition.ABSENT));
   }
 
-  /** Returns the line of a batch request that writes a value. {@link AtomicBatch} uses it too. */
-  String putting(T value) {
-    return line(value, "");
+  Operation putting(T value, Condition condition) {
+    return new Operation.Put(name, encoded(value, codec), condition, expires);
   }
 
-  String replacing(String stamp, T value) {
-    return line(value, ",\"ifMatch\":" + Json.quoted(stamp));
+  /** The result has a copy of the bytes, because the caller may reuse its array before a commit. */
+  static <T> Value encoded(T value, Codec<T> codec) {
+    return new Value(codec.mediaType(), CheckingCodec.encodeReadable(value, codec).clone());
   }
 
-  String creating(T value) {
-    return line(value, ",\"ifNoneMatch\":" + Json.quoted(ANY));
-  }
-
-  String deleting() {
-    return "{\"op\":\"delete\",\"name\":" + Json.quoted(name) + "}";
-  }
-
-  private String line(T value, String condition) {
-    return ("{\"op\":\"put\",\"name\":" + Json.quoted(name) + fields(value, codec) + condition)
-        + (expires.isEmpty() ? "}" : ",\"expires\":" + Json.quoted(expires) + "}");
-  }
-
-  /** The fields of a value in a batch line, each after a comma. */
-  static <T> String fields(T value, Codec<T> codec) {
-    byte[] bytes = CheckingCodec.encodeReadable(value, codec);
-    return (",\"base64\":\"" + Base64.getEncoder().encodeToString(bytes))
-        + ("\",\"mediaType\":" + Json.quoted(codec.mediaType()));
-  }
-
-  private CompletableFuture<String> write(String line) {
-    return nodes.write(Write.update(line)).thenApply(Register::stamp);
+  private CompletableFuture<String> write(Operation operation) {
+    return nodes.write(Write.of(operation)).thenApply(Register::stamp);
   }
 
   /** Deletes the register. Succeeds even if it does not exist. */
@@ -169,7 +148,7 @@ public final class Register<T> {
 
   /** As {@link #delete}, without waiting. The result is the stamp of the deletion. */
   public CompletableFuture<String> deleteAsync() {
-    return write(deleting());
+    return write(new Operation.Delete(name));
   }
 
   /**

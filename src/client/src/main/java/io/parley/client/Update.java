@@ -5,6 +5,7 @@ import io.parley.client.internal.call.Nodes;
 import io.parley.client.internal.call.Pending;
 import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.http.Threads;
+import io.parley.client.internal.operation.Operation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -30,9 +31,9 @@ final class Update<R, T> {
   /**
    * What to make of a read.
    *
-   * @param line writes the key, on the condition that it is unchanged
+   * @param operation writes the key, on the condition that it is unchanged
    */
-  record Change<T>(String line, T result) {}
+  record Change<T>(Operation operation, T result) {}
 
   private final ElementLines map;
   private final Nodes nodes;
@@ -144,7 +145,7 @@ final class Update<R, T> {
       }
       writing = true;
     }
-    return begun(map.send(next.line())).thenApply(_ -> next.result());
+    return begun(map.send(next.operation())).thenApply(_ -> next.result());
   }
 
   /** Records a step for {@link #stop}, or stops it if the interrupt has come already. */

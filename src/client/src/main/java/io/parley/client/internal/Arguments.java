@@ -68,14 +68,6 @@ public final class Arguments {
     return name;
   }
 
-  /** How long a value lasts. */
-  public static String lifetime(Duration time) {
-    if (time.isNegative() || time.isZero()) {
-      throw new IllegalArgumentException("time: got " + time + ", want more than 0");
-    }
-    return time.toString();
-  }
-
   public static String witnesses(int count) {
     if (count < 0) {
       throw new IllegalArgumentException("witnesses: got " + count + ", want 0 or more");

@@ -152,6 +152,24 @@ class ClientFailoverTest {
   }
 
   @Test
+  void noRequestHasMoreNamesThanANodeTakesOver() {
+    isolate("n1");
+    fates.put("n1", Fate.DYING);
+    ParleyMap<String> wide = parley.map("m".repeat(200), TEXT);
+    List<CompletableFuture<?>> calls = new ArrayList<>();
+    CountDownLatch made = new CountDownLatch(1);
+    network.set(
+        (request, delivery) -> {
+          made.await();
+          return carry(request, delivery);
+        });
+    IntStream.range(0, 500).forEach(i -> calls.add(wide.putAsync("€".repeat(190) + i, "v")));
+    made.countDown();
+    calls.forEach(CompletableFuture::join);
+    assertEquals(500, wide.toMap().size());
+  }
+
+  @Test
   void aWriteOutlivesTwoNodes() throws Exception {
     isolate("n1", "n2");
     fates.putAll(Map.of("n1", Fate.DYING, "n2", Fate.DYING));
@@ -285,9 +303,10 @@ class ClientFailoverTest {
   void aWriteLeavesANodeThatRespondsOnlyToProbes() throws Exception {
     counter.add(1);
     fates.put("n1", Fate.STALLED);
-    parley.log().append("e", TEXT);
+    List.of(parley.log().appendAsync("e", TEXT), counter.addAsync(10))
+        .forEach(CompletableFuture::join);
     converge();
-    assertEverywhere(1);
+    assertEverywhere(11);
     assertEquals(1, network.connect("n1").log().read("", 10).entries().size());
   }
 

@@ -10,64 +10,27 @@ import io.parley.client.internal.ClaimNames;
 import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.json.Json;
 import io.parley.client.internal.json.JsonObject;
+import io.parley.client.internal.operation.CollectionType;
+import io.parley.client.internal.operation.Condition;
+import io.parley.client.internal.operation.Expiry;
+import io.parley.client.internal.operation.Operation;
+import io.parley.client.internal.operation.Value;
 import io.parley.client.internal.write.Write;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * Builds and sends the batch lines for the <b>elements</b> of one {@link ParleySet} or {@link
+ * Builds and sends the operations on the <b>elements</b> of one {@link ParleySet} or {@link
  * ParleyMap}, which are its members or keys.
- *
- * @param expires a duration or a time; empty for never
  */
-public record ElementLines(Nodes nodes, Type type, String name, String expires) {
-  /** The condition that the element is absent. */
-  public static final String IF_ABSENT = ",\"ifNoneMatch\":\"*\"";
-
+public record ElementLines(Nodes nodes, CollectionType type, String name, Expiry expires) {
   /** How many removals of one {@link #clear} are under way at once. */
   private static final int REMOVALS_AT_ONCE = 1000;
 
   private static final int PRECONDITION_FAILED = 412;
-
-  /** The names of the operations, and of their field for the member or key. */
-  public enum Type {
-    SET("add", "remove", "member", "member"),
-    MAP("putEntry", "removeEntry", "entry", "key");
-
-    private final String write;
-    private final String remove;
-    private final String field;
-
-    /** What a message calls the member or key. */
-    private final String term;
-
-    Type(String write, String remove, String field, String term) {
-      this.write = write;
-      this.remove = remove;
-      this.field = field;
-      this.term = term;
-    }
-
-    public String term() {
-      return term;
-    }
-  }
-
-  /**
-   * Returns the field that limits a write or removal to the values that were read with this
-   * version.
-   */
-  public static String replacing(String version) {
-    return ",\"replaces\":" + Json.quoted(Objects.requireNonNull(version, "version"));
-  }
-
-  /** Returns the condition that the element still has this version. */
-  public static String ifUnchanged(String version) {
-    return ",\"ifMatch\":" + Json.quoted(version);
-  }
 
   public static boolean hasFailedCondition(Throwable failure) {
     return Calls.cause(failure) instanceof RefusedException refusal
@@ -83,53 +46,41 @@ public record ElementLines(Nodes nodes, Type type, String name, String expires) 
     return nodes.finishing(open -> call.apply(new ElementLines(open, type, name, expires)));
   }
 
-  public ElementLines expiring(String text) {
-    return new ElementLines(nodes, type, name, text);
+  public ElementLines expiring(Expiry expiry) {
+    return new ElementLines(nodes, type, name, expiry);
   }
 
   /**
-   * The batch line that writes an element.
+   * The operation that writes an element.
    *
-   * @param fields the value and the conditions, each after a comma
+   * @param value empty for a member
    */
-  public String writing(String key, String fields) {
-    return line(
-        type.write,
-        key,
-        expires.isEmpty() ? fields : fields + ",\"expires\":" + Json.quoted(expires));
+  public Operation writing(String key, Optional<Value> value, Condition condition) {
+    return new Operation.PutElement(
+        type, name, Arguments.element(type.term(), key), value, condition, expires);
   }
 
-  public String removing(String key, String fields) {
-    return line(type.remove, key, fields);
+  public Operation removing(String key, Condition condition) {
+    return new Operation.RemoveElement(type, name, Arguments.element(type.term(), key), condition);
   }
 
-  private String line(String op, String key, String fields) {
-    return ("{\"op\":\"" + op + "\",\"name\":" + Json.quoted(name))
-        + (",\""
-            + type.field
-            + "\":"
-            + Json.quoted(Arguments.element(type.term, key))
-            + fields
-            + "}");
+  public CompletableFuture<String> send(Operation operation) {
+    return nodes.write(Write.of(operation));
   }
 
-  public CompletableFuture<String> send(String line) {
-    return nodes.write(Write.update(line));
-  }
-
-  public CompletableFuture<Written> write(String key, String fields) {
-    return send(writing(key, fields)).thenApply(ElementLines::written);
+  public CompletableFuture<Written> write(String key, Optional<Value> value, Condition condition) {
+    return send(writing(key, value, condition)).thenApply(ElementLines::written);
   }
 
   /** The result says whether a value was removed. */
-  public CompletableFuture<Boolean> remove(String key, String fields) {
-    return send(removing(key, fields))
+  public CompletableFuture<Boolean> remove(String key, Condition condition) {
+    return send(removing(key, condition))
         .thenApply(response -> Json.members(response).findNumber("removed").orElse(0) > 0);
   }
 
   /** Reads all pages of the collection, by member or key. */
   public <T> CompletableFuture<Map<String, T>> list(Function<JsonObject, T> item) {
-    boolean set = type == Type.SET;
+    boolean set = type == CollectionType.SET;
     return new Listing(nodes, (set ? "sets/" : "maps/") + Nodes.segment(name))
         .readBy(
             set ? "member" : "key",
@@ -159,7 +110,7 @@ public record ElementLines(Nodes nodes, Type type, String name, String expires) 
   private CompletableFuture<Void> removeAll(List<Map.Entry<String, String>> versions) {
     return CompletableFuture.allOf(
         versions.stream()
-            .map(one -> remove(one.getKey(), replacing(one.getValue())))
+            .map(one -> remove(one.getKey(), new Condition.Replacing(one.getValue())))
             .toArray(CompletableFuture<?>[]::new));
   }
 

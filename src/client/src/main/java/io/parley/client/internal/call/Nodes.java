@@ -420,10 +420,11 @@ public final class Nodes {
             .thenApply(warnings::logged);
   }
 
-  /** Writes a line; fails at once if the queue is full. */
+  /** Queues a write; fails at once if the queue is full. */
   public CompletableFuture<String> write(Write write) {
+    Line line = new Line(write, timeout, endpoints);
     // A write that is larger than the whole capacity takes all of it, or it could never be sent.
-    int size = Math.min(write.json().length + OVERHEAD, capacity);
+    int size = Math.min(line.size() + OVERHEAD, capacity);
     if (isClosed() && !finishing) {
       return refusedAsClosed();
     }
@@ -435,7 +436,6 @@ public final class Nodes {
                   + " bytes wait to be written already. Wait for earlier asynchronous writes to complete, and check that a node is reachable",
               null));
     }
-    Line line = new Line(write, timeout, endpoints);
     CompletableFuture<String> answer = line.answer();
     var _ = answer.whenComplete((body, failure) -> room.release(size));
     endpoints.dispatch(line);

@@ -17,6 +17,9 @@ import io.parley.client.internal.claim.Visit.Commit;
 import io.parley.client.internal.claim.Visit.FailedException;
 import io.parley.client.internal.http.Threads;
 import io.parley.client.internal.json.JsonObject;
+import io.parley.client.internal.operation.Condition;
+import io.parley.client.internal.operation.Operation;
+import io.parley.client.internal.operation.Value;
 import io.parley.client.internal.write.Endpoint;
 import java.time.Duration;
 import java.time.Instant;
@@ -94,7 +97,7 @@ public final class Claim {
   private final Nodes nodes;
   private final Element element;
   private final Element reservation;
-  private final String value;
+  private final Optional<Value> value;
   private final Ledger ledger;
   private final long end;
 
@@ -113,7 +116,7 @@ public final class Claim {
   /** Whether it reads before it writes. At first it assumes that the key is free. */
   private boolean reads;
 
-  private Claim(ElementLines collection, String key, String value) {
+  private Claim(ElementLines collection, String key, Optional<Value> value) {
     this.nodes = collection.nodes();
     this.element = new Element(collection, Arguments.element(collection.type().term(), key));
     this.reservation = element.beside(ClaimNames.reservation(key));
@@ -127,10 +130,10 @@ public final class Claim {
   /**
    * Claims an element. The result is the winning write, or empty if the element is taken.
    *
-   * @param value the fields of a map's value
+   * @param value empty for a member
    */
   public static CompletableFuture<Optional<Written>> make(
-      ElementLines collection, String key, String value) {
+      ElementLines collection, String key, Optional<Value> value) {
     Claim claim = new Claim(collection, key, value);
     return collection.nodes().finishing(_ -> claim.start());
   }
@@ -285,8 +288,8 @@ public final class Claim {
       return giveWay(node);
     }
     // A removal of an absent element writes nothing, so this line is only a condition.
-    List<String> ifFree =
-        values.isEmpty() ? List.of(element.removing(ElementLines.IF_ABSENT)) : List.of();
+    List<Operation> ifFree =
+        values.isEmpty() ? List.of(element.removing(Condition.ABSENT)) : List.of();
     Commit commit = ledger.write(node, reserved, lease(level), ifFree, false, level).orElse(null);
     if (commit == null) {
       return contended();
@@ -320,8 +323,8 @@ public final class Claim {
    */
   private Step confirmTaken(Visit node, ReplicationLevel level, List<String> values)
       throws FailedException {
-    List<String> ifUnreserved =
-        List.of(reservation.leasing(LEASE, ElementLines.IF_ABSENT), reservation.removing(""));
+    List<Operation> ifUnreserved =
+        List.of(reservation.leasing(LEASE, Condition.ABSENT), reservation.removing(Condition.NONE));
     Commit commit = node.write(ifUnreserved, level).orElse(null);
     if (commit != null && !commit.hasReachedLevel()) {
       return Step.MISSED;
@@ -348,7 +351,7 @@ public final class Claim {
       return Step.HOPELESS;
     }
     long sent = System.nanoTime();
-    List<String> line = List.of(element.writing(value + Element.having(values)));
+    List<Operation> line = List.of(element.writing(value, Element.having(values)));
     Commit commit = ledger.write(node, reserved, lease(level), line, true, level).orElse(null);
     if (commit == null) {
       return contended();

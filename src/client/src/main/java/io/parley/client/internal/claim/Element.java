@@ -2,45 +2,51 @@ package io.parley.client.internal.claim;
 
 import io.parley.client.internal.call.ElementLines;
 import io.parley.client.internal.call.Nodes;
+import io.parley.client.internal.operation.CollectionType;
+import io.parley.client.internal.operation.Condition;
+import io.parley.client.internal.operation.Expiry;
+import io.parley.client.internal.operation.Operation;
+import io.parley.client.internal.operation.Value;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
-/** Builds the batch lines and the path of one member or key that a {@link Claim} uses. */
+/** Builds the operations and the path of one member or key that a {@link Claim} uses. */
 record Element(ElementLines lines, String key) {
+  private static final Value EMPTY = new Value("text/plain", new byte[0]);
+
   /**
    * An element for a claim's own use. It is in the set that has the name of the claimed map, or the
    * other way round. So the caller has the right to it, and no reader of the claimed collection
    * sees it.
    */
   Element beside(String name) {
-    ElementLines.Type other = isMember() ? ElementLines.Type.MAP : ElementLines.Type.SET;
-    return new Element(new ElementLines(lines.nodes(), other, lines.name(), ""), name);
+    CollectionType other = isMember() ? CollectionType.MAP : CollectionType.SET;
+    return new Element(new ElementLines(lines.nodes(), other, lines.name(), Expiry.NEVER), name);
   }
 
   private boolean isMember() {
-    return lines.type() == ElementLines.Type.SET;
+    return lines.type() == CollectionType.SET;
   }
 
   /** The condition that it has exactly the values with these stamps, in a read's order. */
-  static String having(List<String> stamps) {
-    return stamps.isEmpty()
-        ? ElementLines.IF_ABSENT
-        : ElementLines.ifUnchanged(String.join("+", stamps));
+  static Condition having(List<String> stamps) {
+    return stamps.isEmpty() ? Condition.ABSENT : new Condition.Unchanged(String.join("+", stamps));
   }
 
-  String writing(String fields) {
-    return lines.writing(key, fields);
+  Operation writing(Optional<Value> value, Condition condition) {
+    return lines.writing(key, value, condition);
   }
 
   /** Writes it without content, for a limited time. */
-  String leasing(Duration time, String condition) {
+  Operation leasing(Duration time, Condition condition) {
     return lines
-        .expiring(time.toString())
-        .writing(key, (isMember() ? "" : ",\"text\":\"\"") + condition);
+        .expiring(new Expiry.After(time))
+        .writing(key, isMember() ? Optional.empty() : Optional.of(EMPTY), condition);
   }
 
-  String removing(String fields) {
-    return lines.removing(key, fields);
+  Operation removing(Condition condition) {
+    return lines.removing(key, condition);
   }
 
   String path() {

@@ -2,10 +2,11 @@ package io.parley.client.internal.claim;
 
 import io.parley.client.ReplicationLevel;
 import io.parley.client.internal.ClaimNames;
-import io.parley.client.internal.call.ElementLines;
 import io.parley.client.internal.claim.Visit.Commit;
 import io.parley.client.internal.claim.Visit.FailedException;
 import io.parley.client.internal.http.Route;
+import io.parley.client.internal.operation.Condition;
+import io.parley.client.internal.operation.Operation;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -133,15 +134,15 @@ final class Ledger {
       Visit node,
       List<String> reserved,
       Duration lease,
-      List<String> last,
+      List<Operation> last,
       boolean hasValue,
       ReplicationLevel level)
       throws FailedException {
     Duration life = hasValue ? MEMORY : lease;
     Write write =
         new Write(element.beside(ClaimNames.newTag()), node.target(), reserved, hasValue, life);
-    List<String> lines = new ArrayList<>();
-    lines.add(write.tag.leasing(life, ""));
+    List<Operation> lines = new ArrayList<>();
+    lines.add(write.tag.leasing(life, Condition.NONE));
     lines.add(reservation.leasing(lease, Element.having(reserved)));
     lines.addAll(last);
     boolean mayBeStored = false;
@@ -223,15 +224,15 @@ final class Ledger {
   }
 
   private void remove(Visit node, List<Write> some) throws FailedException {
-    List<String> lines = new ArrayList<>();
+    List<Operation> lines = new ArrayList<>();
     for (Write write : some) {
       if (write.hasSurplusValue()) {
-        lines.add(element.removing(ElementLines.replacing(write.stamp(VALUE))));
+        lines.add(element.removing(new Condition.Replacing(write.stamp(VALUE))));
       }
     }
     for (Write write : some) {
-      lines.add(reservation.removing(ElementLines.replacing(write.stamp(RESERVATION))));
-      lines.add(write.tag.removing(""));
+      lines.add(reservation.removing(new Condition.Replacing(write.stamp(RESERVATION))));
+      lines.add(write.tag.removing(Condition.NONE));
     }
     // All but a value expires, so only its removal must outlive this node.
     ReplicationLevel level =

@@ -5,6 +5,7 @@ import io.parley.client.internal.call.Nodes;
 import io.parley.client.internal.claim.Visit.Commit;
 import io.parley.client.internal.claim.Visit.FailedException;
 import io.parley.client.internal.http.Directory;
+import io.parley.client.internal.operation.Condition;
 import io.parley.client.internal.write.Endpoint;
 import java.time.Duration;
 import java.util.List;
@@ -41,7 +42,7 @@ record Rejoin(Nodes nodes, Endpoint endpoint, Element absent) {
   private boolean hasRejoined() {
     try {
       return Visit.inBackground(nodes, endpoint)
-          .write(List.of(absent.removing("")), Ledger.MAJORITY)
+          .write(List.of(absent.removing(Condition.NONE)), Ledger.MAJORITY)
           .filter(Commit::hasReachedLevel)
           .isPresent();
     } catch (FailedException e) {

@@ -5,11 +5,13 @@ import io.parley.client.ReplicationLevel;
 import io.parley.client.internal.call.Nodes;
 import io.parley.client.internal.call.SingleCall;
 import io.parley.client.internal.http.Attempt;
+import io.parley.client.internal.http.BatchJson;
 import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.http.Levels;
 import io.parley.client.internal.http.Request;
 import io.parley.client.internal.http.Route;
 import io.parley.client.internal.json.JsonObject;
+import io.parley.client.internal.operation.Operation;
 import io.parley.client.internal.write.Endpoint;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -115,13 +117,13 @@ final class Visit {
   }
 
   /** Writes all lines or none. The result is empty if a condition has failed. */
-  Optional<Commit> write(List<String> lines, ReplicationLevel level) throws FailedException {
+  Optional<Commit> write(List<Operation> lines, ReplicationLevel level) throws FailedException {
     Request batch =
         new Request(
             "POST",
             "batch?atomic=true",
             "application/x-ndjson",
-            BodyPublishers.ofString(String.join("\n", lines) + "\n"));
+            BodyPublishers.ofByteArray(BatchJson.lines(lines)));
     Attempt write = send(batch, level);
     RefusedException refusal = write.refusal();
     return refusal != null && refusal.status() == PRECONDITION_FAILED

@@ -2,10 +2,12 @@ package io.parley.client.internal.outbox;
 
 import io.parley.client.Outbox;
 import io.parley.client.ReplicationLevel;
+import io.parley.client.internal.http.BatchJson;
 import io.parley.client.internal.http.Request;
 import io.parley.client.internal.json.Json;
 import io.parley.client.internal.json.JsonObject;
-import io.parley.client.internal.write.Append;
+import io.parley.client.internal.operation.Append;
+import io.parley.client.internal.operation.Operation;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -39,11 +41,12 @@ public record OrderedWrite(String path, ReplicationLevel level, String event, St
   private static final Set<String> COUNTING = Set.of("increment", "decrement");
   private static final AtomicLong LAST_WRITTEN = new AtomicLong();
 
-  /**
-   * Creates the write for the lines of an atomic batch. Each append among them must have an
-   * identity.
-   */
-  public static OrderedWrite batch(ReplicationLevel level, Stream<String> lines) {
+  /** Creates the write for an atomic batch. Each append in it must have an identity. */
+  public static OrderedWrite batch(ReplicationLevel level, List<Operation> operations) {
+    return batch(level, operations.stream().map(BatchJson::line));
+  }
+
+  private static OrderedWrite batch(ReplicationLevel level, Stream<String> lines) {
     return new OrderedWrite(
         "batch?atomic=true", level, "", lines.collect(Collectors.joining("\n")));
   }

@@ -1,7 +1,8 @@
 package io.parley.client.internal.outbox;
 
-import io.parley.client.internal.write.Append;
-import io.parley.client.internal.write.Line;
+import io.parley.client.internal.http.BatchJson;
+import io.parley.client.internal.operation.Append;
+import io.parley.client.internal.operation.Operation;
 import io.parley.client.internal.write.Write;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -33,7 +34,10 @@ public record OutboxRow(String id, long written, String mediaType, byte[] payloa
     return !append.isPlain()
             || List.of(BATCH_LINE, OrderedWrite.MEDIA_TYPE).contains(append.mediaType())
         ? new OutboxRow(
-            id, now, BATCH_LINE, append.identified(id).json().getBytes(StandardCharsets.UTF_8))
+            id,
+            now,
+            BATCH_LINE,
+            BatchJson.line(append.identified(id)).getBytes(StandardCharsets.UTF_8))
         : new OutboxRow(id, now, append.mediaType(), append.bytes());
   }
 
@@ -52,10 +56,10 @@ public record OutboxRow(String id, long written, String mediaType, byte[] payloa
   /** The write for this claim. The row's id is its identity, or else its idempotency key. */
   Write write(String node) {
     if (isBatchLine()) {
-      return Write.of(new String(payload, StandardCharsets.UTF_8), Line.Repetition.IDENTITY);
+      return Write.of(new Operation.StoredAppend(new String(payload, StandardCharsets.UTF_8)));
     }
     Append append = Append.plain(mediaType, payload);
-    return (node.startsWith(IDENTIFIED) ? append.identified(id) : append.withIdempotencyKey(id))
-        .write(/* atLeastOnce= */ false);
+    return Write.of(
+        node.startsWith(IDENTIFIED) ? append.identified(id) : append.withIdempotencyKey(id));
   }
 }

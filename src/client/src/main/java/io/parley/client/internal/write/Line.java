@@ -5,10 +5,11 @@ import io.parley.client.ParleyException;
 import io.parley.client.RefusedException;
 import io.parley.client.UnavailableException;
 import io.parley.client.UnconfirmedException;
+import io.parley.client.internal.http.BatchJson;
 import io.parley.client.internal.http.Route;
 import io.parley.client.internal.http.Threads;
+import io.parley.client.internal.operation.Operation;
 import java.io.ByteArrayOutputStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -36,7 +37,21 @@ public final class Line {
     IDENTITY
   }
 
-  private final Write write;
+  /** An upper bound on the bytes that a node needs to remember a name, besides its characters. */
+  private static final int NAME_OVERHEAD = 40;
+
+  private static final int MAX_UTF8_BYTES_PER_CHAR = 3;
+
+  /** The write is encoded once, by the caller's thread, and its operations are not kept. */
+  private final byte[] json;
+
+  private final Repetition repetition;
+
+  /** The number of operations of an atomic batch; 0 for any other write. */
+  private final int atomicLines;
+
+  private final boolean canFailOver;
+  private final int rememberedBytes;
   private final Duration timeout;
   private final long deadline;
   private final Endpoints endpoints;
@@ -81,11 +96,22 @@ public final class Line {
     this.endpoints = endpoints;
     this.timeout = timeout;
     this.deadline = System.nanoTime() + timeout.toNanos();
-    this.write = write;
+    this.json = BatchJson.lines(write.operations());
+    this.repetition = write.repetition();
+    this.atomicLines = write.atomic() ? write.operations().size() : 0;
+    boolean all = true;
+    int remembered = 0;
+    for (Operation operation : write.operations()) {
+      all &= operation.canFailOver();
+      int chars = operation.rememberedChars();
+      remembered += chars == 0 ? 0 : NAME_OVERHEAD + MAX_UTF8_BYTES_PER_CHAR * chars;
+    }
+    this.canFailOver = all || repetition == Repetition.AT_LEAST_ONCE;
+    this.rememberedBytes = remembered;
   }
 
   Repetition repetition() {
-    return write.repetition();
+    return repetition;
   }
 
   /** Whether a node recognizes its repeat only by the lane of its request. */
@@ -113,8 +139,7 @@ public final class Line {
    * it. Each gets one chance, because the link may be what is slow.
    */
   boolean mayLeaveSlowNode() {
-    return (hasIdentity() || repetition() == Repetition.AT_LEAST_ONCE)
-        && moves.get() < endpoints.all().size() - 1;
+    return canFailOver && moves.get() < endpoints.all().size() - 1;
   }
 
   Duration timeout() {
@@ -125,12 +150,18 @@ public final class Line {
     return deadline - System.nanoTime();
   }
 
-  int size() {
-    return write.json().length;
+  /** At most how much room its names take at a node that takes it over. */
+  int rememberedBytes() {
+    return rememberedBytes;
+  }
+
+  /** The bytes of its JSON. */
+  public int size() {
+    return json.length;
   }
 
   boolean isAtomic() {
-    return write.atomicLines() > 0;
+    return atomicLines > 0;
   }
 
   /** Whether it is an atomic batch that is sent as a group, among other writes. */
@@ -146,7 +177,7 @@ public final class Line {
 
   /** How many lines of JSON it takes in a request. */
   int jsonLines() {
-    return write.atomicLines() + 1;
+    return atomicLines + 1;
   }
 
   /** When the application made the write, by {@link System#nanoTime}. */
@@ -156,10 +187,9 @@ public final class Line {
 
   void writeTo(ByteArrayOutputStream body) {
     if (isGroup()) {
-      String head = "{\"op\":\"atomic\",\"lines\":" + write.atomicLines() + "}\n";
-      body.writeBytes(head.getBytes(StandardCharsets.UTF_8));
+      body.writeBytes(BatchJson.groupOf(atomicLines));
     }
-    body.writeBytes(write.json());
+    body.writeBytes(json);
   }
 
   /**

@@ -28,6 +28,9 @@ final class SendQueue {
   /** It counts each line of a group, and is well below a node's default limit. */
   private static final int MAX_JSON_LINES = 4096;
 
+  /** A node takes over no more names in one request, because it must remember them. */
+  private static final int MAX_REMEMBERED_BYTES = 256 << 10;
+
   /** Two queues for each repetition, of which the second has the atomic batches. */
   private final List<Deque<Line>> kinds =
       Stream.<Deque<Line>>generate(ArrayDeque::new)
@@ -131,6 +134,7 @@ final class SendQueue {
     private int bytes;
     private int groups;
     private int jsonLines;
+    private int remembered;
 
     /** Moves writes from the head of a queue, and returns whether any has fitted. */
     boolean takeFrom(Deque<Line> waiting) {
@@ -142,6 +146,7 @@ final class SendQueue {
         bytes += line.size();
         groups += line.isAtomic() ? 1 : 0;
         jsonLines += line.jsonLines();
+        remembered += line.rememberedBytes();
       }
       return lines.size() > before;
     }
@@ -150,6 +155,7 @@ final class SendQueue {
       return lines.size() < Math.min(max, line.maxBatchLines())
           && bytes + line.size() <= MAX_BYTES
           && jsonLines + line.jsonLines() <= MAX_JSON_LINES
+          && remembered + line.rememberedBytes() <= MAX_REMEMBERED_BYTES
           && (groups < MAX_GROUPS || !line.isAtomic());
     }
   }

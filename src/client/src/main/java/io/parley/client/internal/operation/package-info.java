@@ -1,0 +1,5 @@
+/** The writes that an application can make, as values that know nothing of HTTP or JSON. */
+@NullMarked
+package io.parley.client.internal.operation;
+
+import org.jspecify.annotations.NullMarked;
