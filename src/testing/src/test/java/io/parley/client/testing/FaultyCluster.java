@@ -5,9 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.parley.client.Connection;
 import io.parley.client.Parley;
 import java.io.IOException;
-import java.net.Authenticator;
-import java.net.CookieHandler;
-import java.net.ProxySelector;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -15,18 +12,13 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.net.http.HttpResponse.PushPromiseHandler;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -151,10 +143,11 @@ final class FaultyCluster implements AutoCloseable {
     return text.toString();
   }
 
-  private final class Link extends HttpClient {
+  private final class Link extends InterceptingClient {
     private final Faults faults;
 
     Link(Faults faults) {
+      super(nodes);
       this.faults = faults;
     }
 
@@ -164,63 +157,6 @@ final class FaultyCluster implements AutoCloseable {
       Sent sent = new Sent(request);
       faults.before(sent);
       return http.send(sent.copy(), handler);
-    }
-
-    @Override
-    public <T> CompletableFuture<HttpResponse<T>> sendAsync(
-        HttpRequest request, BodyHandler<T> handler) {
-      throw new UnsupportedOperationException("The client makes only blocking calls");
-    }
-
-    @Override
-    public <T> CompletableFuture<HttpResponse<T>> sendAsync(
-        HttpRequest request, BodyHandler<T> handler, PushPromiseHandler<T> pushes) {
-      return sendAsync(request, handler);
-    }
-
-    @Override
-    public Version version() {
-      return http.version();
-    }
-
-    @Override
-    public Redirect followRedirects() {
-      return http.followRedirects();
-    }
-
-    @Override
-    public Optional<Executor> executor() {
-      return http.executor();
-    }
-
-    @Override
-    public Optional<CookieHandler> cookieHandler() {
-      return http.cookieHandler();
-    }
-
-    @Override
-    public Optional<Duration> connectTimeout() {
-      return http.connectTimeout();
-    }
-
-    @Override
-    public Optional<ProxySelector> proxy() {
-      return http.proxy();
-    }
-
-    @Override
-    public Optional<Authenticator> authenticator() {
-      return http.authenticator();
-    }
-
-    @Override
-    public SSLContext sslContext() {
-      return http.sslContext();
-    }
-
-    @Override
-    public SSLParameters sslParameters() {
-      return http.sslParameters();
     }
   }
 }

@@ -4,25 +4,14 @@ import io.parley.api.route.ParleyHeader;
 import io.parley.client.Parley;
 import io.parley.it.support.Eventually;
 import java.io.IOException;
-import java.net.Authenticator;
-import java.net.CookieHandler;
-import java.net.ProxySelector;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandler;
-import java.net.http.HttpResponse.PushPromiseHandler;
-import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Executor;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -30,7 +19,7 @@ import org.jspecify.annotations.NullMarked;
  * header that its route does not accept.
  */
 @NullMarked
-final class FaultyNetwork extends HttpClient {
+final class FaultyNetwork extends InterceptingClient {
   /** Takes a request to its node, and returns the response. */
   interface Delivery {
     HttpResponse<?> run() throws IOException, InterruptedException;
@@ -45,14 +34,17 @@ final class FaultyNetwork extends HttpClient {
   static final Fault NONE = (_, delivery) -> delivery.run();
 
   final MemoryNodes nodes;
-  private final HttpClient http;
   private final Queue<HttpRequest> requests = new ConcurrentLinkedQueue<>();
   private final Queue<Parley> clients = new ConcurrentLinkedQueue<>();
   private volatile Fault fault = NONE;
 
   FaultyNetwork(String... ids) {
-    nodes = new MemoryNodes(List.of(ids));
-    http = new MemoryHttpClient(nodes);
+    this(new MemoryNodes(List.of(ids)));
+  }
+
+  private FaultyNetwork(MemoryNodes nodes) {
+    super(nodes);
+    this.nodes = nodes;
   }
 
   /** A client of these nodes, whose timeout outlasts a test. The network closes it. */
@@ -99,65 +91,8 @@ final class FaultyNetwork extends HttpClient {
   }
 
   @Override
-  public <T> CompletableFuture<HttpResponse<T>> sendAsync(
-      HttpRequest request, BodyHandler<T> handler) {
-    throw new UnsupportedOperationException("The client sends only blocking requests");
-  }
-
-  @Override
-  public <T> CompletableFuture<HttpResponse<T>> sendAsync(
-      HttpRequest request, BodyHandler<T> handler, PushPromiseHandler<T> pushes) {
-    return sendAsync(request, handler);
-  }
-
-  @Override
   public void close() {
     clients.forEach(Parley::close);
     nodes.close();
-  }
-
-  @Override
-  public Version version() {
-    return http.version();
-  }
-
-  @Override
-  public Redirect followRedirects() {
-    return http.followRedirects();
-  }
-
-  @Override
-  public Optional<Executor> executor() {
-    return http.executor();
-  }
-
-  @Override
-  public Optional<CookieHandler> cookieHandler() {
-    return http.cookieHandler();
-  }
-
-  @Override
-  public Optional<Duration> connectTimeout() {
-    return http.connectTimeout();
-  }
-
-  @Override
-  public Optional<ProxySelector> proxy() {
-    return http.proxy();
-  }
-
-  @Override
-  public Optional<Authenticator> authenticator() {
-    return http.authenticator();
-  }
-
-  @Override
-  public SSLContext sslContext() {
-    return http.sslContext();
-  }
-
-  @Override
-  public SSLParameters sslParameters() {
-    return http.sslParameters();
   }
 }
