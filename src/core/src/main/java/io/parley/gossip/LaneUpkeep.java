@@ -59,7 +59,8 @@ final class LaneUpkeep {
   private OpenLanes.Cluster cluster(WriteBatch batch, RetentionPeers peers, VersionVector stable) {
     boolean complete =
         batch.result().isReconciled()
-            && !peers.mayLackCells()
+            && !peers.awaitsRepair()
+            && !gossip.cluster().faults.isResolving()
             && !gossip.cluster().hasForks()
             && !gossip.cluster().isImporting();
     return new OpenLanes.Cluster(peers::isPeer, peers.leads(), complete, stable);

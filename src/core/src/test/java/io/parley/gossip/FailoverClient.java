@@ -23,24 +23,6 @@ final class FailoverClient {
   record Response(Request request, @Nullable List<FailoverItem> items, long time) {}
 
   private static final long SLACK = 2_000_000;
-  private static final List<Op> OPS =
-      List.of(
-          Op.ADD,
-          Op.ADD,
-          Op.ADD,
-          Op.ADD,
-          Op.RAISE,
-          Op.RAISE,
-          Op.ADD_MEMBER,
-          Op.PUT_ENTRY,
-          Op.PUT_ENTRY,
-          Op.PUT,
-          Op.APPEND,
-          Op.RESET,
-          Op.RESET_MAXIMUM,
-          Op.DELETE,
-          Op.REMOVE_MEMBER,
-          Op.REMOVE_ENTRY);
 
   private final FailoverWorld world;
   private final Random random;
@@ -88,7 +70,7 @@ final class FailoverClient {
   }
 
   private FailoverLine line() {
-    Op op = OPS.get(random.nextInt(OPS.size()));
+    Op op = world.ops.get(random.nextInt(world.ops.size()));
     long value = world.model.uniqueValue(random);
     FailoverLine line =
         new FailoverLine(

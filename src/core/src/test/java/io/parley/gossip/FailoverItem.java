@@ -7,6 +7,7 @@ import io.parley.replica.internal.lane.Change;
 import io.parley.replica.internal.lane.Copy;
 import io.parley.replica.internal.lane.Item;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /** A line or an atomic group, as one node handles it in one attempt. */
@@ -77,7 +78,8 @@ final class FailoverItem implements Item {
           line.copies.stream()
               .filter(one -> one.origin().equals(copy.origin()) && one.first() == copy.version())
               .filter(one -> one.cells() == copy.cells())
-              .findFirst()
+              // Two copies without cells can lie at the same version.
+              .max(Comparator.comparingInt(Applied::attempt))
               .orElseThrow(() -> new Violation("I32 a mark names " + copy + " for " + line));
       Violation.unless(
           line.op != FailoverLine.Op.APPEND || batch.lanes().entry(copy).isPresent(),

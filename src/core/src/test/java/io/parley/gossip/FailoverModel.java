@@ -157,6 +157,31 @@ final class FailoverModel {
         node.replica.state().entries() == appended, "I32 the log lacks some of %d", appended);
   }
 
+  /** A node that has two copies of a member or value never shows the earlier one. */
+  void checkTakenBackAtOnce(Server node) {
+    VersionVector here = node.replica.state().version();
+    for (FailoverLine line : lines) {
+      if (line.copies.size() > 1 && (line.op == Op.ADD_MEMBER || line.op == Op.PUT_ENTRY)) {
+        List<ElementCell> cells =
+            node.store.named(
+                line.op == Op.ADD_MEMBER ? ElementCell.SET : ElementCell.MAP, line.name);
+        boolean shown =
+            line.copies.stream()
+                .filter(copy -> here.covers(copy.commit()) && !lost.contains(copy))
+                .sorted(Comparator.comparingInt(Applied::attempt).reversed())
+                .skip(1)
+                .anyMatch(
+                    copy ->
+                        cells.stream()
+                            .anyMatch(
+                                cell ->
+                                    cell.origin().equals(copy.origin())
+                                        && cell.version() == copy.first()));
+        Violation.unless(!shown, "I32 element shows a surplus copy of %s", line);
+      }
+    }
+  }
+
   private void checkCopies(FailoverLine line) {
     Violation.unless(
         !line.change().equals(Change.ONCE) || line.copies.size() <= 1,

@@ -65,6 +65,7 @@ final class FailoverNode {
   private final List<Request> requests = new ArrayList<>();
   private final List<Response> responses = new ArrayList<>();
   private Cleaner cleaner;
+  private Repairs repairs;
   private int process;
   private boolean up;
   private boolean frozen;
@@ -93,6 +94,12 @@ final class FailoverNode {
     disk.store().afterCommit(_ -> {});
     server = new Server(id, disk.store(), world.random.nextLong());
     server.skew = skew;
+    // A restored node asks its peers for their cells, to find those that were deleted.
+    SimulatedDisk rows = new SimulatedDisk(disk.store()::write);
+    rows.use(disk.store());
+    repairs =
+        new Repairs(server.replica, rows, server.gossip, server.committer, server, world.random);
+    server.gossip.onRepair(repairs::receive);
     cleaner =
         new Cleaner(
             server.replica, server.gossip, disk.store().index(), _ -> Optional.empty(), AT_ONCE);
@@ -141,6 +148,7 @@ final class FailoverNode {
     if (up && !frozen) {
       server.elapsed = world.now();
       server.round();
+      repairs.tick();
       maintain(batch -> cleaner.step(batch, batch.now()));
     }
   }
@@ -208,6 +216,10 @@ final class FailoverNode {
       }
       world.crashed(this);
       return;
+    }
+    if (process == 1 && !arrived.isEmpty()) {
+      // A node that has restarted may take no writes yet, and then leaves the work to its cleaner.
+      world.model.checkTakenBackAtOnce(server);
     }
     if (freezesSoon && !asked.isEmpty()) {
       freezesSoon = false;

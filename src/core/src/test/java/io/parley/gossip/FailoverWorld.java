@@ -1,6 +1,7 @@
 package io.parley.gossip;
 
 import io.parley.crdt.VersionVector;
+import io.parley.gossip.FailoverLine.Op;
 import io.parley.replica.CellKinds;
 import io.parley.replica.Entry;
 import io.parley.replica.Feed;
@@ -50,10 +51,33 @@ final class FailoverWorld {
   /** Longer than a mark lasts. */
   private static final long LONG_PAUSE = 780 * SECOND;
 
+  /** Each as often as it is to be chosen. */
+  private static final List<Op> OPS =
+      List.of(
+          Op.ADD,
+          Op.ADD,
+          Op.ADD,
+          Op.ADD,
+          Op.RAISE,
+          Op.RAISE,
+          Op.ADD_MEMBER,
+          Op.PUT_ENTRY,
+          Op.PUT_ENTRY,
+          Op.PUT,
+          Op.APPEND,
+          Op.RESET,
+          Op.RESET_MAXIMUM,
+          Op.DELETE,
+          Op.REMOVE_MEMBER,
+          Op.REMOVE_ENTRY);
+
   private record Event(long time, long number, Runnable action) {}
 
   final Random random;
   final FailoverModel model = new FailoverModel(this::count);
+
+  /** The writes that the clients make. */
+  final List<Op> ops;
 
   /** How many names of each type the clients use. */
   final int names;
@@ -69,14 +93,21 @@ final class FailoverWorld {
   /** One in so many messages is lost, and as many are doubled or late. */
   private final int trouble;
 
+  /** The percentage of the messages between nodes that is lost besides, so that marks are late. */
+  private final int gossipLoss;
+
   private long now;
   private long numbers;
   private boolean calm = true;
 
   FailoverWorld(long seed) {
     random = new Random(new SplittableRandom(seed).nextLong());
-    names = 1 + random.nextInt(3);
-    trouble = 5 + random.nextInt(30);
+    // Half of the worlds write only one type of data, and so reach its rare cases.
+    String only = random.nextBoolean() ? "" : OPS.get(random.nextInt(OPS.size())).prefix;
+    ops = OPS.stream().filter(op -> op.prefix.startsWith(only)).toList();
+    names = 1 + random.nextInt(1 + random.nextInt(12));
+    trouble = 4 + random.nextInt(12);
+    gossipLoss = random.nextInt(95);
     boolean skewed = random.nextBoolean();
     for (int i = List.of(2, 3, 3, 3, 4).get(random.nextInt(5)); i > 0; i--) {
       nodes.add(new FailoverNode(this, "n" + i, skewed ? random.nextLong(10 * SECOND) : 0));
@@ -242,6 +273,9 @@ final class FailoverWorld {
   // ---- the network and the time ----
 
   void send(FailoverNode from, String to, Message message) {
+    if (!calm && random.nextInt(100) < gossipLoss) {
+      return;
+    }
     for (FailoverNode node : nodes) {
       if (node.id.equals(to) && !cutOff.contains(to) && !cutOff.contains(from.id)) {
         int sender = from.process();

@@ -13,6 +13,8 @@ import io.parley.replica.internal.dedup.SourceCell;
 import io.parley.replica.internal.history.MovedRange;
 import io.parley.replica.internal.history.StartMark;
 import io.parley.replica.internal.identity.SourceNumbers;
+import io.parley.replica.internal.lane.Change;
+import io.parley.replica.internal.lane.MarkCell;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonReader;
@@ -159,6 +161,8 @@ class CanonicalTest {
           "deleted pattern policy after other writes",
           "pattern lock" ->
           ofPattern(vector.getString("kind"), new Stamp(origin, version, timestamp));
+      case "mark", "mark of a failover", "ended marks" ->
+          ofLane(vector.getString("kind"), new Stamp(origin, version, timestamp));
       case "owner" ->
           new OwnerCell(new Stamp(origin, version, timestamp), "group/g", Hash.sha256(), 2);
       case "moved" ->
@@ -172,6 +176,21 @@ class CanonicalTest {
       case "id window", "cut identities", "source" ->
           ofIdentities(vector.getString("kind"), new Stamp(origin, version, timestamp));
       default -> checkpoint(vector, origin, version, timestamp);
+    };
+  }
+
+  private static Cell ofLane(String kind, Stamp stamp) {
+    List<MarkCell.Run> runs = List.of(new MarkCell.Run(2, 1, true));
+    MarkCell first = new MarkCell(stamp, "l", 7, 1, 9, runs, List.of(), List.of());
+    List<MarkCell.LineChange> changes =
+        List.of(
+            new MarkCell.LineChange(0, new Change(Change.Type.ADD, "c", 5)),
+            new MarkCell.LineChange(
+                1, new Change(Change.Type.ENTRY, ElementCell.nameOf("m", "k"), 0)));
+    return switch (kind) {
+      case "mark" -> first;
+      case "mark of a failover" -> new MarkCell(stamp, "l", 7, 2, 9, runs, changes, List.of());
+      default -> MarkCell.ending(stamp, List.of(first));
     };
   }
 

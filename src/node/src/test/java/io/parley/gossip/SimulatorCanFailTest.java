@@ -16,6 +16,7 @@ import io.parley.replica.HeaderCell;
 import io.parley.replica.RegisterCell;
 import io.parley.replica.Replica;
 import io.parley.replica.Store;
+import io.parley.replica.internal.lane.OpenLanes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
  */
 class SimulatorCanFailTest {
   private static final int SEEDS = 500;
+  private static final String TAKE_BACK = "io.parley.replica.internal.lane.TakeBack";
 
   private final BrokenCore core = new BrokenCore();
 
@@ -245,6 +247,47 @@ class SimulatorCanFailTest {
   void anErasureThatMissesTheArchiveIsNoticed() throws Exception {
     core.omits(Class.forName("io.parley.archive.ErasureSweep"), "erase");
     assertNoticed(ArchiveWorld.class, "keeps the erased|counts as applied, but not to", 9);
+  }
+
+  @Test
+  void anAddThatIsNotTakenBackIsNoticed() throws Exception {
+    core.omits(Class.forName(TAKE_BACK), "correctCounters");
+    assertNoticed(FailoverWorld.class, "I32 counter", 0);
+  }
+
+  @Test
+  @Tag(Tier.FULL)
+  void aTakeBackThatOverlooksAResetIsNoticed() throws Exception {
+    core.returns(Class.forName(TAKE_BACK), "isCounted", true);
+    assertNoticed(FailoverWorld.class, "I32 counter", 0);
+  }
+
+  @Test
+  @Tag(Tier.FULL)
+  void aValueThatIsNotTakenBackIsNoticed() throws Exception {
+    core.omits(Class.forName(TAKE_BACK), "remove");
+    assertNoticed(FailoverWorld.class, "I32 element", 0);
+  }
+
+  @Test
+  @Tag(Tier.FULL)
+  void aRaiseThatOutlivesItsResetIsNoticed() throws Exception {
+    core.omits(Class.forName(TAKE_BACK), "resetRaise");
+    assertNoticed(FailoverWorld.class, "I32 maximum", 0);
+  }
+
+  @Test
+  @Tag(Tier.FULL)
+  void aFailoverThatIsStampedBeforeTheFirstDeadlineIsNoticed() throws Exception {
+    core.omits(Class.forName("io.parley.replica.BatchLanes"), "stampAfter");
+    assertNoticed(FailoverWorld.class, "I32 an attempt can undo", 0);
+  }
+
+  @Test
+  @Tag(Tier.FULL)
+  void marksThatEndBeforeTheyAreStableAreNoticed() throws Exception {
+    core.returns(OpenLanes.class, "isStable", true);
+    assertNoticed(FailoverWorld.class, "I32 (counter|element|maximum)", 0);
   }
 
   private void assertNoticed(String violation) throws Exception {
