@@ -34,7 +34,10 @@ class ClientLanesTest {
   }
 
   private long lanes() {
-    return network.sent("Parley-Lane").stream().map(lane -> lane.split("/")[0]).distinct().count();
+    return network.sent("Parley-Lane").stream()
+        .map(lane -> lane.split("/", 2)[0])
+        .distinct()
+        .count();
   }
 
   private void loseNextResponse() {
@@ -115,6 +118,6 @@ class ClientLanesTest {
     assertEquals(1, counter.add(1).intValue());
     assertEquals(
         List.of("1", "1", "2", "2", "3", "3"),
-        network.sent("Parley-Lane").stream().map(lane -> lane.split("/")[1]).toList());
+        network.sent("Parley-Lane").stream().map(lane -> lane.split("/", 2)[1]).toList());
   }
 }

@@ -152,7 +152,8 @@ public final class BatchJson {
   }
 
   private BatchJson text(String field, String text) {
-    return raw(",\"").raw(field).raw("\":").raw(Json.quoted(text));
+    Json.quote(text, json.append(",\"").append(field).append("\":"));
+    return this;
   }
 
   /** Adds a string that needs no escaping. */

@@ -70,18 +70,22 @@ public final class Json {
 
   /** Quotes text as a JSON string. */
   public static String quoted(String text) {
-    StringBuilder string = new StringBuilder(text.length() + 2).append('"');
+    return quote(text, new StringBuilder(text.length() + 2)).toString();
+  }
+
+  /** Appends text as a JSON string. */
+  public static StringBuilder quote(String text, StringBuilder json) {
+    json.append('"');
+    int copied = 0;
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
-      if (c == '"' || c == '\\') {
-        string.append('\\').append(c);
-      } else if (c < ' ') {
-        string.append("\\u%04x".formatted((int) c));
-      } else {
-        string.append(c);
+      if (c == '"' || c == '\\' || c < ' ') {
+        json.append(text, copied, i).append(c < ' ' ? "\\u%04x".formatted((int) c) : "\\" + c);
+        copied = i + 1;
       }
     }
-    return string.append('"').toString();
+    // Appending a whole string is much quicker than appending a range of it.
+    return (copied == 0 ? json.append(text) : json.append(text, copied, text.length())).append('"');
   }
 
   /** An array of these items, each converted to JSON. */

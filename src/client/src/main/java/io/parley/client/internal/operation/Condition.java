@@ -25,9 +25,4 @@ public sealed interface Condition {
       Objects.requireNonNull(version, "version");
     }
   }
-
-  /** Whether a node may refuse the write because of it. */
-  default boolean canFail() {
-    return this instanceof Absent || this instanceof Unchanged;
-  }
 }

@@ -69,10 +69,14 @@ public sealed interface Operation
       case StoredAppend _, Add _, ResetCounter _, Raise _, Delete _ -> true;
       case Subtract _, ResetMaximum _ -> false;
       case Append append -> append.hasIdentity();
-      case Put put -> !put.condition().canFail();
-      case PutElement put -> !put.condition().canFail();
-      case RemoveElement remove -> !remove.condition().canFail();
+      case Put put -> alwaysHolds(put.condition());
+      case PutElement put -> alwaysHolds(put.condition());
+      case RemoveElement remove -> alwaysHolds(remove.condition());
     };
+  }
+
+  private static boolean alwaysHolds(Condition condition) {
+    return condition instanceof Condition.None || condition instanceof Condition.Replacing;
   }
 
   /** How many characters of names a node must remember in order to take a surplus copy back. */

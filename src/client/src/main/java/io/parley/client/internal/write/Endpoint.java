@@ -87,8 +87,10 @@ public final class Endpoint {
    */
   private int lingerTimerFor = -1;
 
-  /** The open requests, by their responses. */
-  private final Map<CompletableFuture<?>, Batch> underWay = new ConcurrentHashMap<>();
+  private record OpenRequest(Batch batch, CompletableFuture<?> response) {}
+
+  /** Each has a key of its own, because hashing a batch would take long. */
+  private final Map<Object, OpenRequest> underWay = new ConcurrentHashMap<>();
 
   Endpoint(Route route, Calls calls, Endpoints endpoints) {
     this.route = route;
@@ -123,7 +125,7 @@ public final class Endpoint {
 
   /** Cancels requests from before a failure after a grace period. They may never be answered. */
   private void giveUpLater() {
-    underWay.keySet().forEach(request -> cancelAfter(request, GRACE));
+    underWay.values().forEach(open -> cancelAfter(open.response(), GRACE));
   }
 
   private void cancelAfter(CompletableFuture<?> request, Duration delay) {
@@ -201,7 +203,7 @@ public final class Endpoint {
 
   /** Whether some writes have waited so long that they may leave. */
   boolean hasOverdue() {
-    return underWay.values().stream().anyMatch(this::leavesSlowNode)
+    return underWay.values().stream().anyMatch(open -> leavesSlowNode(open.batch()))
         || stranded().stream().anyMatch(Batch::isOverdue)
         || endpoints.hasParkedForOneNode();
   }
@@ -218,12 +220,11 @@ public final class Endpoint {
       endpoints.markSilent(this);
     }
     // The writes of these requests are then handed over, or stranded.
-    underWay.forEach(
-        (request, batch) -> {
-          if (silent || leavesSlowNode(batch)) {
-            request.completeExceptionally(new AbandonedException(node()));
-          }
-        });
+    for (OpenRequest open : underWay.values()) {
+      if (silent || leavesSlowNode(open.batch())) {
+        open.response().completeExceptionally(new AbandonedException(node()));
+      }
+    }
     boolean ready = state == Watchdog.State.READY;
     List<Batch> leaving;
     synchronized (this) {
@@ -390,11 +391,12 @@ public final class Endpoint {
     long start = System.nanoTime();
     CompletableFuture<HttpResponse<byte[]>> request =
         watch(calls.batch(target, batch, level, REQUEST_TIMEOUT));
-    underWay.put(request, batch);
+    Object key = new Object();
+    underWay.put(key, new OpenRequest(batch, request));
     var _ =
         request.whenComplete(
             (answer, failure) -> {
-              underWay.remove(request);
+              underWay.remove(key);
               hasAnswered(batch.lines().size());
               health.end(generation);
               if (answer != null) {
@@ -422,6 +424,6 @@ public final class Endpoint {
   /** Stops probing the node, and waits for no response longer than its callers do. */
   void close() {
     health.close();
-    underWay.forEach((request, batch) -> cancelAfter(request, batch.timeUntilDone()));
+    underWay.values().forEach(open -> cancelAfter(open.response(), open.batch().timeUntilDone()));
   }
 }

@@ -6,6 +6,7 @@ import io.parley.client.internal.http.Route;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -52,8 +53,14 @@ final class Watchdog {
   private final Endpoints endpoints;
   private final Calls calls;
 
-  /** What waits for the node, each with the best state at which it leaves. */
-  private final Map<CompletableFuture<?>, State> watched = new ConcurrentHashMap<>();
+  /**
+   * Something that waits for the node.
+   *
+   * @param leavesAt the best state at which it stops waiting
+   */
+  private record Waiter(CompletableFuture<?> future, State leavesAt) {}
+
+  private final Set<Waiter> watched = ConcurrentHashMap.newKeySet();
 
   private final AtomicBoolean ticking = new AtomicBoolean();
   private final AtomicBoolean checking = new AtomicBoolean();
@@ -75,14 +82,15 @@ final class Watchdog {
     if (watched.isEmpty()) {
       heard = System.nanoTime();
     }
-    watched.put(waiting, leavesAt);
+    Waiter waiter = new Waiter(waiting, leavesAt);
+    watched.add(waiter);
     var _ =
         waiting.whenComplete(
             (_, failure) -> {
               if (failure == null) {
                 heard = System.nanoTime();
               }
-              watched.remove(waiting);
+              watched.remove(waiter);
             });
     wake();
   }
@@ -188,14 +196,13 @@ final class Watchdog {
       stopDemandingItsWrites(healthy.stream().map(Endpoint::route).toList());
     }
     endpoint.leaveFor(healthy.getFirst(), state);
-    watched.forEach(
-        (waiting, leavesAt) -> {
-          if (state.compareTo(leavesAt) >= 0) {
-            // Each on its own thread, because the application's callbacks may follow.
-            Exception why = new AbandonedException(endpoint.node());
-            calls.threads().execute(() -> waiting.completeExceptionally(why));
-          }
-        });
+    for (Waiter waiter : watched) {
+      if (state.compareTo(waiter.leavesAt()) >= 0) {
+        // Each on its own thread, because the application's callbacks may follow.
+        Exception why = new AbandonedException(endpoint.node());
+        calls.threads().execute(() -> waiter.future().completeExceptionally(why));
+      }
+    }
   }
 
   /** Otherwise a read would wait at each other node for writes that only the silent one has. */
