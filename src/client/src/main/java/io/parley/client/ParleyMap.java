@@ -5,8 +5,13 @@ import io.parley.client.internal.call.ElementLines;
 import io.parley.client.internal.call.Nodes;
 import io.parley.client.internal.call.Outcome;
 import io.parley.client.internal.call.SharedReads;
+import io.parley.client.internal.claim.Claim;
 import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.json.JsonObject;
+import io.parley.client.internal.operation.CollectionType;
+import io.parley.client.internal.operation.Condition;
+import io.parley.client.internal.operation.Expiry;
+import io.parley.client.internal.operation.Value;
 import io.parley.client.internal.watch.Selector;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,7 +43,7 @@ public final class ParleyMap<V> {
   private final @Nullable BinaryOperator<V> merge;
 
   ParleyMap(Nodes nodes, String name, Codec<V> codec) {
-    this(new ElementLines(nodes, ElementLines.Type.MAP, name, ""), codec, null);
+    this(new ElementLines(nodes, CollectionType.MAP, name, Expiry.NEVER), codec, null);
   }
 
   private ParleyMap(ElementLines lines, Codec<V> codec, @Nullable BinaryOperator<V> merge) {
@@ -61,12 +66,12 @@ public final class ParleyMap<V> {
    * The same map, but each value that it writes disappears after this time, by the node's clock.
    */
   public ParleyMap<V> expiringAfter(Duration time) {
-    return new ParleyMap<>(lines.expiring(Arguments.lifetime(time)), codec, merge);
+    return new ParleyMap<>(lines.expiring(new Expiry.After(time)), codec, merge);
   }
 
   /** As {@link #expiringAfter}, at a fixed time. */
   public ParleyMap<V> expiringAt(Instant time) {
-    return new ParleyMap<>(lines.expiring(time.toString()), codec, merge);
+    return new ParleyMap<>(lines.expiring(new Expiry.At(time)), codec, merge);
   }
 
   /**
@@ -154,7 +159,7 @@ public final class ParleyMap<V> {
 
   /** As {@link #put(String, V)}, without waiting. */
   public CompletableFuture<Written> putAsync(String key, V value) {
-    return lines.write(key, fields(value));
+    return lines.write(key, encoded(value), Condition.NONE);
   }
 
   /**
@@ -167,7 +172,7 @@ public final class ParleyMap<V> {
 
   /** As {@link #put(String, V, String)}, without waiting. */
   public CompletableFuture<Written> putAsync(String key, V value, String version) {
-    return lines.write(key, fields(value) + ElementLines.replacing(version));
+    return lines.write(key, encoded(value), new Condition.Replacing(version));
   }
 
   /**
@@ -180,19 +185,20 @@ public final class ParleyMap<V> {
 
   /** As {@link #create(String, V)}, without waiting. */
   public CompletableFuture<Written> createAsync(String key, V value) {
-    return lines.write(key, fields(value) + ElementLines.IF_ABSENT);
+    return lines.write(key, encoded(value), Condition.ABSENT);
   }
 
   /**
    * Takes a key that nobody has. Of concurrent claims at any nodes, at most one succeeds. It needs
-   * a majority of the nodes, or all if that is the map's level.
+   * a majority of the nodes, or all if that is the map's level, and goes to a node that reaches
+   * them. The key stays taken until the value expires or is removed.
    *
-   * <p>Without enough nodes, it withdraws its write and throws an {@link UnavailableException}. A
-   * write that expires before it is confirmed does not win, and is made again. After an {@link
-   * UnconfirmedException} or a crash, the value may stay although nobody has won. So let the value
-   * name its owner, or let it expire.
+   * <p>A claim that throws has not won. After an {@link UnconfirmedException}, its value may show
+   * until this client has withdrawn it in the background. A value that expires before it is
+   * confirmed does not win, and is written again.
    *
-   * @return the write; empty if the key is taken
+   * @return the write; empty if another caller has won the key
+   * @throws UnavailableException if no node reaches enough others in time
    */
   public Optional<Written> claim(String key, V value) {
     return Outcome.of(claimAsync(key, value));
@@ -200,7 +206,7 @@ public final class ParleyMap<V> {
 
   /** As {@link #claim(String, V)}, without waiting. */
   public CompletableFuture<Optional<Written>> claimAsync(String key, V value) {
-    return new Claim(lines, key, fields(value)).make();
+    return Claim.make(lines, key, encoded(value));
   }
 
   /**
@@ -222,14 +228,17 @@ public final class ParleyMap<V> {
 
   /** As {@link #update}, without waiting. */
   public CompletableFuture<Optional<V>> updateAsync(String key, UnaryOperator<Optional<V>> change) {
-    return new Update<>(
-            lines,
-            key,
-            () -> getAsync(key).thenCompose(read -> writeIfUnchanged(key, read, change)))
-        .make();
+    Arguments.element("key", key);
+    return lines.finishing(
+        open -> {
+          ParleyMap<V> map = new ParleyMap<>(open, codec, merge);
+          return new Update<Optional<Versioned<V>>, Optional<V>>(
+                  open, key, () -> map.getAsync(key), read -> map.change(key, read, change))
+              .make();
+        });
   }
 
-  private CompletableFuture<Optional<V>> writeIfUnchanged(
+  private Update.Change<Optional<V>> change(
       String key, Optional<Versioned<V>> read, UnaryOperator<Optional<V>> change) {
     if (merge == null && read.filter(Versioned::hasConflict).isPresent()) {
       throw new IllegalStateException(
@@ -237,14 +246,13 @@ public final class ParleyMap<V> {
               .formatted(key, name()));
     }
     Optional<V> next = change.apply(read.map(Versioned::value));
-    String condition =
-        read.map(one -> ElementLines.ifUnchanged(one.version())).orElse(ElementLines.IF_ABSENT);
-    return lines
-        .send(
-            next.isPresent()
-                ? keepingExpiry(read).writing(key, fields(next.get()) + condition)
-                : lines.removing(key, condition))
-        .thenApply(response -> next);
+    Condition condition =
+        read.<Condition>map(one -> new Condition.Unchanged(one.version())).orElse(Condition.ABSENT);
+    return new Update.Change<>(
+        next.isPresent()
+            ? keepingExpiry(read).writing(key, encoded(next.get()), condition)
+            : lines.removing(key, condition),
+        next);
   }
 
   /** Lets a key last as long as it would have, unless this map sets an expiry itself. */
@@ -255,8 +263,8 @@ public final class ParleyMap<V> {
             .map(value -> value.expires().orElse(Instant.MAX))
             .max(Comparator.naturalOrder())
             .orElse(Instant.MAX);
-    return lines.expires().isEmpty() && !last.equals(Instant.MAX)
-        ? lines.expiring(last.toString())
+    return lines.expires().equals(Expiry.NEVER) && !last.equals(Instant.MAX)
+        ? lines.expiring(new Expiry.At(last))
         : lines;
   }
 
@@ -270,7 +278,7 @@ public final class ParleyMap<V> {
 
   /** As {@link #remove(String)}, without waiting. */
   public CompletableFuture<Boolean> removeAsync(String key) {
-    return lines.remove(key, "");
+    return lines.remove(key, Condition.NONE);
   }
 
   /** As {@link #remove(String)}, but values that were written after this version was read stay. */
@@ -280,7 +288,7 @@ public final class ParleyMap<V> {
 
   /** As {@link #remove(String, String)}, without waiting. */
   public CompletableFuture<Boolean> removeAsync(String key, String version) {
-    return lines.remove(key, ElementLines.replacing(version));
+    return lines.remove(key, new Condition.Replacing(version));
   }
 
   /** Removes the values that the node lists. Concurrent writes stay, and it is not atomic. */
@@ -316,8 +324,7 @@ public final class ParleyMap<V> {
     return Selector.collection(Selector.Kind.MAP, name());
   }
 
-  /** The fields of a value in a batch line. */
-  String fields(V value) {
-    return Register.fields(value, codec);
+  Optional<Value> encoded(V value) {
+    return Optional.of(Register.encoded(value, codec));
   }
 }

@@ -55,7 +55,7 @@ class RequestsTest {
 
   /** A server that closes an idle connection just as a request arrives sends no response. */
   @Test
-  void aWriteOnAClosingConnectionIsRetriedWithItsKey() throws IOException {
+  void aWriteOnAClosingConnectionIsRetriedWithItsNumber() throws IOException {
     try (UnreliableNode node = new UnreliableNode(1, 0).named("n1");
         Parley parley = connect(node.uri())) {
       parley.counter("first").add(1);
@@ -63,18 +63,18 @@ class RequestsTest {
           List.of(
               () -> parley.counter("count").add(1),
               () -> parley.maximum("peak").raise(1),
-              () -> parley.checkpoints().submit("c", "n1", 1, new byte[1]));
+              () -> parley.revokeToken("id"));
       for (Runnable write : writes) {
         int before = node.received().size();
         node.failNext(Fault.LOST_BEFORE);
         write.run();
-        List<String> keys =
+        List<String> numbers =
             node.received().stream()
                 .skip(before)
-                .map(request -> request.headers().getFirst("Idempotency-Key"))
+                .map(request -> request.headers().getFirst("Parley-Lane"))
                 .filter(Objects::nonNull)
                 .toList();
-        assertEquals(List.of(keys.get(0), keys.get(0)), keys);
+        assertEquals(List.of(numbers.get(0), numbers.get(0)), numbers);
       }
       assertEquals(List.of("first", "count", "peak"), node.entries());
     }
@@ -98,7 +98,7 @@ class RequestsTest {
 
   @ParameterizedTest
   @EnumSource(names = {"NONE", "LOST_BEFORE", "LOST_AFTER", "BUSY", "UNCONFIRMED_AFTER"})
-  void anAtomicBatchTravelsAloneAndTakesEffectOnce(Fault fault) throws IOException {
+  void anAtomicBatchSharesARequestAndTakesEffectOnce(Fault fault) throws IOException {
     try (UnreliableNode node = new UnreliableNode(1, 0).named("n1");
         Parley parley = connect(node.uri())) {
       node.freeze();
@@ -109,7 +109,8 @@ class RequestsTest {
       node.thaw();
       assertEquals(Map.of("b", single.join()), batch.join().counters());
       assertEquals(List.of("a", "b", "c"), node.entries().stream().sorted().toList());
-      assertEquals(Set.of(1, 2), Set.copyOf(node.batches()));
+      // Writes that a node has refused for now are queued anew, and may then be divided.
+      assertTrue(fault == Fault.BUSY || Set.copyOf(node.batches()).equals(Set.of(4)));
       node.failNext(fault);
       parley.batch().append("d", Codec.text()).commit();
       assertThrows(

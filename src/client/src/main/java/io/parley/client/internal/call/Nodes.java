@@ -8,14 +8,11 @@ import io.parley.client.UnavailableException;
 import io.parley.client.internal.http.Attempt;
 import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.http.Request;
-import io.parley.client.internal.http.Route;
 import io.parley.client.internal.http.Versions;
 import io.parley.client.internal.watch.Watches;
-import io.parley.client.internal.write.AtLeastOnce;
-import io.parley.client.internal.write.Lane;
-import io.parley.client.internal.write.Lanes;
+import io.parley.client.internal.write.Endpoint;
+import io.parley.client.internal.write.Endpoints;
 import io.parley.client.internal.write.Line;
-import io.parley.client.internal.write.SendQueue;
 import io.parley.client.internal.write.Write;
 import io.parley.text.internal.PathNames;
 import java.net.URI;
@@ -29,7 +26,9 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -37,8 +36,8 @@ import java.util.stream.Stream;
  * It chooses the node for each call: the first one that is up, in the order in which they were
  * named. Thread-safe.
  *
- * <p>A call takes one of three paths. A {@linkplain #write(Write) write} is queued in a {@link
- * Lane}, and shares a batch request with concurrent writes. Any other change is a {@link
+ * <p>A call takes one of three paths. A {@linkplain #write(Write) write} is queued at an {@link
+ * Endpoint}, and shares a batch request with concurrent writes. Any other change is a {@link
  * SingleCall}, with a request of its own. A read is a {@link FailoverRead}.
  *
  * <p>{@link #withLevel}, {@link #at}, {@link #withTimeout} and {@link #after} return <b>views</b>,
@@ -62,9 +61,12 @@ public final class Nodes {
    */
   private static final int TURNS = 3;
 
+  /** For how long a node that has missed a majority is asked last for another. */
+  private static final Duration CUT_OFF = Duration.ofSeconds(10);
+
   private final List<URI> addresses;
   private final Calls calls;
-  private final Lanes lanes;
+  private final Endpoints endpoints;
   private final Duration timeout;
 
   /** What reads must see besides the session's versions. */
@@ -83,56 +85,76 @@ public final class Nodes {
   private final Watches watches;
   private final SharedReads sharedReads;
   private final Watches liveMaps;
-  private final AtomicBoolean closed;
+  private final Closing closing;
+
+  /**
+   * Whether this view belongs to a call that began before {@link #close}, and may go on writing.
+   */
+  private final boolean finishing;
+
+  /** The ends of the queues of contended updates, by map and key. */
+  private final Map<List<String>, CompletableFuture<Void>> updateQueues;
+
+  /** When a node has last missed a majority, by its id and {@link System#nanoTime}. */
+  private final Map<String, Long> missedMajority;
+
   public final LossWarnings losses;
   final NodeWarnings warnings;
 
-  /** Each level has its own lanes, so that writes that wait for peers hold up no others. */
-  private final Map<ReplicationLevel, Lanes> levels;
+  /** Each level has its own endpoints, so that writes that wait for peers hold up no others. */
+  private final Map<ReplicationLevel, Endpoints> levels;
 
-  /** The key of the lanes that {@link #at} creates for one node and level. */
+  /** The key of the endpoints that {@link #at} creates for one node and level. */
   private record Pin(String node, ReplicationLevel level) {}
 
-  /** The lanes of the writes that only one node may get. */
-  private final Map<Pin, Lanes> pinned;
+  /** The endpoints of the writes that only one node may get. */
+  private final Map<Pin, Endpoints> pinned;
 
   /**
    * @param timeout the longest that a call may take
    * @param capacity bytes that may wait
    */
-  public Nodes(List<URI> addresses, Lanes lanes, Calls calls, Duration timeout, int capacity) {
+  public Nodes(
+      List<URI> addresses, Endpoints endpoints, Calls calls, Duration timeout, int capacity) {
     this.addresses = addresses;
     this.calls = calls;
-    this.lanes = lanes;
+    this.endpoints = endpoints;
     this.timeout = timeout;
     this.after = Versions.NONE;
     this.client = this;
     this.checking = new AtomicBoolean();
     this.capacity = capacity;
     this.room = new Semaphore(capacity);
-    this.watches = Watches.forCallbacks(calls, this::choose);
-    this.liveMaps = Watches.forLiveMaps(calls, this::choose);
-    this.closed = new AtomicBoolean();
+    this.watches = Watches.forCallbacks(calls, new StreamNodes());
+    this.liveMaps = Watches.forLiveMaps(calls, new StreamNodes());
+    this.closing = new Closing();
+    this.finishing = false;
+    this.updateQueues = new ConcurrentHashMap<>();
+    this.missedMajority = new ConcurrentHashMap<>();
     this.losses = new LossWarnings();
     this.warnings = new NodeWarnings();
-    this.levels = new ConcurrentHashMap<>(Map.of(lanes.level(), lanes));
+    this.levels = new ConcurrentHashMap<>(Map.of(endpoints.level(), endpoints));
     this.pinned = new ConcurrentHashMap<>();
     this.sharedReads = new SharedReads(this);
   }
 
-  private Nodes(Nodes client, Lanes lanes, Duration timeout, Versions after) {
+  private Nodes(
+      Nodes client, Endpoints endpoints, Duration timeout, Versions after, boolean finishing) {
     this.client = client;
     this.after = after;
     this.checking = client.checking;
     this.addresses = client.addresses;
     this.calls = client.calls;
-    this.lanes = lanes;
+    this.endpoints = endpoints;
     this.timeout = timeout;
     this.capacity = client.capacity;
     this.room = client.room;
     this.watches = client.watches;
     this.liveMaps = client.liveMaps;
-    this.closed = client.closed;
+    this.closing = client.closing;
+    this.finishing = finishing;
+    this.updateQueues = client.updateQueues;
+    this.missedMajority = client.missedMajority;
     this.losses = client.losses;
     this.warnings = client.warnings;
     this.levels = client.levels;
@@ -142,36 +164,94 @@ public final class Nodes {
 
   /** The same client with another level for its writes. */
   public Nodes withLevel(ReplicationLevel level) {
-    Lanes ofLevel = levels.computeIfAbsent(level, added -> Lanes.from(addresses, calls, added));
-    // Lanes that were added during or after close() would otherwise go on probing.
-    if (isClosed()) {
+    Endpoints ofLevel =
+        levels.computeIfAbsent(level, added -> endpoints.withLevel(addresses, added));
+    // Endpoints that were added during or after close() would otherwise go on probing.
+    if (closing.isFinished()) {
       ofLevel.close();
     }
-    return new Nodes(client, ofLevel, timeout, after);
+    return new Nodes(client, ofLevel, timeout, after, finishing);
   }
 
   /** The same client, whose writes go only to the node with this id. */
   public Nodes at(String node) {
-    Lanes only =
-        pinned.computeIfAbsent(
-            new Pin(node, level()), pin -> Lanes.only(node, addresses, calls, pin.level()));
-    if (isClosed()) {
+    Endpoints only =
+        pinned.computeIfAbsent(new Pin(node, level()), _ -> endpoints.at(node, addresses));
+    if (closing.isFinished()) {
       only.close();
     } else if (only.all().get(0).route().target() == null) {
       // The other nodes tell where it is, if its address was not given.
-      lanes().forEach(lane -> lane.route().refresh());
+      endpoints().forEach(endpoint -> endpoint.route().refresh());
     }
-    return new Nodes(client, only, timeout, after);
+    return new Nodes(client, only, timeout, after, finishing);
   }
 
   /** The same client, whose reads see these versions too. */
   public Nodes after(Versions versions) {
-    return new Nodes(client, lanes, timeout, versions.merge(after));
+    return new Nodes(client, endpoints, timeout, versions.merge(after), finishing);
   }
 
   /** The same client with another timeout for its calls. */
   public Nodes withTimeout(Duration max) {
-    return new Nodes(client, lanes, max, after);
+    return new Nodes(client, endpoints, max, after, finishing);
+  }
+
+  /**
+   * Makes a call of several steps, unless the client is closed. The call gets a view that takes
+   * writes until the call has ended, even if the client is closed meanwhile.
+   */
+  public <T> CompletableFuture<T> finishing(Function<Nodes, CompletableFuture<T>> call) {
+    if (!closing.enter()) {
+      return refusedAsClosed();
+    }
+    CompletableFuture<T> result;
+    try {
+      result = call.apply(new Nodes(client, endpoints, timeout, after, true));
+    } catch (RuntimeException | Error e) {
+      closing.leave();
+      throw e;
+    }
+    var _ = result.whenComplete((_, _) -> closing.leave());
+    return result;
+  }
+
+  private static <T> CompletableFuture<T> refusedAsClosed() {
+    return CompletableFuture.failedFuture(
+        new UnavailableException(
+            "this client is closed. Create a new client with Parley.at(...)", null));
+  }
+
+  /** For each queue of updates, a future that completes when all of them have ended. */
+  public Map<List<String>, CompletableFuture<Void>> updateQueues() {
+    return updateQueues;
+  }
+
+  /** Records that a node has not reached a majority of the cluster in time. */
+  public void missedMajority(Endpoint endpoint) {
+    String node = endpoint.route().node();
+    if (!node.isEmpty()) {
+      missedMajority.put(node, System.nanoTime());
+    }
+  }
+
+  /** As {@link #choice}, but the nodes that have lately missed a majority come last. */
+  public List<Endpoint> choiceForMajority() {
+    long now = System.nanoTime();
+    missedMajority.values().removeIf(time -> now - time > CUT_OFF.toNanos());
+    Map<Boolean, List<Endpoint>> byMissed =
+        client.choice().stream()
+            .collect(
+                Collectors.partitioningBy(
+                    endpoint -> missedMajority.containsKey(endpoint.route().node())));
+    return Stream.of(false, true).map(byMissed::get).flatMap(List::stream).toList();
+  }
+
+  /** The nodes that are nearer than this one, but have lately missed a majority. */
+  public List<Endpoint> passedOverFor(Endpoint chosen) {
+    return client.endpoints().stream()
+        .takeWhile(endpoint -> !endpoint.equals(chosen))
+        .filter(endpoint -> missedMajority.containsKey(endpoint.route().node()))
+        .toList();
   }
 
   /** What reads must see besides the session's versions. */
@@ -185,11 +265,11 @@ public final class Nodes {
   }
 
   /** Records that a node has not responded to a call. */
-  void failedToAnswer(Lane lane) {
+  public void failedToAnswer(Endpoint endpoint) {
     if (mayFailAlone()) {
-      client.check(lane);
+      client.check(endpoint);
     } else {
-      lane.failedToAnswer();
+      endpoint.failedToAnswer();
     }
   }
 
@@ -218,9 +298,10 @@ public final class Nodes {
    * Finds out in the background whether a view's failure concerns the client too. An ordinary read
    * does that, because it marks silent nodes as down, and resets a session that no node can serve.
    */
-  private void check(Lane suspect) {
+  private void check(Endpoint suspect) {
     if (!isClosed() && checking.compareAndSet(false, true)) {
-      List<Lane> order = Stream.concat(Stream.of(suspect), choice().stream()).distinct().toList();
+      List<Endpoint> order =
+          Stream.concat(Stream.of(suspect), choice().stream()).distinct().toList();
       var _ =
           readUntil("status", order, read -> read.isFinal() || isClosed())
               .whenComplete((_, _) -> checking.set(false));
@@ -232,7 +313,7 @@ public final class Nodes {
   }
 
   public ReplicationLevel level() {
-    return lanes.level();
+    return endpoints.level();
   }
 
   public Duration timeout() {
@@ -240,7 +321,7 @@ public final class Nodes {
   }
 
   /** The pause after all nodes have failed a call. A short timeout gets a shorter one. */
-  Duration pause() {
+  public Duration pause() {
     return Duration.ofNanos(Math.min(Calls.PAUSE.toNanos(), timeout.toNanos() / 10));
   }
 
@@ -264,20 +345,27 @@ public final class Nodes {
     return liveMaps;
   }
 
-  /**
-   * Returns the address for a stream of {@link Watches}. That is the first node that is up, and one
-   * node further for each failure of the stream.
-   */
-  private URI choose(int failures) {
-    List<Lane> choice = choice();
-    Route route = choice.get(failures % choice.size()).route();
-    route.refresh();
-    return route.address();
+  /** Lets the streams of {@link Watches} follow the client's calls. */
+  private final class StreamNodes implements Watches.Source {
+    @Override
+    public List<URI> choice() {
+      return Nodes.this.choice().stream().map(Endpoint::node).toList();
+    }
+
+    @Override
+    public void opening(URI node) {
+      endpointsAt(node).forEach(endpoint -> endpoint.route().refresh());
+    }
+
+    @Override
+    public void failedToAnswer(URI node) {
+      avoid(node);
+    }
   }
 
   /** All nodes, the nearest first. */
-  public List<Lane> lanes() {
-    return lanes.all();
+  public List<Endpoint> endpoints() {
+    return endpoints.all();
   }
 
   /**
@@ -292,65 +380,53 @@ public final class Nodes {
             ? List.of(address)
             : Stream.concat(Stream.of(address), addresses.stream()).toList();
     return new Nodes(
-        search, Lanes.only(node, search, calls, lanes.level()), calls, timeout, capacity);
+        search, Endpoints.only(node, search, calls, endpoints.level()), calls, timeout, capacity);
   }
 
   /** Returns the nodes that are up, or all nodes if none is. */
-  public List<Lane> choice() {
-    return lanes.choice();
+  public List<Endpoint> choice() {
+    return endpoints.choice();
   }
 
   /** Returns the number of nodes among which a call's time is divided. */
   private int turns() {
-    return Math.min(lanes().size(), Math.max(TURNS, addresses.size()));
-  }
-
-  /** Writes a line; fails at once if the queue is full. */
-  public CompletableFuture<String> write(Write write) {
-    return write(write, timeout);
-  }
-
-  /** Like {@link #write}, but each node gets only a part of the time to confirm it. */
-  public CompletableFuture<String> writeAtLeastOnce(Write write) {
-    if (turns() == 1) {
-      return write(write);
-    }
-    long turn = Math.min(READ.toNanos(), timeout.toNanos() / turns());
-    return new AtLeastOnce(
-            timeLimit -> write(write, timeLimit),
-            this::avoid,
-            turn,
-            System.nanoTime() + timeout.toNanos())
-        .write();
+    return Math.min(endpoints().size(), Math.max(TURNS, addresses.size()));
   }
 
   private void avoid(URI node) {
-    lanes().stream().filter(lane -> lane.node().equals(node)).forEach(Lane::failedToAnswer);
+    endpointsAt(node).forEach(Endpoint::failedToAnswer);
   }
 
-  /** Makes a call that only one node may take. */
+  private Stream<Endpoint> endpointsAt(URI node) {
+    return endpoints().stream().filter(endpoint -> endpoint.node().equals(node));
+  }
+
+  /** Makes a call that only one node may take. It has a number in a lane. */
   public CompletableFuture<HttpResponse<byte[]>> call(Request request) {
+    return call(request, /* numbered= */ true);
+  }
+
+  /** As {@link #call(Request)}, for a route that is idempotent by itself, and so refuses a lane. */
+  public CompletableFuture<HttpResponse<byte[]>> callIdempotent(Request request) {
+    return call(request, /* numbered= */ false);
+  }
+
+  private CompletableFuture<HttpResponse<byte[]>> call(Request request, boolean numbered) {
     return isClosed()
-        ? CompletableFuture.failedFuture(
-            new UnavailableException(
-                "this client is closed. Create a new client with Parley.at(...)", null))
+        ? refusedAsClosed()
         : new SingleCall(
-                this,
-                request,
-                SendQueue.newKey(),
-                System.nanoTime() + timeout.toNanos(),
-                new Progress())
+                this, request, numbered, System.nanoTime() + timeout.toNanos(), new Progress())
             .start()
             .thenApply(warnings::logged);
   }
 
-  private CompletableFuture<String> write(Write write, Duration timeLimit) {
+  /** Queues a write; fails at once if the queue is full. */
+  public CompletableFuture<String> write(Write write) {
+    Line line = new Line(write, timeout, endpoints);
     // A write that is larger than the whole capacity takes all of it, or it could never be sent.
-    int size = Math.min(write.json().length + OVERHEAD, capacity);
-    if (isClosed()) {
-      return CompletableFuture.failedFuture(
-          new UnavailableException(
-              "this client is closed. Create a new client with Parley.at(...)", null));
+    int size = Math.min(line.size() + OVERHEAD, capacity);
+    if (isClosed() && !finishing) {
+      return refusedAsClosed();
     }
     if (!room.tryAcquire(size)) {
       return CompletableFuture.failedFuture(
@@ -360,10 +436,9 @@ public final class Nodes {
                   + " bytes wait to be written already. Wait for earlier asynchronous writes to complete, and check that a node is reachable",
               null));
     }
-    Line line = new Line(write, timeLimit, lanes);
     CompletableFuture<String> answer = line.answer();
     var _ = answer.whenComplete((body, failure) -> room.release(size));
-    lanes.dispatch(line);
+    endpoints.dispatch(line);
     return Pending.of(this, answer, line::interrupt);
   }
 
@@ -410,14 +485,14 @@ public final class Nodes {
    * @param attempts how many of the chosen nodes were asked already
    */
   CompletableFuture<HttpResponse<byte[]>> read(
-      String path, List<Lane> choice, int attempts, long end, Progress progress) {
+      String path, List<Endpoint> choice, int attempts, long end, Progress progress) {
     return new FailoverRead(this, path, "", false, end, progress)
         .until(Attempt::isFinal, choice, attempts);
   }
 
   /** Asks one node once. */
-  CompletableFuture<Attempt> attempt(Lane lane, String path, String body, long end) {
-    return new FailoverRead(this, path, body, false, end, new Progress()).ask(lane, 0);
+  CompletableFuture<Attempt> attempt(Endpoint endpoint, String path, String body, long end) {
+    return new FailoverRead(this, path, body, false, end, new Progress()).ask(endpoint, 0);
   }
 
   /** Like {@link #read(String)}, after a cursor of the feed. An empty one is the beginning. */
@@ -435,7 +510,7 @@ public final class Nodes {
 
   /** Like {@link #read(String)}, but the caller decides which result is final. */
   CompletableFuture<HttpResponse<byte[]>> readUntil(
-      String path, List<Lane> choice, Predicate<Attempt> isFinal) {
+      String path, List<Endpoint> choice, Predicate<Attempt> isFinal) {
     return newRead(path, "", false).start(isFinal, choice);
   }
 
@@ -453,14 +528,27 @@ public final class Nodes {
   }
 
   public boolean isClosed() {
-    return closed.get();
+    return closing.isClosed();
+  }
+
+  /** Waits for some time, but only until the client is closed. */
+  public void awaitClose(Duration max) {
+    closing.await(max);
+  }
+
+  /** Runs a task once the client is closed, and its {@linkplain #finishing calls} have ended. */
+  public void whenFinished(Runnable task) {
+    closing.whenFinished(task);
   }
 
   /** Stops accepting writes. */
   public void close() {
-    closed.set(true);
-    levels.values().forEach(Lanes::close);
-    pinned.values().forEach(Lanes::close);
+    closing.close();
+    whenFinished(
+        () -> {
+          levels.values().forEach(Endpoints::close);
+          pinned.values().forEach(Endpoints::close);
+        });
     watches.close();
     liveMaps.close();
   }

@@ -4,28 +4,35 @@ import io.parley.client.RefusedException;
 import io.parley.client.UnconfirmedException;
 import io.parley.client.internal.http.Attempt;
 import io.parley.client.internal.http.Calls;
+import io.parley.client.internal.http.Lane;
 import io.parley.client.internal.http.Levels;
 import io.parley.client.internal.http.Request;
 import io.parley.client.internal.http.Route;
-import io.parley.client.internal.write.Lane;
-import io.parley.client.internal.write.Lanes;
+import io.parley.client.internal.write.AbandonedException;
+import io.parley.client.internal.write.Endpoint;
+import io.parley.client.internal.write.Endpoints;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A write that has a request of its own instead of a line in a batch, such as the definition of a
  * view. It goes to the next node only if the previous one has certainly not taken it. Otherwise it
- * is retried at that node with the same idempotency key.
+ * is retried at that node with the same number in the same {@link Lane}. No other node can take it
+ * over, so it ends unconfirmed if its node fails while another is healthy.
  *
+ * @param numbered whether it needs a lane
  * @param end the deadline, by {@link System#nanoTime}
  */
-public record SingleCall(Nodes nodes, Request request, String key, long end, Progress progress) {
+public record SingleCall(
+    Nodes nodes, Request request, boolean numbered, long end, Progress progress) {
 
   CompletableFuture<HttpResponse<byte[]>> start() {
     return Pending.of(nodes, make(), progress);
@@ -39,31 +46,42 @@ public record SingleCall(Nodes nodes, Request request, String key, long end, Pro
   /**
    * Sends the call to the first of these nodes, and goes on until it has a result.
    *
-   * @param lanes the nodes that this round has yet to ask
+   * @param endpoints the nodes that this round has yet to ask
    * @param behind whether a node of this round lacked what the application has seen
    */
-  private CompletableFuture<HttpResponse<byte[]>> to(List<Lane> lanes, boolean behind) {
-    Lane lane = lanes.get(0);
-    Route.Target target = lane.route().target();
+  private CompletableFuture<HttpResponse<byte[]>> to(List<Endpoint> endpoints, boolean behind) {
+    Endpoint endpoint = endpoints.get(0);
+    Route.Target target = endpoint.route().target();
     if (target == null) {
-      return identify(lanes, behind);
+      return identify(endpoints, behind);
     }
-    return send(lane, target)
+    Optional<Lane> lane =
+        numbered ? Optional.of(nodes.calls().lanes().take(target.name())) : Optional.empty();
+    return send(endpoint, target, lane, endpoint::watch)
         .thenCompose(
             result -> {
+              if (!result.isFinal() && mayBeTaken(result)) {
+                return retryWhileReady(endpoint, target, lane, result)
+                    .whenComplete((_, _) -> lane.ifPresent(Lane::release));
+              }
+              if (isUnknownLane(result)) {
+                lane.ifPresent(Lane::retire);
+                return hasTime() ? to(endpoints, behind) : next(List.of(), result.reason(), behind);
+              }
+              lane.ifPresent(result.isSuccess() ? Lane::release : Lane::refused);
               if (isWrongNode(result)) {
-                if (lane.route().missed(target, Objects.requireNonNull(result.answer()))
+                if (endpoint.route().missed(target, Objects.requireNonNull(result.answer()))
                     && hasTime()) {
-                  return to(lanes, behind);
+                  return to(endpoints, behind);
                 }
-                lane.failedToAnswer();
+                endpoint.failedToAnswer();
               } else if (result.isFinal()) {
                 return outcome(result);
-              } else if (mayBeTaken(result)) {
-                return retry(lane, target, result);
               }
               return next(
-                  lanes.subList(1, lanes.size()), result.reason(), behind || result.isBehind());
+                  endpoints.subList(1, endpoints.size()),
+                  result.reason(),
+                  behind || result.isBehind());
             });
   }
 
@@ -71,46 +89,52 @@ public record SingleCall(Nodes nodes, Request request, String key, long end, Pro
    * Finds out which node the first of these is, and then goes on. Even a first attempt must name
    * its node, because the HTTP client may repeat it, and a load balancer pass that to another.
    */
-  private CompletableFuture<HttpResponse<byte[]>> identify(List<Lane> lanes, boolean behind) {
+  private CompletableFuture<HttpResponse<byte[]>> identify(
+      List<Endpoint> endpoints, boolean behind) {
     if (progress.isStopped()) {
       return CompletableFuture.failedFuture(new CancellationException());
     }
-    Lane lane = lanes.getFirst();
+    Endpoint endpoint = endpoints.getFirst();
     Duration turn = Duration.ofNanos(Math.min(nodes.turn(0).toNanos(), end - System.nanoTime()));
-    return lane.route()
-        .probe(turn)
+    return endpoint
+        .watch(endpoint.route().probe(turn))
         .handle((ready, failure) -> Optional.ofNullable(failure).map(Calls::cause))
         .thenCompose(
             failure -> {
               if (failure.isEmpty()) {
-                return to(lanes, behind);
+                return to(endpoints, behind);
               }
               if (failure.get() instanceof RefusedException refusal
                   && !Calls.isTemporary(refusal)) {
                 return CompletableFuture.failedFuture(nodes.calls().failures().copy(refusal));
               }
-              nodes.failedToAnswer(lane);
-              return next(lanes.subList(1, lanes.size()), failure.get(), behind);
+              nodes.failedToAnswer(endpoint);
+              return next(endpoints.subList(1, endpoints.size()), failure.get(), behind);
             });
   }
 
-  private CompletableFuture<Attempt> send(Lane lane, Route.Target target) {
+  private CompletableFuture<Attempt> send(
+      Endpoint endpoint,
+      Route.Target target,
+      Optional<Lane> lane,
+      UnaryOperator<CompletableFuture<HttpResponse<byte[]>>> watch) {
     if (!progress.begin(target.address())) {
       return CompletableFuture.failedFuture(new CancellationException());
     }
     Duration left = Duration.ofNanos(Math.max(1, end - System.nanoTime()));
-    return nodes
-        .calls()
-        .call(target, request, key, nodes.level(), left)
+    Map<String, String> headers =
+        lane.map(own -> Map.of(Lane.HEADER, own.header())).orElse(Map.of());
+    return watch
+        .apply(nodes.calls().call(target, request, headers, nodes.level(), left))
         .handle(
             (response, failure) -> {
               if (response == null) {
-                nodes.failedToAnswer(lane);
+                nodes.failedToAnswer(endpoint);
               } else {
                 nodes.calls().recordCursor(response);
-                lane.route().refresh();
+                endpoint.route().refresh();
                 if (!nodes.calls().isWrongNode(response)) {
-                  lane.route().hit();
+                  endpoint.route().hit();
                 }
               }
               Attempt result = new Attempt(nodes.calls(), response, failure);
@@ -119,24 +143,44 @@ public record SingleCall(Nodes nodes, Request request, String key, long end, Pro
             });
   }
 
+  private CompletableFuture<HttpResponse<byte[]>> retryWhileReady(
+      Endpoint endpoint, Route.Target target, Optional<Lane> lane, Attempt first) {
+    CompletableFuture<HttpResponse<byte[]>> retries =
+        first.failure() instanceof AbandonedException abandoned
+            ? CompletableFuture.failedFuture(abandoned)
+            : endpoint.watchRetries(retry(endpoint, target, lane, first));
+    return retries.exceptionallyCompose(
+        failure -> {
+          progress.stop();
+          return CompletableFuture.failedFuture(
+              failure instanceof AbandonedException
+                  ? new UnconfirmedException(target.address(), failure)
+                  : failure);
+        });
+  }
+
   /**
    * Repeats a call that this target may have taken. Only a success settles the outcome, because a
    * later refusal does not show that the first attempt had no effect. The call ends unconfirmed if
    * the node has a new incarnation or refuses it for good, or if the time is up.
    */
   private CompletableFuture<HttpResponse<byte[]>> retry(
-      Lane lane, Route.Target target, Attempt last) {
-    Route.Target now = lane.route().target();
-    boolean knowsKey = now != null && now.name().equals(target.name());
-    if (!knowsKey || !hasTime() || (last.isFinal() && !isWrongNode(last))) {
+      Endpoint endpoint, Route.Target target, Optional<Lane> lane, Attempt last) {
+    Route.Target now = endpoint.route().target();
+    boolean knowsLane = now != null && now.name().equals(target.name());
+    if (!knowsLane || !hasTime() || (last.isFinal() && !isWrongNode(last))) {
       return CompletableFuture.failedFuture(
           new UnconfirmedException(target.address(), last.reason()));
     }
     return nodes
         .calls()
         .after(nodes.pause())
-        .thenCompose(later -> send(lane, new Route.Target(lane.node(), target.name())))
-        .thenCompose(result -> result.isSuccess() ? outcome(result) : retry(lane, target, result));
+        .thenCompose(
+            later ->
+                send(
+                    endpoint, new Route.Target(endpoint.node(), target.name()), lane, open -> open))
+        .thenCompose(
+            result -> result.isSuccess() ? outcome(result) : retry(endpoint, target, lane, result));
   }
 
   /**
@@ -148,6 +192,11 @@ public record SingleCall(Nodes nodes, Request request, String key, long end, Pro
         .flatMap(Levels::missed)
         .map(CompletableFuture::<HttpResponse<byte[]>>failedFuture)
         .orElseGet(result::outcome);
+  }
+
+  private static boolean isUnknownLane(Attempt result) {
+    RefusedException refusal = result.refusal();
+    return refusal != null && refusal.type().equals(Lane.UNKNOWN);
   }
 
   private boolean isWrongNode(Attempt result) {
@@ -170,10 +219,10 @@ public record SingleCall(Nodes nodes, Request request, String key, long end, Pro
   }
 
   private CompletableFuture<HttpResponse<byte[]>> next(
-      List<Lane> rest, @Nullable Throwable last, boolean behind) {
+      List<Endpoint> rest, @Nullable Throwable last, boolean behind) {
     if (!hasTime()) {
       return CompletableFuture.failedFuture(
-          Lanes.unavailable("no node has taken the call in time", nodes.lanes(), last));
+          Endpoints.unavailable("no node has taken the call in time", nodes.endpoints(), last));
     }
     if (!rest.isEmpty()) {
       return to(rest, behind);

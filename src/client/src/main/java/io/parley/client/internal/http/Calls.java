@@ -21,6 +21,7 @@ import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -68,6 +69,8 @@ public final class Calls {
   private final Threads threads = new Threads();
   private final Exchanges exchanges;
   private final Directory directory = new Directory();
+  private final Lanes lanes = new Lanes();
+  private final NodeClocks clocks = new NodeClocks();
   private final LocalTransport local;
   private final Supplier<String> authorization;
   private final Failures failures;
@@ -92,6 +95,14 @@ public final class Calls {
 
   public Directory directory() {
     return directory;
+  }
+
+  public Lanes lanes() {
+    return lanes;
+  }
+
+  public NodeClocks clocks() {
+    return clocks;
   }
 
   /** Completes after a pause. */
@@ -136,11 +147,7 @@ public final class Calls {
             .header("Content-Type", "application/x-ndjson")
             .POST(new CountedBody(BodyPublishers.ofByteArray(body)));
     askFor(level, batch::timeLeft, request);
-    if (batch.key().isPresent()) {
-      request.header("Idempotency-Key", batch.key().get());
-      // The node stores the response for a day, and only the stamps of registers are read here.
-      request.header("Prefer", "return=minimal");
-    }
+    batch.headers().forEach(request::header);
     // LocalTransport has no atomic batches.
     return authorised(
         request,
@@ -267,13 +274,20 @@ public final class Calls {
     return within(timeout, send(request));
   }
 
-  /** Writes to a node that has what this application has seen. */
+  /**
+   * Writes to a node that has what this application has seen.
+   *
+   * @param headers those by which the node recognizes a retry
+   */
   public CompletableFuture<HttpResponse<byte[]>> call(
-      Route.Target target, Request call, String key, ReplicationLevel level, Duration timeout) {
+      Route.Target target,
+      Request call,
+      Map<String, String> headers,
+      ReplicationLevel level,
+      Duration timeout) {
     HttpRequest.Builder request =
-        request(target.address(), call, timeout)
-            .header(Route.TARGET, target.name())
-            .header("Idempotency-Key", key);
+        request(target.address(), call, timeout).header(Route.TARGET, target.name());
+    headers.forEach(request::header);
     askFor(level, () -> timeout, request);
     return within(timeout, send(inSession(request, Versions.NONE)));
   }
@@ -284,8 +298,16 @@ public final class Calls {
     return within(timeout, send(only(target.name(), request(target.address(), call, timeout))));
   }
 
+  /** As the other {@code direct}, for a write that waits for the node's peers. */
+  public CompletableFuture<HttpResponse<byte[]>> direct(
+      Route.Target target, Request call, ReplicationLevel level, Duration timeout) {
+    HttpRequest.Builder request = only(target.name(), request(target.address(), call, timeout));
+    askFor(level, () -> timeout, request);
+    return within(timeout, send(request));
+  }
+
   private HttpRequest.Builder inSession(HttpRequest.Builder request, Versions after) {
-    return demanding(session.versions().merge(after), request);
+    return demanding(session.demanded().merge(after), request);
   }
 
   private static HttpRequest.Builder demanding(Versions versions, HttpRequest.Builder request) {
@@ -310,14 +332,15 @@ public final class Calls {
     return within(timeout, send(only(target, request(node, "status", timeout))));
   }
 
-  /** Records an answer's cursor. Call this before the application gets the answer. */
+  /** Records an answer's cursor and time. Call this before the application gets the answer. */
   public void recordCursor(HttpResponse<byte[]> answer) {
+    clocks.record(answer);
     session.record(Versions.of(answer.headers()), Route.servedBy(answer).orElse(""));
   }
 
   /** Whether requests in the session demand these versions anyway. */
   public boolean hasSeen(Versions versions) {
-    return versions.isEmpty() || session.versions().covers(versions);
+    return versions.isEmpty() || session.demanded().covers(versions);
   }
 
   /** A cursor for another process, which covers the session and the given versions. */
@@ -335,6 +358,12 @@ public final class Calls {
                 ? BodySubscribers.mapping(
                     BodySubscribers.fromLineSubscriber(lines), end -> new byte[0])
                 : BodySubscribers.ofByteArray());
+  }
+
+  /** Until a node responds again, demands only those of its writes that these others have. */
+  public void limitSession(String node, List<Route> others) {
+    session.limit(
+        node, others.stream().map(Route::versions).reduce(Versions.NONE, Versions::merge));
   }
 
   /** Resets the session cursor, because no reachable node has caught up with it. */

@@ -1,10 +1,13 @@
 package io.parley.client.internal.write;
 
 import io.parley.client.RefusedException;
+import io.parley.client.internal.http.Attempts;
 import io.parley.client.internal.http.Calls;
+import io.parley.client.internal.http.Lane;
 import io.parley.client.internal.http.Levels;
 import io.parley.client.internal.http.Route;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
@@ -16,22 +19,25 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>If the node has responded for the write, it completes with that result or refusal.
- *   <li>If the node has certainly <b>not taken</b> it, it returns to its {@link Lane}, which hands
- *       it to another node if this one is down.
- *   <li>If it is <b>doubtful</b>, because the node may have taken it, it is retried only if a key
- *       or an identity makes that safe.
+ *   <li>If the node has certainly <b>not taken</b> it, it returns to its {@link Endpoint}, which
+ *       hands it to another node if this one is down.
+ *   <li>If it is <b>doubtful</b>, because the node may have taken it, it is retried with the same
+ *       lane, key or identity.
  *   <li>If one line may have caused the refusal of the whole batch, the lines are retried in halves
  *       until that line is alone.
  * </ul>
+ *
+ * @param took how long the request was open
  */
-record BatchOutcomes(Calls calls, Lane lane, Health health) {
+record BatchOutcomes(Calls calls, Endpoint endpoint, Health health, Slack slack, Duration took) {
   /** Handles the end of a request, which has either a response or a failure. */
   void ended(
       Batch batch,
       Route.Target target,
       @Nullable HttpResponse<byte[]> answer,
       @Nullable Throwable failure) {
-    // The lane cancels old requests after the node has recovered, so this does not mark it as down.
+    // The endpoint cancels old requests after the node has recovered, so this does not mark it as
+    // down.
     if (failure instanceof CancellationException) {
       doubtful(batch, failure);
     } else if (answer == null) {
@@ -44,38 +50,22 @@ record BatchOutcomes(Calls calls, Lane lane, Health health) {
         failed(batch, e);
         return;
       }
-      lane.route().hit();
+      endpoint.route().hit();
+      if (batch.lane().isPresent()) {
+        batch.lane().get().release();
+        calls.clocks().pass(answer);
+        slack.met(took);
+      }
       answered(batch, answers, answer);
     } else {
       refused(batch, target, answer);
     }
   }
 
-  /**
-   * Handles the late response to a request whose writes were also sent to another node. It
-   * completes the writes that have succeeded, and leaves the rest to that other attempt.
-   */
-  static void endedAfterHedge(Calls calls, Batch batch, HttpResponse<byte[]> response) {
-    if (response.statusCode() != 200) {
-      return;
-    }
-    List<LineResult> answers;
-    try {
-      answers = LineResult.all(calls, response, batch);
-    } catch (RuntimeException malformed) {
-      return;
-    }
-    for (int i = 0; i < answers.size(); i++) {
-      if (answers.get(i).refusal() == null) {
-        batch.lines().get(i).recordResponse(answers.get(i).body(), null);
-        batch.lines().get(i).done();
-      }
-    }
-  }
-
   private void failed(Batch batch, Throwable failure) {
     health.fail();
     if (Calls.neverArrived(failure)) {
+      batch.attempts().ifPresent(Attempts::neverArrived);
       notTaken(batch, failure);
     } else {
       doubtful(batch, failure);
@@ -95,31 +85,66 @@ record BatchOutcomes(Calls calls, Lane lane, Health health) {
       }
     } else if (calls.isWrongNode(answer)) {
       // A load balancer may reach the right node next time, so the route allows some misses.
-      if (!lane.route().missed(target, answer)) {
+      if (!endpoint.route().missed(target, answer)) {
         health.fail();
       }
+      batch.attempts().ifPresent(Attempts::neverArrived);
       notTaken(batch, refusal);
     } else if (Calls.isTemporary(refusal)) {
       health.fail();
       refusedTemporarily(batch, refusal);
+    } else if (refusal.type().equals(Attempts.DEADLINE_MISSED)) {
+      missedDeadline(batch, refusal, answer);
+    } else if (refusal.type().equals(Lane.UNKNOWN)) {
+      batch.lane().ifPresent(Lane::retire);
+      batch.attempts().ifPresent(Attempts::laneIsUnknown);
+      notTaken(batch, refusal);
+    } else if (lines.size() == 1
+        && lines.getFirst().isGroup()
+        && Calls.mayBeDueToOneLine(refusal)
+        && !batch.isDoubtful()) {
+      // The head of a group counts against the node's limits, and shifts the line numbers that a
+      // refusal names. So the final word is that on the application's own lines.
+      batch.lane().ifPresent(Lane::refused);
+      lines.getFirst().ungroup(refusal);
+      endpoint.keep(lines);
+      endpoint.handOverIfDown();
     } else if (lines.size() == 1 || !maySucceedInPart(batch, refusal) || batch.isDoubtful()) {
       // Halves cannot help here, or are not allowed: a doubtful batch must stay unchanged.
+      if (batch.isDoubtful()) {
+        batch.attempts().ifPresent(Attempts::abandon);
+      } else {
+        batch.lane().ifPresent(Lane::refused);
+      }
       lines.forEach(line -> line.refused(calls.failures().copy(refusal)));
     } else {
       // The node applied no line. Retry in halves to isolate the cause.
+      batch.lane().ifPresent(Lane::refused);
       lines.forEach(line -> line.halveBatch(lines.size(), refusal));
-      lane.keep(lines);
-      lane.handOverIfDown();
+      endpoint.keep(lines);
+      endpoint.handOverIfDown();
     }
   }
 
+  /** The node is healthy, and has written nothing this time. */
+  private void missedDeadline(Batch batch, RefusedException refusal, HttpResponse<byte[]> answer) {
+    calls.clocks().missed(answer);
+    if (batch.isDoubtful() && batch.attempts().orElseThrow().missedDeadline()) {
+      batch.lines().forEach(Line::clearDoubt);
+    }
+    if (!slack.missed(took)) {
+      health.fail();
+    }
+    notTaken(batch, refusal);
+  }
+
   /**
-   * Whether smaller batches may succeed. Besides a bad line, the cause may be a limit: a batch with
-   * a key is one commit, which may replace only so many bytes.
+   * Whether smaller batches may succeed. Besides a bad line, the cause may be a limit: a batch in a
+   * lane is one commit, which may replace only so many bytes.
    */
   private static boolean maySucceedInPart(Batch batch, RefusedException refusal) {
     return Calls.mayBeDueToOneLine(refusal)
-        || (batch.key().isPresent() && refusal.status() == Calls.LIMIT_REACHED);
+        || (batch.lane().isPresent() && refusal.status() == Calls.LIMIT_REACHED);
   }
 
   /**
@@ -133,12 +158,7 @@ record BatchOutcomes(Calls calls, Lane lane, Health health) {
       RefusedException refusal = answers.get(i).refusal();
       if (refusal == null) {
         // Record all results first, so that a slow callback cannot time out the others.
-        String body = answers.get(i).body();
-        line.recordResponse(
-            body,
-            Levels.missed(response)
-                .map(missed -> calls.failures().ofOneWrite(missed, body))
-                .orElse(null));
+        line.recordResponse(answers.get(i).body(), Levels.missed(response).orElse(null));
       } else {
         failing |= Calls.isTemporary(refusal);
       }
@@ -155,12 +175,17 @@ record BatchOutcomes(Calls calls, Lane lane, Health health) {
         line.done();
         continue;
       }
-      if (batch.key().isPresent()) {
-        // The node repeats the results of a key, so this is the result of every attempt.
+      if (batch.hasFailedOver()) {
+        // An earlier attempt may have succeeded, so the write ends as unconfirmed.
+        line.refused(refusal);
+        continue;
+      }
+      if (batch.lane().isPresent()) {
+        // The node repeats the results of a number, so this is the result of every attempt.
         line.clearDoubt();
       }
       if (Calls.isTemporary(refusal)) {
-        refusedTemporarily(Batch.of(line), refusal);
+        refusedTemporarily(Batch.of(List.of(line)), refusal);
       } else {
         line.refused(refusal);
       }
@@ -177,13 +202,15 @@ record BatchOutcomes(Calls calls, Lane lane, Health health) {
 
   /** Handles a batch that the node may have taken. */
   private void doubtful(Batch batch, Throwable why) {
-    boolean keyed = batch.key().isPresent();
-    List<Line> again = batch.lines().stream().filter(line -> line.doubt(why, keyed)).toList();
-    if (keyed) {
-      lane.repeat(batch);
+    batch.lines().forEach(line -> line.doubt(why));
+    if (batch.lane().isPresent()) {
+      endpoint.repeat(batch);
+    } else if (batch.lines().getFirst().needsLane()) {
+      // This is one line of an answered request. Under a new number, it could count twice.
+      batch.lines().forEach(Line::giveUp);
     } else {
-      lane.keep(again);
-      lane.handOverIfDown();
+      endpoint.keep(batch.lines());
+      endpoint.handOverIfDown();
     }
   }
 
@@ -193,10 +220,11 @@ record BatchOutcomes(Calls calls, Lane lane, Health health) {
   private void notTaken(Batch batch, Throwable why) {
     batch.lines().forEach(line -> line.notTaken(why));
     if (batch.isDoubtful()) {
-      lane.repeat(batch);
+      endpoint.repeat(batch);
     } else {
-      lane.keep(batch.lines());
-      lane.handOverIfDown();
+      batch.lane().ifPresent(Lane::refused);
+      endpoint.keep(batch.lines());
+      endpoint.handOverIfDown();
     }
   }
 }

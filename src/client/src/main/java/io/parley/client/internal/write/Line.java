@@ -5,8 +5,10 @@ import io.parley.client.ParleyException;
 import io.parley.client.RefusedException;
 import io.parley.client.UnavailableException;
 import io.parley.client.UnconfirmedException;
+import io.parley.client.internal.http.BatchJson;
 import io.parley.client.internal.http.Route;
 import io.parley.client.internal.http.Threads;
+import io.parley.client.internal.operation.Operation;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -25,20 +27,34 @@ import org.jspecify.annotations.Nullable;
 public final class Line {
   /** How a node recognizes a retried write. */
   public enum Repetition {
-    /** A counter or register: by the key of its request. */
-    UPDATE,
+    /** By the number of its request in a lane. */
+    LANE,
     /** By a key of its own. */
     OWN_KEY,
+    /** As {@link #OWN_KEY}, but its caller prefers a duplicate to an unknown outcome. */
+    AT_LEAST_ONCE,
     /** By its identity, at any node. */
-    IDENTITY,
-    /** All lines of an atomic batch: in a request of their own, by its key or their identities. */
-    ATOMIC
+    IDENTITY
   }
 
-  private final Write write;
+  /** An upper bound on the bytes that a node needs to remember a name, besides its characters. */
+  private static final int NAME_OVERHEAD = 40;
+
+  private static final int MAX_UTF8_BYTES_PER_CHAR = 3;
+
+  /** The write is encoded once, by the caller's thread, and its operations are not kept. */
+  private final byte[] json;
+
+  private final Repetition repetition;
+
+  /** The number of operations of an atomic batch; 0 for any other write. */
+  private final int atomicLines;
+
+  private final boolean canFailOver;
+  private final int rememberedBytes;
   private final Duration timeout;
   private final long deadline;
-  private final Lanes lanes;
+  private final Endpoints endpoints;
 
   /**
    * Ends with the result, or is cancelled at the timeout or by an interrupt. Callers get another
@@ -51,10 +67,16 @@ public final class Line {
 
   private volatile boolean doubtful;
 
-  private final AtomicInteger hedges = new AtomicInteger();
+  /** How often it has gone to another node while it was doubtful. */
+  private final AtomicInteger moves = new AtomicInteger();
+
+  /** When it began to wait for its present node, by {@link System#nanoTime}. */
+  private volatile long waitingSince = System.nanoTime();
 
   /** The most lines that a request with this line may have. */
   private volatile int maxBatchLines = Integer.MAX_VALUE;
+
+  private volatile boolean ungrouped;
 
   /** Why the latest attempt has failed. */
   private volatile @Nullable Throwable lastFailure;
@@ -68,45 +90,56 @@ public final class Line {
   private volatile @Nullable NotReplicatedException belowLevel;
 
   /**
-   * @param lanes the nodes that may get it
+   * @param endpoints the nodes that may get it
    */
-  public Line(Write write, Duration timeout, Lanes lanes) {
-    this.lanes = lanes;
+  public Line(Write write, Duration timeout, Endpoints endpoints) {
+    this.endpoints = endpoints;
     this.timeout = timeout;
     this.deadline = System.nanoTime() + timeout.toNanos();
-    this.write = write;
+    this.json = BatchJson.lines(write.operations());
+    this.repetition = write.repetition();
+    this.atomicLines = write.atomic() ? write.operations().size() : 0;
+    boolean all = true;
+    int remembered = 0;
+    for (Operation operation : write.operations()) {
+      all &= operation.canFailOver();
+      int chars = operation.rememberedChars();
+      remembered += chars == 0 ? 0 : NAME_OVERHEAD + MAX_UTF8_BYTES_PER_CHAR * chars;
+    }
+    this.canFailOver = all || repetition == Repetition.AT_LEAST_ONCE;
+    this.rememberedBytes = remembered;
   }
 
   Repetition repetition() {
-    return write.repetition();
+    return repetition;
+  }
+
+  /** Whether a node recognizes its repeat only by the lane of its request. */
+  boolean needsLane() {
+    return repetition() == Repetition.LANE;
   }
 
   /** Whether every node recognizes its repeat. */
   boolean hasIdentity() {
-    return write.hasIdentity();
+    return repetition() == Repetition.IDENTITY;
   }
 
-  /**
-   * Whether the write must wait for the node that may have taken it, because no other node would
-   * recognize the repeat.
-   */
+  /** Whether the write waits for the node that may have taken it, because only that has its key. */
   boolean isPinned() {
     return doubtful && !hasIdentity();
   }
 
-  /**
-   * Whether another node may get it while its request is open. The limit keeps a slow link from
-   * filling with copies.
-   */
-  boolean mayHedge() {
-    return hasIdentity() && !isDone() && hedges.get() < lanes.all().size() - 1;
+  /** Whether it has been waiting for its present node for this long. */
+  boolean hasWaited(Duration time) {
+    return !isDone() && System.nanoTime() - waitingSince >= time.toNanos();
   }
 
-  /** Sends it to another node, although its request is still open. */
-  void hedge() {
-    doubtful = true;
-    hedges.incrementAndGet();
-    lanes.dispatch(this);
+  /**
+   * Whether it should leave a node that is alive, but slow. Another node must be able to confirm
+   * it. Each gets one chance, because the link may be what is slow.
+   */
+  boolean mayLeaveSlowNode() {
+    return canFailOver && moves.get() < endpoints.all().size() - 1;
   }
 
   Duration timeout() {
@@ -117,12 +150,46 @@ public final class Line {
     return deadline - System.nanoTime();
   }
 
-  int size() {
-    return write.json().length;
+  /** At most how much room its names take at a node that takes it over. */
+  int rememberedBytes() {
+    return rememberedBytes;
+  }
+
+  /** The bytes of its JSON. */
+  public int size() {
+    return json.length;
+  }
+
+  boolean isAtomic() {
+    return atomicLines > 0;
+  }
+
+  /** Whether it is an atomic batch that is sent as a group, among other writes. */
+  boolean isGroup() {
+    return isAtomic() && !ungrouped;
+  }
+
+  /** Makes an atomic batch a request of its own from now on. */
+  void ungroup(Throwable why) {
+    ungrouped = true;
+    halveBatch(1, why);
+  }
+
+  /** How many lines of JSON it takes in a request. */
+  int jsonLines() {
+    return atomicLines + 1;
+  }
+
+  /** When the application made the write, by {@link System#nanoTime}. */
+  long created() {
+    return deadline - timeout.toNanos();
   }
 
   void writeTo(ByteArrayOutputStream body) {
-    body.writeBytes(write.json());
+    if (isGroup()) {
+      body.writeBytes(BatchJson.groupOf(atomicLines));
+    }
+    body.writeBytes(json);
   }
 
   /**
@@ -132,7 +199,7 @@ public final class Line {
   public CompletableFuture<String> answer() {
     CompletableFuture<String> ended = new CompletableFuture<>();
     Threads.Timer timer =
-        lanes.threads().schedule(Duration.ofNanos(nanosLeft()), () -> answer.cancel(false));
+        endpoints.threads().schedule(Duration.ofNanos(nanosLeft()), () -> answer.cancel(false));
     var _ =
         answer.whenComplete(
             (body, failure) -> {
@@ -171,7 +238,7 @@ public final class Line {
           : new UnconfirmedException(taker.address(), interrupt);
     }
     return taker == null
-        ? Lanes.unavailable("no node has taken the write in time", lanes.all(), lastFailure)
+        ? Endpoints.unavailable("no node has taken the write in time", endpoints.all(), lastFailure)
         : new UnconfirmedException(taker.address(), lastFailure);
   }
 
@@ -180,7 +247,7 @@ public final class Line {
   }
 
   int maxBatchLines() {
-    return repetition() == Repetition.ATOMIC ? 1 : maxBatchLines;
+    return maxBatchLines;
   }
 
   /** Halves this line's batch size after one line made the whole batch fail. */
@@ -194,6 +261,12 @@ public final class Line {
    * never be sent.
    */
   boolean sentTo(Route.Target target) {
+    if (!doubtful) {
+      waitingSince = System.nanoTime();
+    } else if (!target.equals(node)) {
+      waitingSince = System.nanoTime();
+      moves.incrementAndGet();
+    }
     // Set the node before checking for the end. A timeout in between then reports the write as
     // unconfirmed, and never as not taken.
     node = target;
@@ -201,12 +274,16 @@ public final class Line {
   }
 
   /**
-   * Whether the write may be sent to this target. A pinned write may go only to the incarnation
-   * that may have taken it, because a new one may have lost the key while its peers have the write.
+   * Whether the write may be sent to this target. A doubtful write with its own key may go only to
+   * the incarnation that may have taken it, because a new one may have lost the key while its peers
+   * have the write.
    */
   boolean mayGoTo(Route.Target target) {
     Route.Target taker = node;
-    return !isPinned() || taker == null || taker.name().equals(target.name());
+    return !doubtful
+        || repetition() != Repetition.OWN_KEY
+        || taker == null
+        || taker.name().equals(target.name());
   }
 
   /** Ends the write as its timeout would, because its caller no longer waits. */
@@ -215,7 +292,7 @@ public final class Line {
     answer.cancel(false);
   }
 
-  /** Ends a write whose outcome will stay unknown. */
+  /** Ends the write as its timeout would, because no further attempt is to follow. */
   void giveUp() {
     answer.completeExceptionally(late());
   }
@@ -258,19 +335,9 @@ public final class Line {
     }
   }
 
-  /**
-   * Records that the node may have taken the write.
-   *
-   * @param keyed whether its request had a key
-   * @return whether it can be sent again; if not, it has ended
-   */
-  boolean doubt(Throwable why, boolean keyed) {
+  /** Records that the node may have taken the write. */
+  void doubt(Throwable why) {
     lastFailure = why;
     doubtful = true;
-    boolean again = keyed || hasIdentity() || repetition() == Repetition.OWN_KEY;
-    if (!again) {
-      giveUp();
-    }
-    return again;
   }
 }

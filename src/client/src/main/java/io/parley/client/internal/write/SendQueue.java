@@ -1,28 +1,41 @@
 package io.parley.client.internal.write;
 
+import io.parley.client.internal.http.Attempts;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
-import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
- * The writes that wait in a {@link Lane}, with one queue for each way in which a node recognizes a
- * retry ({@link Line.Repetition}). The queues take turns and never share a request, so that one
- * idempotency key can cover a whole request. The node then looks up and stores one key instead of
- * hundreds. Not thread-safe.
+ * The writes that wait at an {@link Endpoint}. Not thread-safe.
+ *
+ * <p>Writes share a request only if a node recognizes their retries in the same way ({@link
+ * Line.Repetition}). For each way there is one queue of single writes and one of atomic batches.
+ * The queues take turns at filling a request first, so that no kind of write can starve another.
  */
-public final class SendQueue {
-  /** Beyond either limit, writes wait for the next request. */
+final class SendQueue {
+  /** Beyond any of these limits, writes wait for the next request. */
   static final int MAX_LINES = 512;
 
   private static final int MAX_BYTES = 1 << 20;
 
-  private final Deque<Line> updates = new ArrayDeque<>();
-  private final Deque<Line> ownKeys = new ArrayDeque<>();
-  private final Deque<Line> identified = new ArrayDeque<>();
-  private final List<Deque<Line>> kinds = List.of(updates, ownKeys, identified);
+  /** A node takes no more atomic groups in one request. */
+  private static final int MAX_GROUPS = 256;
+
+  /** It counts each line of a group, and is well below a node's default limit. */
+  private static final int MAX_JSON_LINES = 4096;
+
+  /** A node takes over no more names in one request, because it must remember them. */
+  private static final int MAX_REMEMBERED_BYTES = 256 << 10;
+
+  /** Two queues for each repetition, of which the second has the atomic batches. */
+  private final List<Deque<Line>> kinds =
+      Stream.<Deque<Line>>generate(ArrayDeque::new)
+          .limit(2L * Line.Repetition.values().length)
+          .toList();
 
   /** Batches that the node may have taken. They are retried unchanged. */
   private final Deque<Batch> toRepeat = new ArrayDeque<>();
@@ -47,11 +60,12 @@ public final class SendQueue {
   }
 
   private Deque<Line> of(Line line) {
-    return switch (line.repetition()) {
-      case UPDATE, ATOMIC -> updates;
-      case OWN_KEY -> ownKeys;
-      case IDENTITY -> identified;
-    };
+    return of(line.repetition(), line.isAtomic());
+  }
+
+  @SuppressWarnings("EnumOrdinal") // The index is never stored.
+  private Deque<Line> of(Line.Repetition repetition, boolean atomic) {
+    return kinds.get(2 * repetition.ordinal() + (atomic ? 1 : 0));
   }
 
   /**
@@ -59,19 +73,31 @@ public final class SendQueue {
    * out, from the heads of the queues.
    */
   boolean isEmpty() {
-    toRepeat.removeIf(Batch::isDone);
+    toRepeat.removeIf(SendQueue::abandonIfDone);
     kinds.forEach(SendQueue::dropDone);
     return toRepeat.isEmpty() && size() == 0;
   }
 
   /** How many writes wait, not counting batches to retry. */
   int size() {
-    return updates.size() + ownKeys.size() + identified.size();
+    int size = 0;
+    for (Deque<Line> kind : kinds) {
+      size += kind.size();
+    }
+    return size;
   }
 
   /** Whether a batch waits for a retry. */
   boolean repeats() {
     return !toRepeat.isEmpty();
+  }
+
+  private static boolean abandonIfDone(Batch batch) {
+    boolean done = batch.isDone();
+    if (done) {
+      batch.attempts().ifPresent(Attempts::abandon);
+    }
+    return done;
   }
 
   private static void dropDone(Deque<Line> waiting) {
@@ -88,38 +114,83 @@ public final class SendQueue {
     do {
       turn = (turn + 1) % kinds.size();
     } while (kinds.get(turn).isEmpty());
-    List<Line> lines = take(kinds.get(turn));
-    Line first = lines.get(0);
-    // The request needs no key if its lines have identities or keys of their own.
-    boolean keyed = !first.hasIdentity() && first.repetition() != Line.Repetition.OWN_KEY;
-    return new Batch(lines, keyed ? Optional.of(newKey()) : Optional.empty());
+    Filling request = new Filling();
+    request.takeFrom(kinds.get(turn));
+    if (request.takeFrom(kinds.get(turn ^ 1))) {
+      // The node applies the lines in order, which should be the order of the calls.
+      long first = request.lines.getFirst().created();
+      request.lines.sort(Comparator.comparingLong(line -> line.created() - first));
+    }
+    return Batch.of(request.lines);
   }
 
   /**
-   * Creates an idempotency key. It starts with the time, so that the node adds keys at one end of
-   * its index instead of all over.
+   * The writes for one request: at least one, and then as many as the limits allow. Each write may
+   * itself limit how many share its request.
    */
-  public static String newKey() {
-    return Long.toHexString(System.currentTimeMillis()) + "-" + UUID.randomUUID();
+  private static final class Filling {
+    private final List<Line> lines = new ArrayList<>();
+    private int max = MAX_LINES;
+    private int bytes;
+    private int groups;
+    private int jsonLines;
+    private int remembered;
+
+    /** Moves writes from the head of a queue, and returns whether any has fitted. */
+    boolean takeFrom(Deque<Line> waiting) {
+      int before = lines.size();
+      while (!waiting.isEmpty() && (lines.isEmpty() || fits(waiting.element()))) {
+        Line line = waiting.remove();
+        lines.add(line);
+        max = Math.min(max, line.maxBatchLines());
+        bytes += line.size();
+        groups += line.isAtomic() ? 1 : 0;
+        jsonLines += line.jsonLines();
+        remembered += line.rememberedBytes();
+      }
+      return lines.size() > before;
+    }
+
+    private boolean fits(Line line) {
+      return lines.size() < Math.min(max, line.maxBatchLines())
+          && bytes + line.size() <= MAX_BYTES
+          && jsonLines + line.jsonLines() <= MAX_JSON_LINES
+          && remembered + line.rememberedBytes() <= MAX_REMEMBERED_BYTES
+          && (groups < MAX_GROUPS || !line.isAtomic());
+    }
   }
 
   /**
-   * Removes the lines for one request: at least one, and then as many as the limits allow. Each
-   * line may itself limit how many lines share its request.
+   * The <b>stranded</b> writes, which this node may have taken, and which wait for a retry here.
+   * Each that has a key of its own counts as a batch.
    */
-  private static List<Line> take(Deque<Line> waiting) {
-    List<Line> lines = new ArrayList<>();
-    int max = MAX_LINES;
-    int bytes = 0;
-    do {
-      Line line = waiting.remove();
-      lines.add(line);
-      bytes += line.size();
-      max = Math.min(max, line.maxBatchLines());
-    } while (!waiting.isEmpty()
-        && lines.size() < Math.min(max, waiting.element().maxBatchLines())
-        && bytes + waiting.element().size() <= MAX_BYTES);
-    return lines;
+  List<Batch> stranded() {
+    return Stream.concat(
+            toRepeat.stream(),
+            withOwnKeys().flatMap(Deque::stream).filter(Line::isPinned).map(SendQueue::alone))
+        .filter(batch -> !batch.isDone())
+        .toList();
+  }
+
+  /** Removes and returns some of the {@linkplain #stranded stranded} writes. */
+  List<Batch> takeStranded(Predicate<Batch> leaves) {
+    List<Batch> taken = new ArrayList<>();
+    toRepeat.removeIf(batch -> leaves.test(batch) && taken.add(batch));
+    withOwnKeys()
+        .forEach(
+            kind ->
+                kind.removeIf(
+                    line -> line.isPinned() && leaves.test(alone(line)) && taken.add(alone(line))));
+    return taken;
+  }
+
+  private Stream<Deque<Line>> withOwnKeys() {
+    return Stream.of(Line.Repetition.OWN_KEY, Line.Repetition.AT_LEAST_ONCE)
+        .map(repetition -> of(repetition, false));
+  }
+
+  private static Batch alone(Line line) {
+    return Batch.of(List.of(line));
   }
 
   /** Removes and returns the writes that may go to another node; see {@link Line#isPinned}. */

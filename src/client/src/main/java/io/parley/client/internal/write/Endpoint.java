@@ -2,6 +2,7 @@ package io.parley.client.internal.write;
 
 import io.parley.client.RefusedException;
 import io.parley.client.ReplicationLevel;
+import io.parley.client.internal.http.Attempts;
 import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.http.Levels;
 import io.parley.client.internal.http.Route;
@@ -15,30 +16,28 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The queue of writes for one node at one replication level. Writes that arrive while requests are
  * open go together in the next request. Thread-safe.
  *
- * <p>A lane has a {@link Route}, which finds the node, and a {@link Health}, which says whether the
- * node is up. {@link BatchOutcomes} decides about each write when its request ends. When the node
- * fails, the writes divide:
+ * <p>An endpoint has a {@link Route}, which finds the node, and a {@link Health}, which says
+ * whether the node is up. {@link BatchOutcomes} decides about each write when its request ends.
+ * When the node fails, the writes divide:
  *
  * <ul>
- *   <li>A write that the node cannot have taken is <b>handed over</b> to another lane. So is an
- *       append with an identity, because every node recognizes its repeat.
- *   <li>Such an append is <b>hedged</b> if its request is still open: another node gets it too, and
- *       the first success counts.
- *   <li>Any other write that the node may have taken is <b>pinned</b>. It waits here, because only
- *       this node knows its idempotency key.
+ *   <li>A write that the node cannot have taken is <b>handed over</b> to another endpoint at once.
+ *       So is an append with an identity, because every node recognizes its repeat.
+ *   <li>Any other write that the node may have taken is <b>stranded</b>. It waits for a retry here,
+ *       because only this node can tell why it has refused a condition. But if the {@link Watchdog}
+ *       finds the node failed and another healthy, the write fails over, or else ends unconfirmed.
  * </ul>
  *
- * <p>After a response, the lane <b>lingers</b> for up to 5 ms, so that the callers that it has just
- * released can join the next request.
+ * <p>After a response, the endpoint <b>lingers</b> for up to 5 ms, so that the callers that it has
+ * just released can join the next request.
  */
-public final class Lane {
+public final class Endpoint {
   /**
    * The timeout of a request. It exceeds the 30 s after which a node gives up on its database and
    * responds with an error.
@@ -60,14 +59,15 @@ public final class Lane {
   private final Route route;
   private final ReplicationLevel level;
   private final Calls calls;
-  private final Lanes lanes;
+  private final Endpoints endpoints;
   private final Health health;
+  private final Watchdog watchdog;
+  private final Slack slack = new Slack();
 
   /** Whether the first probe, which finds out which node this is, is under way. */
   private final AtomicBoolean identifying = new AtomicBoolean();
 
   private final SendQueue queue = new SendQueue();
-  private final AtomicLong requests = new AtomicLong();
 
   /** When the last response came, by {@link System#nanoTime}. */
   private long lastResponseAt = System.nanoTime();
@@ -87,14 +87,17 @@ public final class Lane {
    */
   private int lingerTimerFor = -1;
 
-  /** Open requests by number. */
-  private final Map<Long, OpenRequest> underWay = new ConcurrentHashMap<>();
+  private record OpenRequest(Batch batch, CompletableFuture<?> response) {}
 
-  Lane(Route route, Calls calls, Lanes lanes) {
+  /** Each has a key of its own, because hashing a batch would take long. */
+  private final Map<Object, OpenRequest> underWay = new ConcurrentHashMap<>();
+
+  Endpoint(Route route, Calls calls, Endpoints endpoints) {
     this.route = route;
-    this.level = lanes.level();
+    this.level = endpoints.level();
     this.calls = calls;
-    this.lanes = lanes;
+    this.endpoints = endpoints;
+    this.watchdog = new Watchdog(this, endpoints, calls);
     this.health =
         new Health(
             route,
@@ -102,7 +105,7 @@ public final class Lane {
             Levels.needsPeers(level),
             () -> {
               handOver();
-              hedge();
+              watchdog.alarm();
             },
             this::recovered);
   }
@@ -114,7 +117,7 @@ public final class Lane {
     boolean refused = refusal.isPresent() && identifying.compareAndSet(false, true);
     giveUpLater();
     sendNext();
-    lanes.unpark();
+    endpoints.unpark();
     if (refused) {
       identified(refusal.orElseThrow());
     }
@@ -122,7 +125,11 @@ public final class Lane {
 
   /** Cancels requests from before a failure after a grace period. They may never be answered. */
   private void giveUpLater() {
-    underWay.values().forEach(request -> request.cancelAfter(calls, GRACE));
+    underWay.values().forEach(open -> cancelAfter(open.response(), GRACE));
+  }
+
+  private void cancelAfter(CompletableFuture<?> request, Duration delay) {
+    var _ = calls.ifOpenAfter(delay, request).thenRun(() -> request.cancel(true));
   }
 
   public URI node() {
@@ -143,10 +150,108 @@ public final class Lane {
     health.fail();
   }
 
-  /** Records that the node has responded to a request outside this lane's queue. */
+  /** Records that the node has responded to a request outside this endpoint's queue. */
   public void hasRead() {
     health.succeeded();
     route.refresh();
+  }
+
+  /**
+   * Fails an open request with an {@link AbandonedException} if the node is dead or frozen, while
+   * another is healthy. A node that is only busy may take its time.
+   *
+   * @return the request
+   */
+  public <T> CompletableFuture<T> watch(CompletableFuture<T> request) {
+    watchdog.watch(request, Watchdog.State.SILENT);
+    return request;
+  }
+
+  /** As {@link #watch}, for a series of retries, which also ends if the node is not ready. */
+  public <T> CompletableFuture<T> watchRetries(CompletableFuture<T> retries) {
+    watchdog.watch(retries, Watchdog.State.NOT_READY);
+    return retries;
+  }
+
+  /** Whether both are known to lead to the same node. */
+  boolean isAt(Endpoint other) {
+    return equals(other) || (!route.node().isEmpty() && route.node().equals(other.route.node()));
+  }
+
+  /** Records what a probe has found while another node was failing. */
+  void found(Watchdog.State state) {
+    if (state == Watchdog.State.READY) {
+      health.recover(Optional.empty());
+    } else if (state == Watchdog.State.SILENT) {
+      health.fail();
+    }
+  }
+
+  /** Starts the watchdog for writes that have no open request. */
+  void wake() {
+    watchdog.wake();
+  }
+
+  private synchronized List<Batch> stranded() {
+    return queue.stranded();
+  }
+
+  /** Whether writes wait for this very node without an open request. */
+  boolean hasStranded() {
+    return !stranded().isEmpty() || endpoints.hasParkedForOneNode();
+  }
+
+  /** Whether some writes have waited so long that they may leave. */
+  boolean hasOverdue() {
+    return underWay.values().stream().anyMatch(open -> leavesSlowNode(open.batch()))
+        || stranded().stream().anyMatch(Batch::isOverdue)
+        || endpoints.hasParkedForOneNode();
+  }
+
+  /** A request that waits for peers may be slow at any node. */
+  private boolean leavesSlowNode(Batch batch) {
+    return !Levels.needsPeers(level) && batch.isOverdue() && batch.mayLeaveSlowNode();
+  }
+
+  /** Moves or ends the writes that should not wait any longer for a node in this state. */
+  void leaveFor(Endpoint healthy, Watchdog.State state) {
+    boolean silent = state == Watchdog.State.SILENT;
+    if (silent) {
+      endpoints.markSilent(this);
+    }
+    // The writes of these requests are then handed over, or stranded.
+    for (OpenRequest open : underWay.values()) {
+      if (silent || leavesSlowNode(open.batch())) {
+        open.response().completeExceptionally(new AbandonedException(node()));
+      }
+    }
+    boolean ready = state == Watchdog.State.READY;
+    List<Batch> leaving;
+    synchronized (this) {
+      leaving =
+          queue.takeStranded(
+              batch -> silent || (batch.isOverdue() && (!ready || batch.mayLeaveSlowNode())));
+    }
+    if (!leaving.isEmpty()) {
+      health.fail();
+      leaving.forEach(batch -> move(batch, healthy));
+    }
+    if (!ready) {
+      endpoints.giveUpParkedForOneNode();
+    }
+  }
+
+  private void move(Batch batch, Endpoint healthy) {
+    Line first = batch.lines().getFirst();
+    if (first.repetition() == Line.Repetition.AT_LEAST_ONCE) {
+      endpoints.dispatch(first);
+    } else if (!endpoints.isForOneNode()
+        && batch.attempts().filter(Attempts::canFailOver).isPresent()) {
+      healthy.repeat(batch);
+      healthy.sendNext();
+    } else {
+      batch.giveUp(calls);
+    }
   }
 
   /** Takes a write, unless the node is down. */
@@ -156,6 +261,9 @@ public final class Lane {
     }
     synchronized (this) {
       queue.add(line);
+    }
+    if (line.isPinned()) {
+      wake();
     }
     sendNext();
     // The node may have gone down between the checks, and its handover missed this write.
@@ -170,17 +278,7 @@ public final class Lane {
   }
 
   private void handOver() {
-    takeFree().forEach(lanes::dispatch);
-  }
-
-  /** Moves appends out of open requests while this node is down and another is up. */
-  private void hedge() {
-    if (!health.isUp() && underWay.values().stream().anyMatch(OpenRequest::mayHedge)) {
-      if (lanes.all().stream().anyMatch(Lane::isUp)) {
-        underWay.values().forEach(OpenRequest::hedgeIfOverdue);
-      }
-      var _ = calls.after(Calls.PAUSE).thenRun(this::hedge);
-    }
+    takeFree().forEach(endpoints::dispatch);
   }
 
   /** Removes and returns the queued writes that are not pinned to this node. */
@@ -191,7 +289,7 @@ public final class Lane {
   /** Finds the node before the first write, because a retry must name it. */
   private void identify() {
     if (health.isUp() && identifying.compareAndSet(false, true)) {
-      var _ = route.probe().whenComplete((ready, failure) -> identified(failure));
+      var _ = watch(route.probe().copy()).whenComplete((ready, failure) -> identified(failure));
     }
   }
 
@@ -212,7 +310,7 @@ public final class Lane {
     } else {
       health.fail();
       waiting.forEach(line -> line.notTaken(why));
-      waiting.forEach(lanes::dispatch);
+      waiting.forEach(endpoints::dispatch);
     }
   }
 
@@ -237,8 +335,7 @@ public final class Lane {
         break;
       }
       Route.Target target = Objects.requireNonNull(route.target());
-      // On another thread, because the application's callbacks must not run under this lock.
-      Batch batch = queue.next().sentTo(target, lost -> calls.threads().execute(lost::giveUp));
+      Batch batch = queue.next().sentTo(target, slack.get(), calls);
       if (!batch.isEmpty()) {
         begun++;
         linesUnderWay += batch.lines().size();
@@ -291,45 +388,42 @@ public final class Lane {
 
   private void send(Batch batch, Route.Target target, int generation) {
     route.refresh();
+    long start = System.nanoTime();
     CompletableFuture<HttpResponse<byte[]>> request =
-        calls.batch(target, batch, level, REQUEST_TIMEOUT);
-    long number = requests.incrementAndGet();
-    OpenRequest open = new OpenRequest(batch, request);
-    underWay.put(number, open);
+        watch(calls.batch(target, batch, level, REQUEST_TIMEOUT));
+    Object key = new Object();
+    underWay.put(key, new OpenRequest(batch, request));
     var _ =
         request.whenComplete(
             (answer, failure) -> {
-              underWay.remove(number);
+              underWay.remove(key);
               hasAnswered(batch.lines().size());
               health.end(generation);
               if (answer != null) {
                 calls.recordCursor(answer);
               }
-              // If a hedge has taken over the writes, this response may only complete them.
-              if (open.release()) {
-                new BatchOutcomes(calls, this, health).ended(batch, target, answer, failure);
-              } else if (answer != null) {
-                BatchOutcomes.endedAfterHedge(calls, batch, answer);
-              }
+              Duration took = Duration.ofNanos(System.nanoTime() - start);
+              new BatchOutcomes(calls, this, health, slack, took)
+                  .ended(batch, target, answer, failure);
               sendNext();
             });
   }
 
-  /**
-   * Queues a batch that the node may have taken, to be sent again unchanged and with the same key.
-   */
+  /** Queues a batch that a node may have taken, to be sent again unchanged and in the same lane. */
   synchronized void repeat(Batch batch) {
     queue.repeat(batch);
+    wake();
   }
 
   /** Puts writes back at the front of the queue. */
   synchronized void keep(List<Line> lines) {
     queue.addFirst(lines);
+    wake();
   }
 
   /** Stops probing the node, and waits for no response longer than its callers do. */
   void close() {
     health.close();
-    underWay.values().forEach(request -> request.cancelAfter(calls, request.timeLeft()));
+    underWay.values().forEach(open -> cancelAfter(open.response(), open.batch().timeUntilDone()));
   }
 }
