@@ -1,5 +1,6 @@
 package io.parley.gossip;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.parley.Seeds;
@@ -30,5 +31,10 @@ class FailoverSimulationTest {
     } else {
       System.out.println("Reached " + reached);
     }
+  }
+
+  @Test
+  void marksThatAreStableDoNotEndWhileAPeerHasALaterAttempt() {
+    assertDoesNotThrow(() -> new FailoverWorld(544_582_148_002L).run());
   }
 }

@@ -286,7 +286,7 @@ class SimulatorCanFailTest {
   @Test
   @Tag(Tier.FULL)
   void marksThatEndBeforeTheyAreStableAreNoticed() throws Exception {
-    core.returns(OpenLanes.class, "isStable", true);
+    core.returns(OpenLanes.class, "isStable", true).returns(OpenLanes.class, "isClosed", true);
     assertNoticed(FailoverWorld.class, "I32 (counter|element|maximum)", 0);
   }
 

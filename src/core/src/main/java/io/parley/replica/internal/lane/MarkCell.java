@@ -122,6 +122,12 @@ public record MarkCell(
     return new MarkCell(stamp, marks.getFirst().name, 0, 0, 0, List.of(), List.of(), ended);
   }
 
+  /** A tombstone that ends nothing, because no lane has its name. See {@link OpenLanes}. */
+  static MarkCell barrier(Stamp stamp) {
+    List<EntryRef> own = List.of(new EntryRef(stamp.origin(), stamp.version()));
+    return new MarkCell(stamp, "barrier", 0, 0, 0, List.of(), List.of(), own);
+  }
+
   /** Whether it shows that its request has had more than one attempt. */
   public boolean isOfFailover() {
     return live() && attempt != 1;

@@ -1,5 +1,7 @@
 package io.parley.replica.internal.lane;
 
+import org.jspecify.annotations.Nullable;
+import io.parley.replica.Stamp;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.DamagedException;
 import io.parley.replica.MaxCell;
@@ -21,9 +23,11 @@ import java.util.function.Predicate;
  * indexes the store, so a new one takes over after a restart or a reload. Only the writer may use
  * it.
  *
- * <p>A lane's marks end once all are expired and stable, and nothing is left to take back. Every
- * node's clock is then past the deadlines, so no attempt can follow. And every later reset sees all
- * copies and corrections together.
+ * <p>A lane's marks must end together, when no attempt can follow. So the leader first writes a
+ * <b>barrier</b>, which is a cell that is later than their expiry. A node that has it refuses
+ * further attempts, and once it is stable, the leader has all earlier ones. The marks then end as
+ * soon as they are stable and nothing is left to take back. Every later reset sees all copies and
+ * corrections together.
  */
 public final class OpenLanes {
 
@@ -51,6 +55,12 @@ public final class OpenLanes {
    * The lanes that have failed over, each with the maxima that it has raised. In the same order.
    */
   private final SequencedMap<String, Set<String>> failedOver = new LinkedHashMap<>();
+
+  /** The barrier that has yet to become stable, if any. */
+  private @Nullable Stamp barrier;
+
+  /** The timestamp of the last barrier that has become stable. */
+  private long closedUntil;
 
   /** Reads the marks that the store has. */
   public OpenLanes(Store store) {
@@ -164,14 +174,18 @@ public final class OpenLanes {
     }
     List<Map.Entry<String, Long>> expired =
         expiries.entrySet().stream()
-            .filter(lane -> lane.getValue() <= now)
+            .filter(lane -> lane.getValue() <= Math.min(now, batch.now()))
             .limit(ENDS_IN_STEP)
             .map(Map.Entry::copyOf)
             .toList();
+    if (barrier != null && barrier.version() <= cluster.stable().get(barrier.origin())) {
+      closedUntil = barrier.timestamp();
+      barrier = null;
+    }
     for (Map.Entry<String, Long> lane : expired) {
       expiries.putLast(lane.getKey(), lane.getValue());
       try {
-        end(batch, lane.getKey(), cluster, now);
+        end(batch, lane.getKey(), cluster);
       } catch (DamagedException e) {
         // The lane waits for the repair, and the others go on.
         continue;
@@ -187,17 +201,26 @@ public final class OpenLanes {
     }
   }
 
-  private void end(WriteBatch batch, String lane, Cluster cluster, long now) {
+  private void end(WriteBatch batch, String lane, Cluster cluster) {
     List<MarkCell> marks = Marks.live(batch, lane);
     if (marks.isEmpty()) {
       expiries.remove(lane);
       failedOver.remove(lane);
-    } else if (cluster.leads()
-        && cluster.complete()
-        && isStable(marks, cluster)
-        && marks.stream().allMatch(mark -> mark.expires() <= Math.min(now, batch.now()))
-        && takeBack(batch, lane, cluster)) {
+      return;
+    }
+    if (!cluster.leads() || !cluster.complete() || !isStable(marks, cluster)) {
+      return;
+    }
+    if (!isClosed(marks)) {
+      if (barrier == null) {
+        barrier = batch.write(MarkCell::barrier).stamp();
+      }
+    } else if (takeBack(batch, lane, cluster)) {
       batch.write(stamp -> MarkCell.ending(stamp, marks));
     }
+  }
+
+  private boolean isClosed(List<MarkCell> marks) {
+    return marks.stream().allMatch(mark -> mark.expires() <= closedUntil);
   }
 }
