@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 @Tag(Tier.DEFAULT)
 class ApiRetryIT extends ApiTest {
   private static final String KEY = "Idempotency-Key";
+  private static final String DEADLINE = "Parley-Deadline";
   private static final String LANE = "Parley-Lane";
   private static final String TARGET = "Parley-Target";
 
@@ -149,6 +150,25 @@ class ApiRetryIT extends ApiTest {
     assertNull(fault(api.post(path, JSON, "{}", LANE, name + "/1"), 409, "stale-state"));
     api.post(path, JSON, "{}", LANE, name + "/3", KEY, name).is(400);
     assertEquals("2", count());
+  }
+
+  @Test
+  void aFailoverGetsItsResultFromTheMark() {
+    String path = "/batch?atomic=false";
+    String line = "{\"op\":\"increment\",\"name\":\"" + name + "\"}";
+    String lane = name + "/1";
+    Answer missed = api.post(path, LINES, line, LANE, lane, DEADLINE, "1");
+    assertNull(fault(missed, 409, "deadline-missed"));
+    String deadline = Long.toString(Long.parseLong(missed.header("Parley-Time")) + 60_000_000);
+    Answer first = api.post(path, LINES, line, LANE, lane, DEADLINE, deadline).is(200);
+
+    // Naming the real deadline would move the node's timestamps ahead for the other tests.
+    String earlier = "n1@" + first.header("Parley-Time");
+    Answer second = api.post(path, LINES, line, LANE, lane, DEADLINE, deadline, "Parley-Failover", earlier);
+
+    assertEquals(first.text(), second.is(200).text());
+    assertEquals("1", count());
+    api.post(counter + "/increments", JSON, "{}", LANE, name + "/2", DEADLINE, deadline).is(400);
   }
 
   @Test

@@ -94,7 +94,18 @@ final class SampleData {
     n1.call("PATCH", "/gossip", JSON, "{\"fanout\":2}").expect(200);
     n1.call("PUT", "/peers/retired", null, null).expect(200);
     n1.call("DELETE", "/peers/retired", null, null).expect(200);
+    mark();
     awaitEqual();
+  }
+
+  /** A mark ends after ten minutes, so it is written last. */
+  private void mark() {
+    String time =
+        n1.call("GET", "/status", null, null).headers().firstValue("Parley-Time").orElseThrow();
+    String deadline = Long.toString(Long.parseLong(time) + 100_000_000);
+    String[] headers = {"Parley-Lane", "sample/1", "Parley-Deadline", deadline};
+    String lines = "[{'op':'increment','name':'marked'}]";
+    send(n1, "POST", "/batch?atomic=false", lines, headers).expect(200);
   }
 
   /** A restricted user owns the streams that they create. */
