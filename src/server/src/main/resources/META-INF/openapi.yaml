@@ -3388,7 +3388,7 @@ paths:
           pattern: ^[0-9]{1,18}$
       - name: Parley-Time
         in: header
-        description: With a Parley-Deadline, the writes get later timestamps than this. The node ignores a time that is over half of `parley.clock.max-ahead` ahead of its clock
+        description: With a Parley-Deadline, the writes get later timestamps than this. The node responds 503 while the time is over half of `parley.clock.max-ahead` ahead of its clock, and ignores a time that is over all of it ahead
         schema:
           type: string
           pattern: ^[0-9]{1,18}$

@@ -42,6 +42,11 @@ record BatchLanes(WriteBatch batch, HybridClock clock, long maxAhead) implements
   }
 
   @Override
+  public long latestAccepted() {
+return batch.now() + maxAhead;
+}
+
+  @Override
   public void stampAfter(long timestamp) {
     clock.observe(timestamp);
   }

@@ -85,8 +85,19 @@ final class FailoverClient {
 
   private void send(List<List<FailoverLine>> items, List<Attempt.Earlier> earlier) {
     long deadline = Math.max(offset + world.now(), floor) + SLACK;
-    Request request =
-        new Request(this, new Attempt(id + "-" + lane, number, floor, deadline, earlier), items);
+    send(new Request(this, new Attempt(id + "-" + lane, number, floor, deadline, earlier), items));
+  }
+
+  /** Takes a node's refusal to stamp so far ahead of its clock. */
+  void repeatLater(Request request) {
+    if (isOpen(request)) {
+      Request again = new Request(this, request.attempt(), request.items());
+      open = again;
+      world.after(SLACK, () -> send(again));
+    }
+  }
+
+  private void send(Request request) {
     open = request;
     FailoverNode target = node;
     int process = target.process();

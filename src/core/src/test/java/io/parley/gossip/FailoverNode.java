@@ -1,5 +1,6 @@
 package io.parley.gossip;
 
+import io.parley.replica.internal.lane.ClockBehindException;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.gossip.FailoverClient.Request;
@@ -251,6 +252,9 @@ final class FailoverNode {
             .toList();
     try {
       LaneWrite.stage(batch, attempt, items, server.gossip.status().lanes());
+    } catch (ClockBehindException e) {
+      world.transmit(() -> request.client().repeatLater(request));
+      return;
     } catch (DeadlineMissedException e) {
       responses.add(new Response(request, null, 0));
       return;

@@ -34,6 +34,11 @@ class FailoverSimulationTest {
   }
 
   @Test
+  void aChainOfFailoversDoesNotOutrunASlowClockUnnoticed() {
+    assertDoesNotThrow(() -> new FailoverWorld(958_841_553_413L).run());
+  }
+
+  @Test
   void marksThatAreStableDoNotEndWhileAPeerHasALaterAttempt() {
     assertDoesNotThrow(() -> new FailoverWorld(544_582_148_002L).run());
   }

@@ -273,7 +273,7 @@ class SimulatorCanFailTest {
   @Tag(Tier.FULL)
   void aRaiseThatOutlivesItsResetIsNoticed() throws Exception {
     core.omits(Class.forName(TAKE_BACK), "resetRaise");
-    assertNoticed(FailoverWorld.class, "I32 maximum", 0);
+    assertNoticed(FailoverWorld.class, "I32 maximum", 264);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.parley.api.problem;
 
+import io.parley.replica.internal.lane.ClockBehindException;
 import io.parley.access.ForbiddenException;
 import io.parley.archive.ArchiveException;
 import io.parley.crdt.InvalidInputException;
@@ -95,6 +96,9 @@ public final class Problems {
     }
     if (cause instanceof DeadlineMissedException) {
       return Problem.of(ProblemKind.DEADLINE_MISSED, String.valueOf(cause.getMessage()));
+    }
+    if (cause instanceof ClockBehindException) {
+      return Problem.of(ProblemKind.REPLICATION, String.valueOf(cause.getMessage()));
     }
     if (cause instanceof ArchiveException) {
       return Problem.of(ProblemKind.ARCHIVE_UNAVAILABLE, String.valueOf(cause.getMessage()));

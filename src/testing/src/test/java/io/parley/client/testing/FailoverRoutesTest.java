@@ -327,6 +327,16 @@ class FailoverRoutesTest {
   }
 
   @Test
+  void aWriteWaitsForACallersTimeThatAPeerMayHaveStamped() {
+    String[] headers = {LANE, "x/1", DEADLINE, Long.toString(timeIn(60)), "Parley-Time", Long.toString(timeIn(50))};
+
+    assertEquals("replication", type(json(503, send("n1", BATCH, ADD, headers))));
+    nodes.advance(Duration.ofSeconds(25));
+    json(200, send("n1", BATCH, ADD, headers));
+    assertCount("c", "5");
+  }
+
+  @Test
   void wrongHeadersAreRefused() {
     String soon = Long.toString(timeIn(5));
     json(400, send("n1", BATCH, ADD, DEADLINE, soon));

@@ -11,6 +11,9 @@ public interface LaneBatch {
   /** The latest timestamp that a client may move the clock to. All peers still accept it (I5). */
   long latestAllowed();
 
+  /** The latest timestamp that this node accepts from a peer. A later one is of a wrong clock. */
+  long latestAccepted();
+
   /** Makes all further writes of this node later than a timestamp. */
   void stampAfter(long timestamp);
 

@@ -48,6 +48,7 @@ public final class LaneWrite {
    *
    * @param items of at most {@link Attempt#MAX_LINES} lines
    * @throws DeadlineMissedException if the writes cannot be stamped by the deadline
+   * @throws ClockBehindException if they cannot yet be stamped late enough
    */
   public static void stage(
       WriteBatch batch, Attempt attempt, List<? extends Item> items, Cluster cluster) {
@@ -114,8 +115,11 @@ public final class LaneWrite {
   /** Stages the writes and the mark within the attempt's bounds on timestamps. */
   private void beforeDeadline(Runnable writes) {
     // A time that is too far ahead comes from a node with a wrong clock, and must not spread.
-    long after = attempt.after() <= batch.lanes().latestAllowed() ? attempt.after() : 0;
+    long after = attempt.after() <= batch.lanes().latestAccepted() ? attempt.after() : 0;
     long next = batch.nextTimestamp();
+    if (after > Math.max(batch.lanes().latestAllowed(), next)) {
+      throw new ClockBehindException(after, next);
+    }
     long first = Math.max(next, Math.max(after, attempt.earlierDeadline()) + 1);
     if (first > attempt.deadline() || attempt.deadline() - first > Attempt.MAX_DEADLINE_MICROS) {
       throw new DeadlineMissedException(attempt.deadline(), next);
