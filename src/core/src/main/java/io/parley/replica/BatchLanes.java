@@ -43,8 +43,8 @@ record BatchLanes(WriteBatch batch, HybridClock clock, long maxAhead) implements
 
   @Override
   public long latestAccepted() {
-return batch.now() + maxAhead;
-}
+    return batch.now() + maxAhead;
+  }
 
   @Override
   public void stampAfter(long timestamp) {

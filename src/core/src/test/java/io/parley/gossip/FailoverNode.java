@@ -1,6 +1,5 @@
 package io.parley.gossip;
 
-import io.parley.replica.internal.lane.ClockBehindException;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.gossip.FailoverClient.Request;
@@ -12,6 +11,7 @@ import io.parley.replica.OriginState;
 import io.parley.replica.StoreException;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.lane.Attempt;
+import io.parley.replica.internal.lane.ClockBehindException;
 import io.parley.replica.internal.lane.DeadlineMissedException;
 import io.parley.replica.internal.lane.LaneWrite;
 import io.parley.retention.Cleaner;

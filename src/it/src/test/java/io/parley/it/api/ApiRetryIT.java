@@ -164,7 +164,8 @@ class ApiRetryIT extends ApiTest {
 
     // Naming the real deadline would move the node's timestamps ahead for the other tests.
     String earlier = "n1@" + first.header("Parley-Time");
-    Answer second = api.post(path, LINES, line, LANE, lane, DEADLINE, deadline, "Parley-Failover", earlier);
+    Answer second =
+        api.post(path, LINES, line, LANE, lane, DEADLINE, deadline, "Parley-Failover", earlier);
 
     assertEquals(first.text(), second.is(200).text());
     assertEquals("1", count());

@@ -1,6 +1,5 @@
 package io.parley.api.problem;
 
-import io.parley.replica.internal.lane.ClockBehindException;
 import io.parley.access.ForbiddenException;
 import io.parley.archive.ArchiveException;
 import io.parley.crdt.InvalidInputException;
@@ -26,6 +25,7 @@ import io.parley.persistence.transaction.FullDisk;
 import io.parley.replica.DamagedException;
 import io.parley.replica.InDoubtException;
 import io.parley.replica.StoreException;
+import io.parley.replica.internal.lane.ClockBehindException;
 import io.parley.replica.internal.lane.DeadlineMissedException;
 import io.parley.retention.ErasureForbiddenException;
 import jakarta.ws.rs.HttpMethod;

@@ -118,8 +118,12 @@ class FailoverRoutesTest {
   void aNodeThatHasTheMarkRespondsWithTheFirstAttemptsResults() {
     send("n1", BATCH, MEMBER.replace("'a'", "'old'"));
     String removals =
-        "{'op':'remove','name':'s','member':'old'}\n{'op':'remove','name':'s','member':'none'}\n"
-            + "{'op':'delete','name':'gone'}\n{'op':'resetCounter','name':'z'}\n";
+        """
+        {'op':'remove','name':'s','member':'old'}
+        {'op':'remove','name':'s','member':'none'}
+        {'op':'delete','name':'gone'}
+        {'op':'resetCounter','name':'z'}
+        """;
     String body =
         ADD + RAISE + PUT + MEMBER + EVENT + APPEND + FLOOR + GROUP + CREATE + ENTRY + removals;
 
@@ -328,7 +332,9 @@ class FailoverRoutesTest {
 
   @Test
   void aWriteWaitsForACallersTimeThatAPeerMayHaveStamped() {
-    String[] headers = {LANE, "x/1", DEADLINE, Long.toString(timeIn(60)), "Parley-Time", Long.toString(timeIn(50))};
+    String[] headers = {
+      LANE, "x/1", DEADLINE, Long.toString(timeIn(60)), "Parley-Time", Long.toString(timeIn(50))
+    };
 
     assertEquals("replication", type(json(503, send("n1", BATCH, ADD, headers))));
     nodes.advance(Duration.ofSeconds(25));

@@ -6,6 +6,7 @@ import io.parley.replica.FieldWriter;
 import io.parley.replica.Limits;
 import io.parley.replica.internal.field.Checks;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /**
  * What a line of a request does, as far as that matters for applying it twice.
@@ -15,7 +16,6 @@ import java.nio.charset.StandardCharsets;
  */
 public record Change(Type type, String name, long amount) {
 
-  /** Marks store the ordinal, so the order must never change. */
   public enum Type {
     /** Adds to a counter, or subtracts from it. */
     ADD,
@@ -32,6 +32,9 @@ public record Change(Type type, String name, long amount) {
     /** Only the first attempt may apply it, as with a condition, which belongs to one node. */
     ONCE
   }
+
+  /** The types that marks hold. They store the index in this list, so it must never change. */
+  private static final List<Type> STORED = List.of(Type.ADD, Type.RAISE, Type.MEMBER, Type.ENTRY);
 
   public static final Change REPEATABLE = new Change(Type.REPEATABLE, "", 0);
   public static final Change ONCE = new Change(Type.ONCE, "", 0);
@@ -65,14 +68,14 @@ public record Change(Type type, String name, long amount) {
   }
 
   static Change read(FieldReader in) {
-    Type type = Type.values()[Checks.range("type", in.natural(), 0, Type.ENTRY.ordinal())];
+    Type type = STORED.get(Checks.range("type", in.natural(), 0, STORED.size() - 1));
     return isOfElement(type)
         ? new Change(type, ElementCell.nameOf(in.name(), in.name()), 0)
         : new Change(type, in.name(), in.number());
   }
 
   void write(FieldWriter to) {
-    to.number(type.ordinal());
+    to.number(STORED.indexOf(type));
     if (isOfElement(type)) {
       to.text(ElementCell.collectionOf(name)).text(ElementCell.keyOf(name));
     } else {

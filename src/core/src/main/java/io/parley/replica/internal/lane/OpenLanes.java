@@ -1,11 +1,10 @@
 package io.parley.replica.internal.lane;
 
-import org.jspecify.annotations.Nullable;
-import io.parley.replica.Stamp;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.DamagedException;
 import io.parley.replica.MaxCell;
 import io.parley.replica.NamedCell;
+import io.parley.replica.Stamp;
 import io.parley.replica.Store;
 import io.parley.replica.WriteBatch;
 import java.util.Collections;
@@ -17,6 +16,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Knows the lanes that have marks, runs their {@link TakeBack}s, and ends their marks. It only
@@ -184,12 +184,7 @@ public final class OpenLanes {
     }
     for (Map.Entry<String, Long> lane : expired) {
       expiries.putLast(lane.getKey(), lane.getValue());
-      try {
-        end(batch, lane.getKey(), cluster);
-      } catch (DamagedException e) {
-        // The lane waits for the repair, and the others go on.
-        continue;
-      }
+      end(batch, lane.getKey(), cluster);
     }
   }
 
@@ -202,7 +197,13 @@ public final class OpenLanes {
   }
 
   private void end(WriteBatch batch, String lane, Cluster cluster) {
-    List<MarkCell> marks = Marks.live(batch, lane);
+    List<MarkCell> marks;
+    try {
+      marks = Marks.live(batch, lane);
+    } catch (DamagedException e) {
+      // The lane waits for the repair, and the others go on.
+      return;
+    }
     if (marks.isEmpty()) {
       expiries.remove(lane);
       failedOver.remove(lane);
