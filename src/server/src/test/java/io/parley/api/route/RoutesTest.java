@@ -82,7 +82,14 @@ class RoutesTest {
   void aRouteRefusesParleyHeadersThatItCannotHonour() {
     Set<ParleyHeader> accepted = route("POST", "v1/batch").headers();
     assertEquals(
-        Set.of(ParleyHeader.CURSOR, ParleyHeader.LANE, ParleyHeader.NODES, ParleyHeader.TARGET),
+        Set.of(
+            ParleyHeader.CURSOR,
+            ParleyHeader.DEADLINE,
+            ParleyHeader.FAILOVER,
+            ParleyHeader.LANE,
+            ParleyHeader.NODES,
+            ParleyHeader.TARGET,
+            ParleyHeader.TIME),
         accepted);
     assertFalse(route("POST", "v1/groups/g/members/m/acks").headers().contains(ParleyHeader.LANE));
     ParleyHeader.require("parley-nodes", accepted);
