@@ -30,36 +30,51 @@ import org.jspecify.annotations.Nullable;
  * @param took how long the request was open
  */
 record BatchOutcomes(Calls calls, Endpoint endpoint, Health health, Slack slack, Duration took) {
-  /** Handles the end of a request, which has either a response or a failure. */
+  /**
+   * Handles the end of a request, which has either a response or a failure.
+   *
+   * @param generation what {@link Health#begin} has returned for the request
+   */
   void ended(
       Batch batch,
       Route.Target target,
+      int generation,
       @Nullable HttpResponse<byte[]> answer,
       @Nullable Throwable failure) {
+    if (answer != null && (answer.statusCode() == 200 || Levels.missed(answer).isPresent())) {
+      succeeded(batch, generation, answer);
+      return;
+    }
+    health.end(generation);
     // The endpoint cancels old requests after the node has recovered, so this does not mark it as
     // down.
     if (failure instanceof CancellationException) {
       doubtful(batch, failure);
     } else if (answer == null) {
       failed(batch, Objects.requireNonNull(failure));
-    } else if (answer.statusCode() == 200 || Levels.missed(answer).isPresent()) {
-      List<LineResult> answers;
-      try {
-        answers = LineResult.all(calls, answer, batch);
-      } catch (RuntimeException e) {
-        failed(batch, e);
-        return;
-      }
-      endpoint.route().hit();
-      if (batch.lane().isPresent()) {
-        batch.lane().get().release();
-        calls.clocks().pass(answer);
-        slack.met(took);
-      }
-      answered(batch, answers, answer);
     } else {
       refused(batch, target, answer);
     }
+  }
+
+  private void succeeded(Batch batch, int generation, HttpResponse<byte[]> answer) {
+    List<LineResult> answers;
+    try {
+      answers = LineResult.all(calls, answer, batch);
+    } catch (RuntimeException e) {
+      health.end(generation);
+      failed(batch, e);
+      return;
+    }
+    endpoint.route().hit();
+    if (batch.lane().isPresent()) {
+      batch.lane().get().release();
+      calls.clocks().pass(answer);
+      slack.met(took);
+    }
+    // Only now may the next request begin, or it would find no idle lane and open a further one.
+    health.end(generation);
+    answered(batch, answers, answer);
   }
 
   private void failed(Batch batch, Throwable failure) {

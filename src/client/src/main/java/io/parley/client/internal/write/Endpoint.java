@@ -398,13 +398,12 @@ public final class Endpoint {
             (answer, failure) -> {
               underWay.remove(key);
               hasAnswered(batch.lines().size());
-              health.end(generation);
               if (answer != null) {
                 calls.recordCursor(answer);
               }
               Duration took = Duration.ofNanos(System.nanoTime() - start);
               new BatchOutcomes(calls, this, health, slack, took)
-                  .ended(batch, target, answer, failure);
+                  .ended(batch, target, generation, answer, failure);
               sendNext();
             });
   }
