@@ -287,7 +287,9 @@ class ClaimFaultsTest {
   @Test
   void anUpdateThatIsInterruptedBeforeItsWriteChangesNothing() {
     Thread caller = Thread.currentThread();
-    Parley parley = client(_ -> {});
+    // After a quicker read, the change would run on the caller's own thread.
+    Parley parley =
+        client(_ -> eventually("the caller waits", caller::getState, Thread.State.WAITING::equals));
     assertThrows(
         UnavailableException.class,
         () ->
