@@ -151,8 +151,8 @@
     <parley.sim.seeds>10</parley.sim.seeds>
     <parley.trials.percent>10</parley.trials.percent>
     <test.reports>${output}</test.reports>
-    <!-- Some tests wait, so a large module runs more at once than there are processors. -->
-    <test.forks>3</test.forks>
+    <!-- Each module warms up its JVMs anew. So only the slower tiers, whose tests wait, have more of them than processors. -->
+    <test.forks>2</test.forks>
     <!-- Fuzz tests replay the inputs in src/test/resources without instrumentation; the profiles "fuzz" and "soak" search for more. -->
     <jazzer.hooks>false</jazzer.hooks>
     <!-- Tests block in asynchronous tasks. On two cores, Java would run all of those on one thread. -->
@@ -314,6 +314,7 @@
         <surefire.excludesFile>${root}/src/test/no-exclusions.txt</surefire.excludesFile>
         <surefire.includesFile>${root}/src/test/extended.txt</surefire.includesFile>
         <test.reports>${output}/extended</test.reports>
+        <test.forks>3</test.forks>
       </properties>
     </profile>
     <profile>
@@ -326,6 +327,7 @@
         <surefire.excludesFile>${root}/src/test/no-exclusions.txt</surefire.excludesFile>
         <excludedGroups/>
         <parley.sim.seeds>500</parley.sim.seeds>
+        <test.forks>3</test.forks>
         <parley.trials.percent>100</parley.trials.percent>
       </properties>
     </profile>
