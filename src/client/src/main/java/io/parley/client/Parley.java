@@ -44,9 +44,9 @@ import javax.sql.DataSource;
  * with {@link UnconfirmedException} if a write may have taken effect or still may, and otherwise
  * with {@link UnavailableException}.
  *
- * <p>An append carries an identity, so it fails over at once and reaches each consumer once. Any
- * other write is retried until its node responds. It takes effect only once, because it names that
- * node and carries a key that the node remembers for a day.
+ * <p>If a node dies or freezes, its open calls move to a healthy one within seconds, and each write
+ * takes effect once. Only the first node can apply a floor or a condition, so such a write may then
+ * end with {@link UnconfirmedException}.
  *
  * @since 1.0.0
  */
@@ -432,8 +432,12 @@ public final class Parley implements AutoCloseable {
   }
 
   /**
-   * Stops accepting writes. Open calls finish or time out, and then the client's threads and
-   * connections end. Processors end without a checkpoint, so close them first.
+   * Stops accepting writes, and waits until the open ones have ended, for at most the client's
+   * timeout. Then its threads and connections end. Processors end without a checkpoint, so close
+   * them first.
+   *
+   * <p>It does not wait on an interrupted thread or in one of the client's callbacks. The open
+   * writes then go on in the background, for as long as the JVM runs.
    *
    * <p>Closing a client closes its views too. Closing a view does nothing.
    */
@@ -442,6 +446,7 @@ public final class Parley implements AutoCloseable {
     if (!isView) {
       nodes.close();
       nodes.whenFinished(nodes.calls()::close);
+      nodes.awaitWrites();
     }
   }
 }

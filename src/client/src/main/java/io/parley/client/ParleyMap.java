@@ -221,6 +221,7 @@ public final class ParleyMap<V> {
    * @return what the function has returned last
    * @throws IllegalStateException if the key has several values, and the map has no merge function
    * @throws UnavailableException if other writes keep coming in between until the timeout
+   * @throws UnconfirmedException if the node fails during the write, which has a condition
    */
   public Optional<V> update(String key, UnaryOperator<Optional<V>> change) {
     return Outcome.of(updateAsync(key, change));
@@ -233,7 +234,10 @@ public final class ParleyMap<V> {
         open -> {
           ParleyMap<V> map = new ParleyMap<>(open, codec, merge);
           return new Update<Optional<Versioned<V>>, Optional<V>>(
-                  open, key, () -> map.getAsync(key), read -> map.change(key, read, change))
+                  open,
+                  key,
+                  timed -> new ParleyMap<>(timed, codec, merge).getAsync(key),
+                  read -> map.change(key, read, change))
               .make();
         });
   }

@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +38,7 @@ final class Update<R, T> {
   private final Nodes nodes;
   private final Calls calls;
   private final String key;
-  private final Supplier<CompletableFuture<R>> read;
+  private final Function<ElementLines, CompletableFuture<R>> read;
   private final Function<R, Change<T>> change;
   private final long end;
 
@@ -54,10 +53,13 @@ final class Update<R, T> {
 
   private @Nullable InterruptedException interrupt;
 
+  /** Whether it has lost an attempt, or has waited for others. */
+  private volatile boolean contended;
+
   Update(
       ElementLines map,
       String key,
-      Supplier<CompletableFuture<R>> read,
+      Function<ElementLines, CompletableFuture<R>> read,
       Function<R, Change<T>> change) {
     this.map = map;
     this.nodes = map.nodes();
@@ -101,13 +103,13 @@ final class Update<R, T> {
   }
 
   private void attempt(Runnable afterConflict) {
-    if (result.isDone()) {
+    if (result.isDone() || (contended && timedOut())) {
       return;
     }
     // As a stage, an attempt that throws fails the result, and does not block the queue.
     var _ =
         CompletableFuture.completedFuture(read)
-            .thenCompose(reading -> begun(reading.get()))
+            .thenCompose(reading -> begun(reading.apply(contended ? inTimeLeft() : map)))
             .thenApply(change)
             .thenCompose(this::write)
             .whenComplete(
@@ -115,14 +117,14 @@ final class Update<R, T> {
                   if (failure == null) {
                     result.complete(value);
                   } else if (ElementLines.hasFailedCondition(failure)) {
-                    conflict(Calls.cause(failure), afterConflict);
+                    conflict(afterConflict);
                   } else {
                     result.completeExceptionally(Calls.cause(failure));
                   }
                 });
   }
 
-  private void conflict(Throwable refusal, Runnable again) {
+  private void conflict(Runnable again) {
     InterruptedException why;
     synchronized (this) {
       writing = false;
@@ -130,14 +132,28 @@ final class Update<R, T> {
     }
     if (why != null) {
       interrupted(why);
-    } else if (System.nanoTime() - end < 0) {
-      again.run();
     } else {
-      timeOut("other writes kept changing the key", refusal);
+      again.run();
     }
   }
 
+  /** Ends the update if a further step would have too little time, and might end unconfirmed. */
+  private boolean timedOut() {
+    if (nodes.hasTime(end)) {
+      return false;
+    }
+    timeOut(contended ? "other writes kept changing the key" : "the read or the function was slow");
+    return true;
+  }
+
+  private ElementLines inTimeLeft() {
+    return map.withTimeout(Duration.ofNanos(Math.max(1, end - System.nanoTime())));
+  }
+
   private CompletableFuture<T> write(Change<T> next) {
+    if (timedOut()) {
+      return result;
+    }
     synchronized (this) {
       if (interrupt != null) {
         // The interrupt ends the update.
@@ -145,7 +161,7 @@ final class Update<R, T> {
       }
       writing = true;
     }
-    return begun(map.send(next.operation())).thenApply(_ -> next.result());
+    return begun(inTimeLeft().send(next.operation())).thenApply(_ -> next.result());
   }
 
   /** Records a step for {@link #stop}, or stops it if the interrupt has come already. */
@@ -166,6 +182,7 @@ final class Update<R, T> {
   }
 
   private void enqueue() {
+    contended = true;
     CompletableFuture<Void> passed = new CompletableFuture<>();
     Map<List<String>, CompletableFuture<Void>> queues = nodes.updateQueues();
     CompletableFuture<Void> earlier = queues.put(queue(), passed);
@@ -184,7 +201,7 @@ final class Update<R, T> {
                 Duration.ofNanos(end - System.nanoTime()),
                 () -> {
                   if (waiting.compareAndSet(true, false)) {
-                    timeOut("it waited for this client's earlier updates of the key", null);
+                    timeOut("it waited for this client's earlier updates of the key");
                   }
                 });
     // A timer that is left over would keep a closed client's thread alive.
@@ -198,11 +215,11 @@ final class Update<R, T> {
             });
   }
 
-  private void timeOut(String why, @Nullable Throwable cause) {
+  private void timeOut(String why) {
     result.completeExceptionally(
         new UnavailableException(
             "the update of key \"%s\" of map \"%s\" has reached its timeout of %s, because %s. Nothing has changed. Try again, or spread the writes over more keys"
                 .formatted(key, map.name(), nodes.timeout(), why),
-            cause));
+            null));
   }
 }

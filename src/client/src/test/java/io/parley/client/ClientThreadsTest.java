@@ -93,8 +93,9 @@ class ClientThreadsTest {
               node.freeze();
               CompletableFuture<BigInteger> write = parley.counter("x").addAsync(1);
               CompletableFuture<BigInteger> read = parley.counter("x").valueAsync();
-              parley.close();
+              CompletableFuture<Void> closing = WaitingClose.of(parley);
               node.thaw();
+              closing.join();
               assertEquals(List.of(SEVEN, SEVEN), List.of(write.join(), read.join()));
               return parley;
             });

@@ -27,6 +27,7 @@ class InterruptsTest {
 
   @AfterEach
   void close() {
+    node.thaw();
     parley.close();
     node.close();
   }

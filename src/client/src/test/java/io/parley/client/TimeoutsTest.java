@@ -4,6 +4,7 @@ import static io.parley.client.ParleyTest.connect;
 import static io.parley.it.support.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 
 /** Calls that have a timeout of their own. The client's would outlast each test. */
 class TimeoutsTest {
@@ -37,6 +39,16 @@ class TimeoutsTest {
     node.close();
   }
 
+  /** On a busy machine, a write may time out before it is sent, and is then tried again. */
+  private static void assertUnconfirmed(Executable write) {
+    assertInstanceOf(
+        UnconfirmedException.class,
+        eventually(
+            "the write is sent",
+            () -> assertThrows(ParleyException.class, write),
+            failure -> !(failure instanceof UnavailableException)));
+  }
+
   @Test
   void eachKindOfCallEndsAtItsViewsTimeoutWhileTheClientsCallsWait() {
     parley.counter("first").add(1);
@@ -44,8 +56,8 @@ class TimeoutsTest {
     CompletableFuture<BigInteger> patient = parley.counter("x").valueAsync();
     Parley hasty = parley.withTimeout(SHORT).after(parley.cursor());
 
-    assertThrows(UnconfirmedException.class, () -> hasty.counter("x").add(1));
-    assertThrows(UnconfirmedException.class, () -> hasty.checkpoints().open("c", Set.of("n1")));
+    assertUnconfirmed(() -> hasty.counter("x").add(1));
+    assertUnconfirmed(() -> hasty.checkpoints().open("c", Set.of("n1")));
     assertThrows(UnavailableException.class, hasty.counter("x")::value);
     assertThrows(UnavailableException.class, hasty::replica);
     assertThrows(UnavailableException.class, hasty::listViews);
@@ -85,7 +97,7 @@ class TimeoutsTest {
       node.freeze();
       Parley hasty = client.withTimeout(SHORT);
       assertThrows(UnavailableException.class, hasty::replica);
-      assertThrows(UnconfirmedException.class, () -> hasty.checkpoints().open("c", Set.of("n1")));
+      assertUnconfirmed(() -> hasty.checkpoints().open("c", Set.of("n1")));
       assertTrue(endpoints.all().getFirst().isUp());
     }
   }

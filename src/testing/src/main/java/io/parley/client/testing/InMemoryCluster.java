@@ -138,7 +138,13 @@ public final class InMemoryCluster implements AutoCloseable {
   @Override
   public synchronized void close() {
     closed = true;
+    // An interrupted thread does not wait for open writes, whose data ends here anyway.
+    boolean interrupted = Thread.interrupted();
+    Thread.currentThread().interrupt();
     clients.values().forEach(Parley::close);
+    if (!interrupted) {
+      Thread.interrupted();
+    }
     nodes.close();
   }
 }

@@ -15,6 +15,7 @@ import io.parley.client.SetMember;
 import io.parley.client.UnavailableException;
 import io.parley.client.UnconfirmedException;
 import io.parley.client.Versioned;
+import io.parley.client.WaitingClose;
 import io.parley.client.Written;
 import io.parley.client.testing.FaultyCluster.Faults;
 import io.parley.client.testing.FaultyCluster.Sent;
@@ -33,6 +34,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -206,10 +208,11 @@ class ClaimFaultsTest {
     Parley parley = client(holding(Sent::isWrite));
     var claim = seats(parley).claimAsync("12A", "ann");
     held.await();
-    parley.close();
+    CompletableFuture<Void> closed = WaitingClose.of(parley);
     released.countDown();
-    assertEquals(claim.join().map(Written::version), version());
+    closed.join();
     assertTrue(version().isPresent());
+    assertEquals(claim.join().map(Written::version), version());
     assertNothingIsLeft();
     assertThrows(UnavailableException.class, () -> seats(parley).claim("12B", "ann"));
   }
@@ -231,12 +234,13 @@ class ClaimFaultsTest {
                 .connect());
     var claim = seats(parley).claimAsync("12A", "ann");
     held.await();
-    parley.close();
+    CompletableFuture<Void> closed = WaitingClose.of(parley);
     cluster.isolate("n1", "n2");
     released.countDown();
     assertInstanceOf(
         UnconfirmedException.class,
         assertThrows(CompletionException.class, claim::join).getCause());
+    closed.join();
     for (Thread thread : threads) {
       // An open client's threads end after a minute.
       assertTrue(thread.join(Duration.ofSeconds(50)));
@@ -273,15 +277,60 @@ class ClaimFaultsTest {
     var update = seats(parley).updateAsync("12A", value -> value.map(text -> text + "b"));
     CompletableFuture<Void> clear = parley.set("guests").clearAsync();
     held.await();
-    parley.close();
+    CompletableFuture<Void> closed = WaitingClose.of(parley);
     released.countDown();
-    assertEquals(Optional.of("ab"), update.join());
-    clear.join();
+    closed.join();
     assertEquals(Map.of("12A", "ab"), theirs.toMap());
     assertEquals(Set.of(), other.set("guests").members());
+    assertEquals(Optional.of("ab"), update.join());
+    clear.join();
     CompletableFuture<Void> late = seats(parley).clearAsync();
     assertInstanceOf(
         UnavailableException.class, assertThrows(CompletionException.class, late::join).getCause());
+  }
+
+  @Test
+  void aCloseWaitsForQueuedWritesAndForOtherChanges() throws InterruptedException {
+    Parley parley = client(holding(_ -> true));
+    var _ = parley.counter("visits").addAsync(1);
+    var _ = parley.checkpoints().openAsync("c", Set.of("n1"));
+    held.await();
+    CompletableFuture<Void> closed = WaitingClose.of(parley);
+    released.countDown();
+    closed.join();
+    assertEquals(1, other.counter("visits").value().intValue());
+    assertTrue(other.checkpoints().get("c").isPresent());
+  }
+
+  @Test
+  void aCloseDoesNotWaitInACallbackOrAfterAnInterrupt() {
+    Parley parley =
+        closedLater(
+            cluster.connection("n1", holding(Sent::isWrite)).timeout(Duration.ofDays(1)).connect());
+    var write = parley.counter("visits").addAsync(1);
+    Thread.currentThread().interrupt();
+    parley.close();
+    assertTrue(Thread.interrupted());
+    var closed = write.thenRun(parley::close);
+    released.countDown();
+    closed.join();
+    assertEquals(1, other.counter("visits").value().intValue());
+  }
+
+  @Test
+  void anUpdateWhoseFunctionUsesUpItsTimeWritesNothing() {
+    Parley parley = client(_ -> {});
+    seats(parley).put("12B", "before");
+    Duration timeout = Duration.ofMillis(500);
+    long start = System.nanoTime();
+    UnaryOperator<Optional<String>> slow =
+        _ -> {
+          eventually("late", System::nanoTime, now -> now - start > 2 * timeout.toNanos());
+          return Optional.of("late");
+        };
+    assertThrows(
+        UnavailableException.class, () -> seats(parley.withTimeout(timeout)).update("12A", slow));
+    assertEquals(Map.of("12B", "before"), theirs.toMap());
   }
 
   @Test

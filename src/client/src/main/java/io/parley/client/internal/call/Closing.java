@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The end of a client. Once it is <b>closed</b>, it takes no new call. It is <b>finished</b> when
- * its calls of several steps have ended too. Thread-safe.
+ * its calls have ended too, apart from reads and queued writes. Thread-safe.
  */
 final class Closing {
   private final CountDownLatch closed = new CountDownLatch(1);
@@ -21,6 +21,11 @@ final class Closing {
     }
     open++;
     return true;
+  }
+
+  /** Begins a further part of a call that is open, even if the client is closed. */
+  synchronized void enterAgain() {
+    open++;
   }
 
   void leave() {
@@ -52,6 +57,13 @@ final class Closing {
 
   void whenFinished(Runnable task) {
     var _ = finished.thenRun(task);
+  }
+
+  /** Waits until the client is finished, and returns false if the time is over first. */
+  boolean awaitFinished(Duration max) throws InterruptedException {
+    CountDownLatch done = new CountDownLatch(1);
+    whenFinished(done::countDown);
+    return done.await(max.toNanos(), TimeUnit.NANOSECONDS);
   }
 
   /** Waits until the client is closed, or the time is over. */

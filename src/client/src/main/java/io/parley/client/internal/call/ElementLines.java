@@ -16,6 +16,7 @@ import io.parley.client.internal.operation.Expiry;
 import io.parley.client.internal.operation.Operation;
 import io.parley.client.internal.operation.Value;
 import io.parley.client.internal.write.Write;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +45,10 @@ public record ElementLines(Nodes nodes, CollectionType type, String name, Expiry
   /** As {@link Nodes#finishing}, for a call that changes this collection. */
   public <T> CompletableFuture<T> finishing(Function<ElementLines, CompletableFuture<T>> call) {
     return nodes.finishing(open -> call.apply(new ElementLines(open, type, name, expires)));
+  }
+
+  public ElementLines withTimeout(Duration max) {
+    return new ElementLines(nodes.withTimeout(max), type, name, expires);
   }
 
   public ElementLines expiring(Expiry expiry) {

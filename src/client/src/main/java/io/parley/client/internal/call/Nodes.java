@@ -8,6 +8,7 @@ import io.parley.client.UnavailableException;
 import io.parley.client.internal.http.Attempt;
 import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.http.Request;
+import io.parley.client.internal.http.Threads;
 import io.parley.client.internal.http.Versions;
 import io.parley.client.internal.watch.Watches;
 import io.parley.client.internal.write.Endpoint;
@@ -25,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -215,6 +217,22 @@ public final class Nodes {
     return result;
   }
 
+  /**
+   * Starts work of a {@linkplain #finishing call} that is open. The work may outlast the call's
+   * result, and the client is finished only after it.
+   */
+  public void finishInBackground(Runnable work) {
+    closing.enterAgain();
+    Threads.startVirtual(
+        () -> {
+          try {
+            work.run();
+          } finally {
+            closing.leave();
+          }
+        });
+  }
+
   private static <T> CompletableFuture<T> refusedAsClosed() {
     return CompletableFuture.failedFuture(
         new UnavailableException(
@@ -326,7 +344,7 @@ public final class Nodes {
   }
 
   /** Whether there is time before a deadline for a pause, and as much again for an attempt. */
-  boolean hasTime(long end) {
+  public boolean hasTime(long end) {
     return end - System.nanoTime() >= 2 * pause().toNanos();
   }
 
@@ -412,12 +430,9 @@ public final class Nodes {
   }
 
   private CompletableFuture<HttpResponse<byte[]>> call(Request request, boolean numbered) {
-    return isClosed()
-        ? refusedAsClosed()
-        : new SingleCall(
-                this, request, numbered, System.nanoTime() + timeout.toNanos(), new Progress())
-            .start()
-            .thenApply(warnings::logged);
+    long end = System.nanoTime() + timeout.toNanos();
+    return finishing(_ -> new SingleCall(this, request, numbered, end, new Progress()).start())
+        .thenApply(warnings::logged);
   }
 
   /** Queues a write; fails at once if the queue is full. */
@@ -551,6 +566,25 @@ public final class Nodes {
         });
     watches.close();
     liveMaps.close();
+  }
+
+  /**
+   * Waits after {@link #close} until the open writes have ended, but no longer than the timeout. A
+   * callback does not wait, because its thread may be the one that has to end them.
+   */
+  public void awaitWrites() {
+    if (Threads.isCurrent()) {
+      return;
+    }
+    long end = System.nanoTime() + timeout.toNanos();
+    try {
+      if (closing.awaitFinished(timeout)
+          && room.tryAcquire(capacity, end - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+        room.release(capacity);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   /** Turns the node's refusal of an incomplete result into a {@link PartialResultException}. */

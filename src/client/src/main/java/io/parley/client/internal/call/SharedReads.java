@@ -272,9 +272,14 @@ public final class SharedReads {
    * @param ended runs before the caller gets the result
    */
   private void sendAlone(Wanted one, List<Endpoint> choice, int attempts, Runnable ended) {
+    // As a stage, a read that throws fails its own result, whichever thread is sending it.
     var _ =
         Nodes.ifKnown(
-                one.view().read(one.item().path(), choice, attempts, one.end(), one.progress()))
+                CompletableFuture.completedFuture(one.item())
+                    .thenCompose(
+                        item ->
+                            one.view()
+                                .read(item.path(), choice, attempts, one.end(), one.progress())))
             .whenComplete(
                 (response, failure) -> {
                   ended.run();

@@ -148,12 +148,8 @@ public final class Claim {
             result.whenCompleteAsync((_, _) -> timer.cancel(), threads),
             interrupt -> stop("its caller was interrupted", interrupt));
     var _ = call.whenComplete((_, _) -> stop("its caller no longer waits", null));
-    startThread(this::run);
+    nodes.finishInBackground(this::run);
     return call;
-  }
-
-  static void startThread(Runnable work) {
-    Thread.ofVirtual().name("parley-claim").inheritInheritableThreadLocals(false).start(work);
   }
 
   /** Fails the claim, unless it has a result. Its thread then withdraws what it has written. */

@@ -5,6 +5,7 @@ import io.parley.client.internal.call.Nodes;
 import io.parley.client.internal.claim.Visit.Commit;
 import io.parley.client.internal.claim.Visit.FailedException;
 import io.parley.client.internal.http.Directory;
+import io.parley.client.internal.http.Threads;
 import io.parley.client.internal.operation.Condition;
 import io.parley.client.internal.write.Endpoint;
 import java.time.Duration;
@@ -25,7 +26,7 @@ record Rejoin(Nodes nodes, Endpoint endpoint, Element absent) {
     Directory directory = nodes.calls().directory();
     String node = endpoint.route().node();
     if (!node.isEmpty() && directory.passOver(node)) {
-      Claim.startThread(
+      Threads.startVirtual(
           () -> {
             try {
               while (!nodes.isClosed() && !hasRejoined()) {

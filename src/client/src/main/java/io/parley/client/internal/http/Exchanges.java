@@ -91,7 +91,7 @@ final class Exchanges {
         new FutureTask<>(() -> CountedBody.send(http, request, handler));
     var _ = response.whenComplete((_, _) -> task.cancel(true));
     if (many) {
-      Thread.startVirtualThread(
+      Threads.startVirtual(
           () -> {
             run(task);
             threads.execute(() -> complete(response, task));

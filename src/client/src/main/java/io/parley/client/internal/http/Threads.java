@@ -16,6 +16,8 @@ import java.util.concurrent.TimeUnit;
  * Instead, idle threads end: after a minute at first, and at once after {@link #close}.
  */
 public final class Threads implements Executor {
+  private static final String NAME = "parley-client";
+
   private static final Duration IDLE = Duration.ofMinutes(1);
 
   /** Not zero, because the timer's thread wakes this often while it waits for a task. */
@@ -42,10 +44,20 @@ public final class Threads implements Executor {
   /** Creates a thread that inherits no thread-local values of the caller that needs it first. */
   public static Thread daemon(Runnable work) {
     return Thread.ofPlatform()
-        .name("parley-client")
+        .name(NAME)
         .daemon()
         .inheritInheritableThreadLocals(false)
         .unstarted(work);
+  }
+
+  /** Runs work that mostly waits on a virtual thread of its own. */
+  public static void startVirtual(Runnable work) {
+    Thread.ofVirtual().name(NAME).inheritInheritableThreadLocals(false).start(work);
+  }
+
+  /** Whether the caller runs on a thread of any client, as an application's callback does. */
+  public static boolean isCurrent() {
+    return Thread.currentThread().getName().equals(NAME);
   }
 
   /** Runs a task at once. It may block, as an application's callback does. */
