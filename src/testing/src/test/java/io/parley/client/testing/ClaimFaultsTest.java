@@ -306,7 +306,10 @@ class ClaimFaultsTest {
   void aCloseDoesNotWaitInACallbackOrAfterAnInterrupt() {
     Parley parley =
         closedLater(
-            cluster.connection("n1", holding(Sent::isWrite)).timeout(Duration.ofDays(1)).connect());
+            cluster
+                .connection("n1", holding(Sent::isWrite))
+                .timeout(Duration.ofHours(1))
+                .connect());
     var write = parley.counter("visits").addAsync(1);
     Thread.currentThread().interrupt();
     parley.close();
