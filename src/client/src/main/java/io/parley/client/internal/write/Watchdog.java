@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * soon says that it is ready, the check probes the others too. Calls leave only if one of those is
  * ready, because a slow network or a paused client makes all nodes look alike.
  *
- * <p>{@link #QUIET}, a {@link #TICK} and a {@link #PROBE} take 2.15 s together, which leaves time
+ * <p>{@link #QUIET}, a {@link #TICK} and a {@link #PROBE} take 1.8 s together, which leaves time
  * for the next node to respond within 3 s.
  */
 final class Watchdog {
@@ -33,10 +33,10 @@ final class Watchdog {
     SILENT
   }
 
-  private static final Duration TICK = Duration.ofMillis(250);
+  private static final Duration TICK = Duration.ofMillis(100);
 
   /** How long calls may hear nothing before a check. It is also the least time between checks. */
-  private static final Duration QUIET = Duration.ofMillis(600);
+  private static final Duration QUIET = Duration.ofMillis(400);
 
   private static final Duration PROBE = Duration.ofMillis(1300);
 
