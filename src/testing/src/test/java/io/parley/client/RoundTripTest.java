@@ -225,9 +225,20 @@ public class RoundTripTest {
     assertRefused(animals, List.of(new Animal(), new Dog()), "Dog", "comes back as");
     Codec<Map<String, Object>> untyped = Codec.json(new JsonType<>() {});
     assertRefused(untyped, Map.of("at", Instant.EPOCH), "Instant", "String");
-    assertEquals(
-        Map.of("n", BigDecimal.ONE, "tags", List.of("a")),
-        putAndGet(untyped, Map.of("n", 1, "tags", List.of("a"))));
+  }
+
+  public record Reading(Number amount) {}
+
+  @Test
+  void aStoredNumberMustComeBackAsItsClass() {
+    Codec<Map<String, Object>> untyped = Codec.json(new JsonType<>() {});
+    Map<String, Object> exact = Map.of("n", new BigDecimal("1.50"), "tags", List.of("a"));
+    assertEquals(exact, putAndGet(untyped, exact));
+    assertRefused(untyped, Map.of("n", 1), "Integer", "BigDecimal");
+    assertRefused(untyped, Map.of("n", List.of(0.5)), "Double", "BigDecimal");
+    assertRefused(Codec.json(Reading.class), new Reading(1L), "Reading.amount", "Long");
+    // An event is often meant for other readers, to which a number has no class.
+    assertEquals("{\"n\":1}", new String(untyped.encode(Map.of("n", 1)), UTF_8));
   }
 
   @Test

@@ -28,8 +28,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Compares a value with what JSON-B has read back. It goes field by field, because a class may have
  * no {@code equals}, or one that compares only an id. Collections may come back as other
- * implementations, and numbers as other classes. A description never has a value in it, because
- * that may be secret.
+ * implementations. A description never has a value in it, because that may be secret.
  */
 final class Difference {
   /**
@@ -62,11 +61,19 @@ final class Difference {
   /** The objects that are being compared. Fields that JSON-B does not write may form a cycle. */
   private final Set<Object> path = Collections.newSetFromMap(new IdentityHashMap<>());
 
-  private Difference() {}
+  private final boolean numberClassCounts;
 
-  /** Describes the first difference, with its remedy. */
-  static Optional<String> between(Object value, @Nullable Object back) {
-    return Optional.ofNullable(new Difference().compare(value, back))
+  private Difference(boolean numberClassCounts) {
+    this.numberClassCounts = numberClassCounts;
+  }
+
+  /**
+   * Describes the first difference, with its remedy.
+   *
+   * @param numberClassCounts whether an equal number of another class is a difference
+   */
+  static Optional<String> between(Object value, @Nullable Object back, boolean numberClassCounts) {
+    return Optional.ofNullable(new Difference(numberClassCounts).compare(value, back))
         .map(found -> Objects.toString(found.field(), "it") + " " + found.what());
   }
 
@@ -196,10 +203,11 @@ final class Difference {
     return null;
   }
 
-  private static boolean isSame(Object value, Object back) {
+  private boolean isSame(Object value, Object back) {
     return switch (value) {
       case Number _ when back instanceof BigDecimal read ->
-          new BigDecimal(value.toString()).compareTo(read) == 0;
+          (value instanceof BigDecimal || !numberClassCounts)
+              && new BigDecimal(value.toString()).compareTo(read) == 0;
       case Calendar time when back instanceof Calendar read -> time.compareTo(read) == 0;
       case TimeZone zone when back instanceof TimeZone read ->
           zone.getID().equals(read.getID()) && zone.hasSameRules(read);

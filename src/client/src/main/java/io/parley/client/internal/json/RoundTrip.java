@@ -1,6 +1,7 @@
 package io.parley.client.internal.json;
 
 import io.parley.client.internal.json.ValueClass.Property;
+import java.math.BigDecimal;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -30,6 +31,9 @@ final class RoundTrip {
   /** Whether it has an object that JSON-B cannot make from the declared type alone. */
   private boolean oneWay;
 
+  /** Whether it has a number that comes back as a {@link BigDecimal}, and is none. */
+  private boolean widened;
+
   /** The objects whose classes are not plain, or have yet to pass a trial. */
   private @Nullable Set<Object> unproven;
 
@@ -47,7 +51,7 @@ final class RoundTrip {
   static void check(Object value, DeclaredType type, boolean mustRead, Supplier<?> decode) {
     RoundTrip trip = new RoundTrip(value);
     trip.walk(value, type);
-    if (trip.oneWay ? mustRead : trip.doubtful) {
+    if (mustRead ? trip.oneWay || trip.widened || trip.doubtful : trip.doubtful && !trip.oneWay) {
       trip.trial(mustRead, decode);
     }
   }
@@ -78,6 +82,7 @@ final class RoundTrip {
         } else if (type.isUntyped()) {
           oneWay |=
               !(value instanceof String || value instanceof Number || value instanceof Boolean);
+          widened |= value instanceof Number && !(value instanceof BigDecimal);
         } else {
           doubtful = true;
         }
@@ -150,7 +155,7 @@ final class RoundTrip {
       }
       return;
     }
-    Optional<String> difference = Difference.between(root, back);
+    Optional<String> difference = Difference.between(root, back, mustRead);
     if (difference.isPresent()) {
       throw refusal(difference.get(), null);
     }
