@@ -28,6 +28,7 @@
     <module>src/server</module>
     <module>src/billing</module>
     <module>src/testing</module>
+    <module>src/embedded</module>
     <module>src/cli</module>
     <module>src/war</module>
     <module>src/appservers</module>
@@ -294,6 +295,8 @@
             <includes>
               <include>src/*/java/**/*.java</include>
               <include>src/example/src/*/java/**/*.java</include>
+              <include>src/examples/*/src/*/java/**/*.java</include>
+              <include>src/test/guest/src/*/java/**/*.java</include>
             </includes>
             <googleJavaFormat>
               <!-- Spotless cannot run 1.37. Version 2 has another style, which would rewrite a quarter of the files. -->

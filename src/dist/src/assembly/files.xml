@@ -25,6 +25,8 @@
         <include>README.md</include>
         <include>server-config/**</include>
         <include>src/docs/**</include>
+        <include>src/examples/*/pom.xml</include>
+        <include>src/examples/*/src/**</include>
         <include>src/server/src/main/resources/META-INF/openapi.yaml</include>
         <include>src/test/resources/vectors/checkpoint.json</include>
       </includes>
@@ -98,7 +100,7 @@
       <outputDirectory>licenses/postgresql-driver</outputDirectory>
     </fileSet>
   </fileSets>
-  <!-- A Maven repository with the libraries, from which the starter builds. -->
+  <!-- A Maven repository with the libraries, from which the starter and the examples build. -->
   <files>
     <file>
       <source>${modules.output}/parley-client/pom.xml</source>
@@ -147,6 +149,22 @@
     <file>
       <source>${output}/parley-testing-javadoc.jar</source>
       <destName>repository/io/parley/parley-testing/${project.version}/parley-testing-${project.version}-javadoc.jar</destName>
+    </file>
+    <file>
+      <source>${modules.output}/parley-embedded/pom.xml</source>
+      <destName>repository/io/parley/parley-embedded/${project.version}/parley-embedded-${project.version}.pom</destName>
+    </file>
+    <file>
+      <source>${output}/parley-embedded.jar</source>
+      <destName>repository/io/parley/parley-embedded/${project.version}/parley-embedded-${project.version}.jar</destName>
+    </file>
+    <file>
+      <source>${modules.output}/parley-embedded/parley-embedded-sources.jar</source>
+      <destName>repository/io/parley/parley-embedded/${project.version}/parley-embedded-${project.version}-sources.jar</destName>
+    </file>
+    <file>
+      <source>${output}/parley-embedded-javadoc.jar</source>
+      <destName>repository/io/parley/parley-embedded/${project.version}/parley-embedded-${project.version}-javadoc.jar</destName>
     </file>
   </files>
 </assembly>

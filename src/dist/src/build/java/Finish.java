@@ -15,10 +15,9 @@ final class Finish {
     Path home = Path.of(arguments[0]);
     // The sources' "src/example" is the distribution's "starter".
     replace(home.resolve("starter/README.md"), "../docs/", "../src/docs/");
-    replace(home.resolve("README.md"), "(src/example", "(starter");
     for (Path page : files(home.resolve("src/docs"))) {
       if (page.toString().endsWith(".md")) {
-        replace(page, "../example", "../../starter");
+        replace(page, "../example/", "../../starter/");
       }
     }
     for (Path file : files(home.resolve("repository"))) {

@@ -71,6 +71,7 @@ class ArchitectureTest {
   /** The layers, top first. A package may use lower rows, but not its own row. */
   private static final List<List<String>> ROWS =
       List.of(
+          List.of("embedded"),
           List.of("app"),
           List.of("api", "stock", "timer", "web"),
           List.of("node"),
@@ -125,6 +126,7 @@ class ArchitectureTest {
   /** The layers within {@code api}. Its own classes are on top. */
   private static final List<List<String>> API_ROWS =
       List.of(
+          List.of("api.local"),
           List.of("api.token"),
           List.of("api.admin", "api.export"),
           List.of("api.group", "api.oidc", "api.tlog"),
@@ -263,7 +265,7 @@ class ArchitectureTest {
   static final ArchRule theServerAndTheCoreKnowNoApplication =
       noClasses()
           .that()
-          .resideOutsideOfPackages(packageOf("app"), CLI, TESTING)
+          .resideOutsideOfPackages(packageOf("app"), packageOf("embedded"), CLI, TESTING)
           .should()
           .dependOnClassesThat()
           .resideInAPackage(packageOf("app"));
@@ -299,7 +301,7 @@ class ArchitectureTest {
               resideInAnyPackage(APP_SERVICES, APP_ROUTES)
                   .or(
                       resideInAnyPackage(
-                          packages(ROWS.subList(1, ROWS.indexOf(List.of("archive", "entry")))))));
+                          packages(ROWS.subList(2, ROWS.indexOf(List.of("archive", "entry")))))));
 
   @ArchTest
   static final ArchRule theServicesOfApplicationsKnowNoRoute =
@@ -481,7 +483,8 @@ class ArchitectureTest {
 
   /**
    * The WAR uses only Jakarta EE and MicroProfile APIs, so it runs on any server. Three classes are
-   * specific to Hibernate, which every server has. One package is loaded on Payara alone.
+   * specific to Hibernate, which every server has. One package is loaded on Payara alone. An
+   * embedded node brings its own Hibernate and H2.
    */
   @ArchTest
   static final ArchRule theWarKnowsNoServerProviderOrDriver =
@@ -489,7 +492,8 @@ class ArchitectureTest {
           .that()
           .haveNameNotMatching(String.join("|", FOR_HIBERNATE))
           .and()
-          .resideOutsideOfPackages(packageOf("api.grizzly"), packageOf("stock"))
+          .resideOutsideOfPackages(
+              packageOf("api.grizzly"), packageOf("embedded"), packageOf("stock"))
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(
@@ -722,6 +726,8 @@ class ArchitectureTest {
             && !type.isAssignableTo(PluginSettings.class)
             && !(type.getPackageName().equals("io.parley.stock")
                 && !type.getRawInterfaces().isEmpty())
+            // The node's class loader calls it by its name.
+            && !type.getName().equals("io.parley.embedded.internal.EmbeddedNode")
             && !FOR_HIBERNATE.contains(type.getName())
             // The core jar offers it to programs. A node stores its sets as cells.
             && !type.isEquivalentTo(OrSet.class)

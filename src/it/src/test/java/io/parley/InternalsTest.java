@@ -32,6 +32,7 @@ class InternalsTest {
               "client.internal.PayaraHost",
               "client.internal.http.LocalTransport",
               "client.internal.json.ValueClass",
+              "embedded.NodeLoader",
               "hazelcast.tls",
               "persistence.h2",
               "run",

@@ -9,7 +9,6 @@ import io.parley.app.site.service.ServerLinkPorts;
 import io.parley.app.site.service.hub.Hub;
 import io.parley.app.site.service.hub.Sites;
 import io.parley.app.site.service.link.Link;
-import io.parley.app.site.service.transfer.LinkSettings;
 import io.parley.app.statement.service.Statements;
 import io.parley.app.threshold.service.Thresholds;
 import io.parley.app.view.service.BilledPeriods;
@@ -19,15 +18,10 @@ import io.parley.node.DataServices;
 import io.parley.node.Platform;
 import io.parley.node.Plugin;
 import io.parley.node.Service;
-import io.parley.node.config.Settings;
 import io.parley.node.group.EventChanges;
-import io.parley.replica.Store;
-import io.parley.replica.WriteBatch;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
-import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * Installs the applications in a server's node, and produces the services that their routes inject.
  */
 @ApplicationScoped
-public class ServerApplications implements Plugin {
+public class ServerApplications implements BillingPlugin {
   @Inject private Service<DataServices> node;
 
   private volatile @Nullable Applications installed;
@@ -65,27 +59,6 @@ public class ServerApplications implements Plugin {
     applications.views().reportLagOf(server.lag());
     installed = applications;
     return applications.components();
-  }
-
-  @Override
-  public void isolateCopy(WriteBatch batch, Store store) {
-    Sinks.isolate(batch, store);
-    Link.isolate(batch);
-  }
-
-  @Override
-  public int revokeAgain(WriteBatch batch, Map<String, byte[]> later) {
-    return Sites.revokeAgain(batch, later);
-  }
-
-  @Override
-  public boolean isLinked(Settings settings) {
-    return settings.get(LinkSettings.URL).isPresent();
-  }
-
-  @Override
-  public List<String> stepsAfterRestore(Store store) {
-    return Statements.stepsAfterRestore(store);
   }
 
   private Applications running() {

@@ -1,6 +1,8 @@
 package io.parley.client;
 
+import io.parley.client.internal.http.ResultJson;
 import io.parley.client.internal.json.JsonObject;
+import io.parley.client.internal.operation.Result;
 import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -34,12 +36,7 @@ public record Appended(
    *     client's retry
    */
   static Appended of(JsonObject entry, boolean ownIdentity) {
-    return new Appended(
-        entry.text("origin"),
-        Long.parseLong(entry.json("sequence")),
-        Instant.parse(entry.text("timestamp")),
-        ownIdentity && entry.isTrue("duplicate"),
-        ownIdentity && entry.isTrue("erased"));
+    return new Result.EntryAppended(ResultJson.appended(entry)).shown(ownIdentity);
   }
 
   @Override

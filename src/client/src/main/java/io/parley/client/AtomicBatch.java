@@ -1,13 +1,11 @@
 package io.parley.client;
 
-import io.parley.client.internal.call.ElementLines;
 import io.parley.client.internal.call.Nodes;
 import io.parley.client.internal.call.Outcome;
-import io.parley.client.internal.json.Json;
-import io.parley.client.internal.json.JsonObject;
 import io.parley.client.internal.operation.Append;
 import io.parley.client.internal.operation.Condition;
 import io.parley.client.internal.operation.Operation;
+import io.parley.client.internal.operation.Result;
 import io.parley.client.internal.outbox.OrderedWrite;
 import io.parley.client.internal.write.Write;
 import java.math.BigInteger;
@@ -237,10 +235,10 @@ public final class AtomicBatch {
       return CompletableFuture.completedFuture(result(sent, List.of()));
     }
     return send(Write.atomic(identified(sent)))
-        .thenApply(body -> result(sent, Json.items(Json.members(body).json("items"))));
+        .thenApply(lines -> result(sent, ((Result.Lines) lines).results()));
   }
 
-  private CompletableFuture<String> send(Write write) {
+  private CompletableFuture<Result> send(Write write) {
     return (floorNode == null ? nodes : nodes.at(floorNode)).write(write);
   }
 
@@ -267,28 +265,29 @@ public final class AtomicBatch {
         .toList();
   }
 
-  private static BatchResult result(List<Operation> sent, List<String> items) {
+  private static BatchResult result(List<Operation> sent, List<Result> results) {
     List<Appended> entries = new ArrayList<>();
     Map<String, BigInteger> counters = new HashMap<>();
     Map<String, Long> maxima = new HashMap<>();
     Map<String, String> stamps = new HashMap<>();
     List<Written> elements = new ArrayList<>();
     for (int i = 0; i < sent.size(); i++) {
-      JsonObject body = Json.members(items.get(i)).object("body");
-      Optional<String> value = body.find("value");
+      Result result = results.get(i);
+      Optional<BigInteger> value =
+          result instanceof Result.Amount amount ? amount.value() : Optional.empty();
       switch (sent.get(i)) {
-        case Append append -> entries.add(Appended.of(body, append.hasIdentity()));
-        case Operation.Add add ->
-            value.ifPresent(sum -> counters.put(add.name(), new BigInteger(sum)));
+        case Append append ->
+            entries.add(((Result.EntryAppended) result).shown(append.hasIdentity()));
+        case Operation.Add add -> value.ifPresent(sum -> counters.put(add.name(), sum));
         case Operation.Subtract subtract ->
-            value.ifPresent(sum -> counters.put(subtract.name(), new BigInteger(sum)));
+            value.ifPresent(sum -> counters.put(subtract.name(), sum));
         case Operation.ResetCounter(String name) -> counters.remove(name);
         case Operation.Raise raise ->
-            value.ifPresent(max -> maxima.put(raise.name(), Long.parseLong(max)));
+            value.ifPresent(max -> maxima.put(raise.name(), max.longValueExact()));
         case Operation.ResetMaximum(String name) -> maxima.remove(name);
-        case Operation.Put put -> stamps.put(put.name(), body.text("stamp"));
-        case Operation.Delete(String name) -> stamps.put(name, body.text("stamp"));
-        case Operation.PutElement _ -> elements.add(ElementLines.written(body));
+        case Operation.Put put -> stamps.put(put.name(), ((Result.Stamped) result).stamp());
+        case Operation.Delete(String name) -> stamps.put(name, ((Result.Stamped) result).stamp());
+        case Operation.PutElement _ -> elements.add(((Result.ElementWritten) result).written());
         case Operation.RemoveElement _, Operation.StoredAppend _ -> {}
       }
     }

@@ -2,7 +2,10 @@ package io.parley.client;
 
 import io.parley.client.internal.Arguments;
 import io.parley.client.internal.call.Nodes;
+import io.parley.client.internal.direct.DirectBackend;
+import io.parley.client.internal.direct.DirectNode;
 import io.parley.client.internal.http.Calls;
+import io.parley.client.internal.http.Threads;
 import io.parley.client.internal.write.Endpoints;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -103,12 +106,22 @@ public final class Connection {
     if (tls != null) {
       client.sslContext(tls);
     }
+    DirectNode direct =
+        http instanceof DirectNode.Source embedded ? embedded.node(new ClientFailures()) : null;
     Calls calls =
         new Calls(
             threads -> http != null ? http : client.executor(threads).build(),
             authorization,
-            new ClientFailures());
+            new ClientFailures(),
+            direct == null ? Threads::daemon : direct.clientThreads());
     return new Parley(
-        new Nodes(nodes, Endpoints.from(nodes, calls, level), calls, timeout, CAPACITY));
+        new Nodes(
+            nodes,
+            Endpoints.from(nodes, calls, level),
+            calls,
+            timeout,
+            CAPACITY,
+            routes ->
+                direct == null ? routes : new DirectBackend(direct, nodes.getFirst(), routes)));
   }
 }

@@ -3,11 +3,12 @@ package io.parley.client;
 import io.parley.client.internal.Arguments;
 import io.parley.client.internal.call.Nodes;
 import io.parley.client.internal.call.Outcome;
-import io.parley.client.internal.call.SharedReads;
 import io.parley.client.internal.http.Calls;
-import io.parley.client.internal.json.Json;
 import io.parley.client.internal.json.JsonObject;
+import io.parley.client.internal.operation.Item;
+import io.parley.client.internal.operation.ItemType;
 import io.parley.client.internal.operation.Operation;
+import io.parley.client.internal.operation.Result;
 import io.parley.client.internal.watch.Selector;
 import io.parley.client.internal.write.Write;
 import java.math.BigInteger;
@@ -21,12 +22,6 @@ import java.util.function.Consumer;
  * @since 1.0.0
  */
 public final class Counter {
-  private static final SharedReads.Reader<BigInteger> READER =
-      new SharedReads.Reader<>(
-          SharedReads.Type.COUNTER,
-          response -> value(Calls.json(response)),
-          item -> new BigInteger(item.text("value")));
-
   private final Nodes nodes;
   private final String name;
 
@@ -55,7 +50,9 @@ public final class Counter {
     if (change == 0) {
       return valueAsync();
     }
-    return nodes.write(Write.of(new Operation.Add(name, change))).thenApply(Counter::value);
+    return nodes
+        .write(Write.of(new Operation.Add(name, change)))
+        .thenApply(result -> ((Result.Amount) result).require());
   }
 
   /**
@@ -106,14 +103,14 @@ public final class Counter {
 
   /** The value at the node that answers; 0 if nobody has counted yet. */
   public BigInteger value() {
-    return nodes.sharedReads().read(READER, name).orElse(BigInteger.ZERO);
+    return nodes.items(ItemType.COUNTER).read(name, "", Counter::value).orElse(BigInteger.ZERO);
   }
 
   /** As {@link #value}, without waiting. */
   public CompletableFuture<BigInteger> valueAsync() {
     return nodes
-        .sharedReads()
-        .readAsync(READER, name)
+        .items(ItemType.COUNTER)
+        .readAsync(name, "", Counter::value)
         .thenApply(found -> found.orElse(BigInteger.ZERO));
   }
 
@@ -134,7 +131,7 @@ public final class Counter {
     return event.map(now -> new BigInteger(now.text("value"))).orElse(BigInteger.ZERO);
   }
 
-  static BigInteger value(String counter) {
-    return new BigInteger(Json.members(counter).result("value"));
+  static BigInteger value(Item counter) {
+    return ((Item.Amount) counter).value();
   }
 }

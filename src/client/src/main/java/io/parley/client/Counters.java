@@ -1,12 +1,12 @@
 package io.parley.client;
 
-import io.parley.client.internal.call.Listing;
 import io.parley.client.internal.call.Nodes;
 import io.parley.client.internal.call.Outcome;
 import io.parley.client.internal.call.RepeatableCall;
 import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.http.Request;
 import io.parley.client.internal.json.Json;
+import io.parley.client.internal.operation.ItemType;
 import io.parley.client.internal.watch.Selector;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -53,7 +53,7 @@ public final class Counters {
 
   /** As {@link #list}, without waiting. */
   public CompletableFuture<Map<String, BigInteger>> listAsync() {
-    return new Listing(nodes, "counters", prefix).read(Counter::value);
+    return nodes.items(ItemType.COUNTER).list(prefix, _ -> true, (_, item) -> Counter.value(item));
   }
 
   /**

@@ -10,6 +10,7 @@ import io.parley.client.internal.http.Request;
 import io.parley.client.internal.json.Json;
 import io.parley.client.internal.json.JsonObject;
 import io.parley.client.internal.operation.Append;
+import io.parley.client.internal.operation.Result;
 import io.parley.client.internal.view.ViewPages;
 import io.parley.client.internal.write.Write;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -92,7 +93,7 @@ public final class EventLog extends LogView {
     Write write = Write.of(options.append(stream, codec.mediaType(), codec.encode(value)));
     Nodes to = options.level().map(nodes::withLevel).orElse(nodes);
     return to.write(atLeastOnce || options.isAtLeastOnce() ? write.atLeastOnce() : write)
-        .thenApply(response -> Appended.of(Json.members(response), options.identity().isPresent()));
+        .thenApply(result -> ((Result.EntryAppended) result).shown(options.identity().isPresent()));
   }
 
   /**

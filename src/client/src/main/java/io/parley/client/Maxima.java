@@ -1,8 +1,8 @@
 package io.parley.client;
 
-import io.parley.client.internal.call.Listing;
 import io.parley.client.internal.call.Nodes;
 import io.parley.client.internal.call.Outcome;
+import io.parley.client.internal.operation.ItemType;
 import io.parley.client.internal.watch.Selector;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -30,7 +30,9 @@ public final class Maxima {
 
   /** As {@link #list}, without waiting. */
   public CompletableFuture<Map<String, Long>> listAsync() {
-    return new Listing(nodes, "maxima", prefix).read(Maximum::parse);
+    return nodes
+        .items(ItemType.MAXIMUM)
+        .list(prefix, _ -> true, (_, item) -> Maximum.value(item).orElseThrow());
   }
 
   /**

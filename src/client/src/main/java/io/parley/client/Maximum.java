@@ -3,11 +3,11 @@ package io.parley.client;
 import io.parley.client.internal.Arguments;
 import io.parley.client.internal.call.Nodes;
 import io.parley.client.internal.call.Outcome;
-import io.parley.client.internal.call.SharedReads;
-import io.parley.client.internal.http.Calls;
-import io.parley.client.internal.json.Json;
 import io.parley.client.internal.json.JsonObject;
+import io.parley.client.internal.operation.Item;
+import io.parley.client.internal.operation.ItemType;
 import io.parley.client.internal.operation.Operation;
+import io.parley.client.internal.operation.Result;
 import io.parley.client.internal.watch.Selector;
 import io.parley.client.internal.write.Write;
 import java.util.Optional;
@@ -21,12 +21,6 @@ import java.util.function.Consumer;
  * @since 1.0.0
  */
 public final class Maximum {
-  private static final SharedReads.Reader<OptionalLong> READER =
-      new SharedReads.Reader<>(
-          SharedReads.Type.MAXIMUM,
-          response -> OptionalLong.of(parse(Calls.json(response))),
-          item -> OptionalLong.of(item.number("value")));
-
   private final Nodes nodes;
   private final String name;
 
@@ -52,7 +46,9 @@ public final class Maximum {
 
   /** As {@link #raise}, without waiting. */
   public CompletableFuture<Long> raiseAsync(long value) {
-    return nodes.write(Write.of(new Operation.Raise(name, value))).thenApply(Maximum::parse);
+    return nodes
+        .write(Write.of(new Operation.Raise(name, value)))
+        .thenApply(result -> ((Result.Amount) result).require().longValueExact());
   }
 
   /**
@@ -70,14 +66,17 @@ public final class Maximum {
 
   /** The value at the responding node; empty if it was never raised, or was reset. */
   public OptionalLong value() {
-    return nodes.sharedReads().read(READER, name).orElse(OptionalLong.empty());
+    return nodes
+        .items(ItemType.MAXIMUM)
+        .read(name, "", Maximum::value)
+        .orElse(OptionalLong.empty());
   }
 
   /** As {@link #value}, without waiting. */
   public CompletableFuture<OptionalLong> valueAsync() {
     return nodes
-        .sharedReads()
-        .readAsync(READER, name)
+        .items(ItemType.MAXIMUM)
+        .readAsync(name, "", Maximum::value)
         .thenApply(found -> found.orElse(OptionalLong.empty()));
   }
 
@@ -93,7 +92,7 @@ public final class Maximum {
     return event.stream().mapToLong(now -> Long.parseLong(now.text("value"))).findAny();
   }
 
-  static long parse(String maximum) {
-    return Long.parseLong(Json.members(maximum).result("value"));
+  static OptionalLong value(Item maximum) {
+    return OptionalLong.of(((Item.Amount) maximum).value().longValueExact());
   }
 }

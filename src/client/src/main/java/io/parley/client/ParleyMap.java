@@ -4,13 +4,14 @@ import io.parley.client.internal.Arguments;
 import io.parley.client.internal.call.ElementLines;
 import io.parley.client.internal.call.Nodes;
 import io.parley.client.internal.call.Outcome;
-import io.parley.client.internal.call.SharedReads;
 import io.parley.client.internal.claim.Claim;
-import io.parley.client.internal.http.Calls;
+import io.parley.client.internal.http.ItemJson;
 import io.parley.client.internal.json.JsonObject;
 import io.parley.client.internal.operation.CollectionType;
 import io.parley.client.internal.operation.Condition;
 import io.parley.client.internal.operation.Expiry;
+import io.parley.client.internal.operation.Item;
+import io.parley.client.internal.operation.ItemType;
 import io.parley.client.internal.operation.Value;
 import io.parley.client.internal.watch.Selector;
 import java.time.Duration;
@@ -84,35 +85,32 @@ public final class ParleyMap<V> {
 
   /** A key's values at the node that responds; empty if it has none. */
   public Optional<Versioned<V>> get(String key) {
-    return lines.nodes().sharedReads().read(reader(), name(), Arguments.element("key", key));
+    return lines
+        .items()
+        .read(name(), Arguments.element("key", key), item -> versioned(item, codec));
   }
 
   /** As {@link #get}, without waiting. */
   public CompletableFuture<Optional<Versioned<V>>> getAsync(String key) {
-    return lines.nodes().sharedReads().readAsync(reader(), name(), Arguments.element("key", key));
+    return lines
+        .items()
+        .readAsync(name(), Arguments.element("key", key), item -> versioned(item, codec));
   }
 
-  private SharedReads.Reader<Versioned<V>> reader() {
-    return new SharedReads.Reader<>(
-        SharedReads.Type.MAP, response -> versioned(Calls.object(response)), this::versioned);
-  }
-
-  private Versioned<V> versioned(JsonObject item) {
-    return versioned(item, codec);
+  private Versioned<V> versioned(JsonObject event) {
+    return versioned(ItemJson.of(ItemType.MAP, event), codec);
   }
 
   /** Converts an item of a list, so that a failure of the codec names the key. */
-  private Versioned<V> listed(JsonObject item) {
-    String value = "key \"" + item.text("key") + "\" of map \"" + name() + "\"";
-    return versioned(item, Register.naming(value, codec));
+  private Versioned<V> listed(String key, Item item) {
+    return versioned(item, Register.naming("key \"" + key + "\" of map \"" + name() + "\"", codec));
   }
 
-  private Versioned<V> versioned(JsonObject item, Codec<V> reader) {
-    // The item itself is the latest value, and its rivals follow from newer to older. The merge
-    // runs backwards over them, because its function gets the earlier value first.
-    List<Stored<V>> values = new ArrayList<>();
-    values.add(Register.shown(item, reader));
-    values.addAll(item.objects("rivals", rival -> Register.shown(rival, reader)));
+  private Versioned<V> versioned(Item item, Codec<V> reader) {
+    Item.Values found = (Item.Values) item;
+    List<Stored<V>> values = new ArrayList<>(found.values().size());
+    found.values().forEach(one -> values.add(Register.decoded(one, reader)));
+    // The merge runs from the oldest value on, because its function gets the earlier value first.
     V value = values.get(0).value();
     if (merge != null) {
       value = values.get(values.size() - 1).value();
@@ -120,7 +118,7 @@ public final class ParleyMap<V> {
         value = merge.apply(value, values.get(i).value());
       }
     }
-    return new Versioned<>(value, item.text("version"), values);
+    return new Versioned<>(value, found.version(), values);
   }
 
   /**

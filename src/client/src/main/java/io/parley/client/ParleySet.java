@@ -4,9 +4,7 @@ import io.parley.client.internal.Arguments;
 import io.parley.client.internal.call.ElementLines;
 import io.parley.client.internal.call.Nodes;
 import io.parley.client.internal.call.Outcome;
-import io.parley.client.internal.call.SharedReads;
 import io.parley.client.internal.claim.Claim;
-import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.operation.CollectionType;
 import io.parley.client.internal.operation.Condition;
 import io.parley.client.internal.operation.Expiry;
@@ -27,10 +25,6 @@ import java.util.function.BiConsumer;
  * @since 1.2.0
  */
 public final class ParleySet {
-  private static final SharedReads.Reader<SetMember> READER =
-      new SharedReads.Reader<>(
-          SharedReads.Type.SET, response -> SetMember.of(Calls.object(response)), SetMember::of);
-
   final ElementLines lines;
 
   ParleySet(Nodes nodes, String name) {
@@ -127,15 +121,12 @@ public final class ParleySet {
 
   /** A member with its version; empty if the set does not have it. */
   public Optional<SetMember> get(String member) {
-    return lines.nodes().sharedReads().read(READER, name(), Arguments.element("member", member));
+    return lines.items().read(name(), Arguments.element("member", member), SetMember::of);
   }
 
   /** As {@link #get}, without waiting. */
   public CompletableFuture<Optional<SetMember>> getAsync(String member) {
-    return lines
-        .nodes()
-        .sharedReads()
-        .readAsync(READER, name(), Arguments.element("member", member));
+    return lines.items().readAsync(name(), Arguments.element("member", member), SetMember::of);
   }
 
   /** The members, in order. Each 1,000 take a request, so this is no snapshot. */
@@ -150,7 +141,7 @@ public final class ParleySet {
 
   /** As {@link #list()}, without waiting. */
   public CompletableFuture<Map<String, SetMember>> listAsync() {
-    return lines.list(SetMember::of);
+    return lines.list((_, item) -> SetMember.of(item));
   }
 
   /**

@@ -3,18 +3,18 @@ package io.parley.client;
 import io.parley.client.internal.Arguments;
 import io.parley.client.internal.call.Nodes;
 import io.parley.client.internal.call.Outcome;
-import io.parley.client.internal.call.SharedReads;
+import io.parley.client.internal.http.ItemJson;
 import io.parley.client.internal.json.CheckingCodec;
-import io.parley.client.internal.json.Json;
 import io.parley.client.internal.json.JsonObject;
 import io.parley.client.internal.operation.Condition;
 import io.parley.client.internal.operation.Expiry;
+import io.parley.client.internal.operation.Item;
+import io.parley.client.internal.operation.ItemType;
 import io.parley.client.internal.operation.Operation;
+import io.parley.client.internal.operation.Result;
 import io.parley.client.internal.operation.Value;
 import io.parley.client.internal.watch.Selector;
 import io.parley.client.internal.write.Write;
-import io.parley.text.internal.UsualTime;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -72,26 +72,12 @@ public final class Register<T> {
    * The value at the node that answers; empty if it was never written, was deleted or has expired.
    */
   public Optional<Stored<T>> get() {
-    return nodes.sharedReads().read(reader(), name);
+    return nodes.items(ItemType.REGISTER).read(name, "", this::decoded);
   }
 
   /** As {@link #get}, without waiting. */
   public CompletableFuture<Optional<Stored<T>>> getAsync() {
-    return nodes.sharedReads().readAsync(reader(), name);
-  }
-
-  private SharedReads.Reader<Stored<T>> reader() {
-    return new SharedReads.Reader<>(SharedReads.Type.REGISTER, this::stored, this::shown);
-  }
-
-  private Stored<T> stored(HttpResponse<byte[]> answer) {
-    // The ETag is the stamp in quotes.
-    String tag = answer.headers().firstValue("ETag").orElseThrow();
-    return new Stored<>(
-        codec.decode(answer.body()),
-        tag.substring(1, tag.length() - 1),
-        time(answer.headers().firstValue("Parley-Timestamp").orElseThrow()),
-        answer.headers().firstValue("Parley-Expires").map(Register::time));
+    return nodes.items(ItemType.REGISTER).readAsync(name, "", this::decoded);
   }
 
   /** Writes a value unconditionally. Returns the stamp of the write. */
@@ -138,7 +124,7 @@ public final class Register<T> {
   }
 
   private CompletableFuture<String> write(Operation operation) {
-    return nodes.write(Write.of(operation)).thenApply(Register::stamp);
+    return nodes.write(Write.of(operation)).thenApply(result -> ((Result.Stamped) result).stamp());
   }
 
   /** Deletes the register. Succeeds even if it does not exist. */
@@ -163,16 +149,16 @@ public final class Register<T> {
   }
 
   Stored<T> shown(JsonObject event) {
-    return shown(event, codec);
+    return decoded(ItemJson.of(ItemType.REGISTER, event));
   }
 
-  /** Converts the JSON in which a node shows a value in a watch event, a list or a shared read. */
-  static <T> Stored<T> shown(JsonObject event, Codec<T> codec) {
+  Stored<T> decoded(Item register) {
+    return decoded(((Item.RegisterValue) register).stored(), codec);
+  }
+
+  static <T> Stored<T> decoded(Stored<byte[]> bytes, Codec<T> codec) {
     return new Stored<>(
-        codec.decode(event.payload()),
-        event.text("stamp"),
-        time(event.text("timestamp")),
-        event.find("expires").map(Register::time));
+        codec.decode(bytes.value()), bytes.stamp(), bytes.timestamp(), bytes.expires());
   }
 
   /**
@@ -195,15 +181,5 @@ public final class Register<T> {
                 e);
           }
         });
-  }
-
-  /** Parses a node's timestamp, and tries the quick parser for its usual form first. */
-  static Instant time(String text) {
-    Instant usual = UsualTime.parse(text);
-    return usual == null ? Instant.parse(text) : usual;
-  }
-
-  static String stamp(String written) {
-    return Json.members(written).text("stamp");
   }
 }

@@ -3,8 +3,7 @@ package io.parley.client;
 import io.parley.client.internal.call.Listing;
 import io.parley.client.internal.call.Nodes;
 import io.parley.client.internal.call.Outcome;
-import io.parley.client.internal.json.Json;
-import io.parley.client.internal.json.JsonObject;
+import io.parley.client.internal.operation.ItemType;
 import io.parley.client.internal.watch.Selector;
 import java.util.List;
 import java.util.Map;
@@ -37,8 +36,8 @@ public final class Registers<T> {
   /** As {@link #names}, without waiting. */
   public CompletableFuture<List<String>> namesAsync() {
     return new Listing(nodes, "registers", prefix)
-        .read(Register::stamp)
-        .thenApply(stamps -> List.copyOf(stamps.keySet()));
+        .read(json -> json)
+        .thenApply(items -> List.copyOf(items.keySet()));
   }
 
   /**
@@ -53,7 +52,9 @@ public final class Registers<T> {
 
   /** As {@link #list}, without waiting. */
   public CompletableFuture<Map<String, Stored<T>>> listAsync() {
-    return new Listing(nodes, "registers?values=true", prefix).read(this::shown);
+    return nodes
+        .items(ItemType.REGISTER)
+        .list(prefix, _ -> true, (name, item) -> listed(name).decoded(item));
   }
 
   /**
@@ -75,11 +76,6 @@ public final class Registers<T> {
         nodes,
         Selector.prefix(Selector.Kind.REGISTER, prefix),
         (name, event) -> listener.accept(name, event.map(register(name)::shown)));
-  }
-
-  private Stored<T> shown(String item) {
-    JsonObject members = Json.members(item);
-    return listed(members.text("name")).shown(members);
   }
 
   private Register<T> listed(String name) {

@@ -1,6 +1,9 @@
 package io.parley.client;
 
+import io.parley.client.internal.http.ItemJson;
 import io.parley.client.internal.json.JsonObject;
+import io.parley.client.internal.operation.Item;
+import io.parley.client.internal.operation.ItemType;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -14,10 +17,10 @@ import java.util.Optional;
  */
 public record SetMember(String name, String version, Instant added, Optional<Instant> expires) {
   static SetMember of(JsonObject item) {
-    return new SetMember(
-        item.text("member"),
-        item.text("version"),
-        Register.time(item.text("timestamp")),
-        item.find("expires").map(Register::time));
+    return of(ItemJson.of(ItemType.SET, item));
+  }
+
+  static SetMember of(Item item) {
+    return ((Item.Member) item).member();
   }
 }

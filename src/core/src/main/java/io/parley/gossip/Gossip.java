@@ -402,6 +402,11 @@ public final class Gossip {
     return heads;
   }
 
+  /** Says that no other node can connect, so that the first round need not wait for members. */
+  public void expectNoMembers() {
+    joining.expectNoMembers();
+  }
+
   ClusterView cluster() {
     return cluster;
   }

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  *     need
  * @param erasures how far it has carried out the erasures; null if it does not say
  * @param paused whether its rounds and pushes are off
+ * @param embedded whether it runs in an application, and so takes no turn at a server's work
  */
 public record NodeReport(
     String release,
@@ -30,7 +31,8 @@ public record NodeReport(
     long damaged,
     long peers,
     @Nullable ErasureReport erasures,
-    boolean paused) {
+    boolean paused,
+    boolean embedded) {
   /** The longest name of a release. */
   public static final int MAX_RELEASE_CHARS = 64;
 
@@ -49,6 +51,21 @@ public record NodeReport(
     requireNotNegative("damaged", damaged);
     requireNotNegative("peers", peers);
     Objects.requireNonNull(state, "state");
+  }
+
+  /** The report of a server's node. */
+  public NodeReport(
+      String release,
+      long started,
+      String problem,
+      long writes,
+      long queued,
+      Hash state,
+      long damaged,
+      long peers,
+      @Nullable ErasureReport erasures,
+      boolean paused) {
+    this(release, started, problem, writes, queued, state, damaged, peers, erasures, paused, false);
   }
 
   /** The report of a node that is not paused. */

@@ -61,7 +61,10 @@ final class ExpiryPlanner {
     String stream = policy.name();
     holds.remove(stream);
     LogIndex.StreamSummary totals = index.streams().get(stream);
-    if (totals == null || !isDue(policy, step.now()) || !stored.isCurrent(policy)) {
+    if (totals == null
+        || !isDue(policy, step.now())
+        || !stored.isCurrent(policy)
+        || !step.statements().areKnown()) {
       return 0;
     }
     // A hard limit overrides the holds only once this node has caught up with its peers. Until
@@ -115,6 +118,9 @@ final class ExpiryPlanner {
    */
   boolean accept(Step step, List<Archiving.Due> all) {
     archivedHolds.clear();
+    if (!all.isEmpty() && !step.statements().areKnown()) {
+      return false;
+    }
     Holds needs = new Holds(step);
     StoredPolicies stored = new StoredPolicies(step);
     boolean any = false;

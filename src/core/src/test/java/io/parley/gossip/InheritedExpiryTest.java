@@ -20,6 +20,7 @@ import io.parley.replica.WriteBatch;
 import io.parley.retention.Cleaner;
 import io.parley.retention.Erasures;
 import io.parley.retention.StreamPolicy;
+import io.parley.retention.internal.StatementHolds;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Optional;
@@ -107,6 +108,15 @@ class InheritedExpiryTest {
     assertEquals(List.of("own"), expiredAfterAStep());
     faults.resolving(null);
     assertEquals(List.of("heir", "own"), expiredAfterAStep());
+  }
+
+  @Test
+  void aNodeThatDoesNotKnowTheHoldsAppliesNoHardLimit() {
+    appendTwo(List.of("billed"));
+    cleaner.holdFor(StatementHolds.noneWhile(() -> false));
+    assertEquals(List.of(), expiredAfterAStep());
+    cleaner.holdFor(StatementHolds.NONE);
+    assertEquals(List.of("billed"), expiredAfterAStep());
   }
 
   @Test

@@ -17,6 +17,7 @@ import javassist.NotFoundException;
 public enum LibraryJar {
   CLIENT("io.parley."),
   CORE("io.parley."),
+  EMBEDDED("io.parley."),
   /** Its other packages are the core, and the server's classes that the in-memory cluster runs. */
   TESTING("io.parley.client.testing.");
 

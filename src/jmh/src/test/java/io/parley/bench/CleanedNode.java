@@ -24,6 +24,7 @@ import io.parley.persistence.Address;
 import io.parley.persistence.JpaStore;
 import io.parley.persistence.LocalRecords;
 import io.parley.persistence.LocalTransactions;
+import io.parley.persistence.LocalUnit;
 import io.parley.persistence.h2.EmbeddedDatabase;
 import io.parley.persistence.h2.H2Transactions;
 import io.parley.persistence.log.JpaLogTiles;
@@ -93,7 +94,7 @@ final class CleanedNode implements AutoCloseable {
     pool.setUsername(address.user());
     pool.setPassword(address.password());
     Migration.run(pool);
-    factory = LocalTransactions.open(pool);
+    factory = LocalUnit.open(pool);
     LocalTransactions local = new LocalTransactions(factory);
     if (postgres) {
       store = new JpaStore(factory, local);

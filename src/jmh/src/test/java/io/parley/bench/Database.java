@@ -3,6 +3,7 @@ package io.parley.bench;
 import com.zaxxer.hikari.HikariDataSource;
 import io.parley.persistence.JpaStore;
 import io.parley.persistence.LocalTransactions;
+import io.parley.persistence.LocalUnit;
 import io.parley.persistence.h2.EmbeddedDatabase;
 import io.parley.persistence.h2.H2Transactions;
 import io.parley.persistence.schema.Migration;
@@ -64,7 +65,7 @@ final class Database implements AutoCloseable {
   /** Creates the factory on demand, because plain JDBC needs none. */
   private EntityManagerFactory factory() {
     if (factory == null) {
-      factory = LocalTransactions.open(pool);
+      factory = LocalUnit.open(pool);
     }
     return factory;
   }

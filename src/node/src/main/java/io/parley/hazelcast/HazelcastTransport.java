@@ -44,6 +44,7 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
   private final EmbeddedMember member;
 
   private final MemberKeeper keeper;
+  private boolean hasMember = true;
 
   /**
    * Creates the transport without starting it.
@@ -89,6 +90,13 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
     this.receiver = new Receiver(codec::decode, inbox, transfers.inbox(), window, counters, seals);
   }
 
+  /** Creates the transport of a node that nobody can join. It opens no port, and sends nothing. */
+  public static HazelcastTransport withoutMember(HazelcastSettings settings, Executor executor) {
+    HazelcastTransport transport = new HazelcastTransport(settings, null, executor);
+    transport.hasMember = false;
+    return transport;
+  }
+
   /**
    * Registers the callbacks for membership changes and received messages. Call it before {@link
    * #listen}.
@@ -112,7 +120,9 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
    *     transport was started before; then nothing runs
    */
   public void start() {
-    keeper.start();
+    if (hasMember) {
+      keeper.start();
+    }
   }
 
   /**
@@ -121,7 +131,9 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
    * @throws IllegalStateException if it was not started, or is closed
    */
   public void listen() {
-    keeper.listen();
+    if (hasMember) {
+      keeper.listen();
+    }
   }
 
   private void listen(HazelcastInstance started) {
@@ -188,6 +200,9 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
    */
   private void offer(QueuedMessage outgoing) {
     Message message = outgoing.message();
+    if (!hasMember) {
+      return;
+    }
     if (!maySend()) {
       counters.dropped(DropReason.NOT_RUNNING);
     } else if (!batcher.isUrgent(message) || !outbox.sendHere(() -> batcher.send(outgoing))) {
@@ -228,10 +243,10 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
     keeper.revive();
   }
 
-  /** Whether the member runs and belongs to a cluster, even a cluster of one. */
+  /** Whether the member runs and belongs to a cluster, even a cluster of one, or is not needed. */
   public boolean joined() {
     HazelcastInstance running = keeper.instance();
-    return running != null && running.getLifecycleService().isRunning();
+    return !hasMember || (running != null && running.getLifecycleService().isRunning());
   }
 
   /** The least number of nodes that the configured members stand for, including this one. */

@@ -1,5 +1,6 @@
 package io.parley.hazelcast;
 
+import io.parley.hazelcast.tls.MemberLoggers;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.logging.Filter;
@@ -30,7 +31,7 @@ final class StartupLog {
   static <T> T quietly(Supplier<T> start) {
     List<Logger> loggers =
         LOGGERS.stream()
-            .map(Logger::getLogger)
+            .map(MemberLoggers::of)
             .filter(logger -> logger.getFilter() == null)
             .toList();
     Filter filter =

@@ -193,7 +193,11 @@ public final class NodeBackups {
       all.add(
           new Warning(
               "backup-missing",
-              "backup: this node has no peer and no continuous backup, so a lost disk loses its data and keys. Give parley-server --backup FOLDER --passphrase-file FILE, or set parley.backup.continuous"));
+              "backup: this node has no peer and no continuous backup, so a lost disk loses its data and keys. "
+                  + (node.settings.isEmbedded()
+                      ? "Set"
+                      : "Give parley-server --backup FOLDER --passphrase-file FILE, or set")
+                  + " parley.backup.continuous"));
     }
     return all;
   }

@@ -75,14 +75,21 @@ final class NodeCore {
             headStore);
 
     this.transport =
-        new HazelcastTransport(
-            settings.hazelcast(), MemberCredentials.identity(settings, clock::instant), executor);
+        settings.opensPort()
+            ? new HazelcastTransport(
+                settings.hazelcast(),
+                MemberCredentials.identity(settings, clock::instant),
+                executor)
+            : HazelcastTransport.withoutMember(settings.hazelcast(), executor);
     this.gossip =
         new Gossip(
             replica,
             transport,
             new Random(entropy.nextLong()),
             Administration.stored(settings.gossip(), changed));
+    if (!settings.opensPort()) {
+      gossip.expectNoMembers();
+    }
     peers.restore(gossip);
     // A restored PostgreSQL database has already lost its origin; see PostgresRestores.
     boolean sameFiles =

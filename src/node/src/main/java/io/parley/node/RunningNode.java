@@ -55,6 +55,8 @@ import io.parley.persistence.query.NamedCellReader;
 import io.parley.persistence.transaction.Transactions;
 import io.parley.persistence.transaction.WipeMark;
 import io.parley.persistence.view.Rewrites;
+import io.parley.replica.CellKind;
+import io.parley.replica.NamedCell;
 import io.parley.replica.Replica;
 import io.parley.replica.Stamp;
 import io.parley.replica.UserCell;
@@ -68,6 +70,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.Function;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A started node, whose constructor creates and connects all its parts. It is given its settings,
@@ -126,7 +129,7 @@ public final class RunningNode implements AutoCloseable {
    * caller shuts the workers down, also if the start fails.
    */
   public static RunningNode start(
-      Settings settings,
+      Settings given,
       DataSource dataSource,
       EntityManagerFactory factory,
       Transactions transactions,
@@ -139,9 +142,19 @@ public final class RunningNode implements AutoCloseable {
               throw new IllegalStateException(fault);
             });
     NodeDatabase database =
-        NodeDatabase.open(dataSource, factory, transactions, settings.get(Settings.DB_SYNC));
-    NodeBackups.restore(settings, database, plugin, clock);
-    return new RunningNode(settings, clock, database, executor, plugin);
+        NodeDatabase.open(dataSource, factory, transactions, given.get(Settings.DB_SYNC));
+    try {
+      Settings settings =
+          given.withStoredId(() -> database.store().load().current().map(Origin::node));
+      NodeBackups.restore(settings, database, plugin, clock);
+      return new RunningNode(settings, clock, database, executor, plugin);
+    } catch (RuntimeException e) {
+      // An application lives on after a failed start, and may try again.
+      if (given.isEmbedded()) {
+        database.close();
+      }
+      throw e;
+    }
   }
 
   RunningNode(
@@ -197,7 +210,8 @@ public final class RunningNode implements AutoCloseable {
             this::problems,
             this::warnings,
             integrity::damage,
-            this::erasureReport);
+            this::erasureReport,
+            settings.isEmbedded());
     LocalRecords records = new LocalRecords(store);
     LogTiles tiles = new JpaLogTiles(store.reads(), store.origins());
     this.heads =
@@ -321,8 +335,15 @@ public final class RunningNode implements AutoCloseable {
     transport.subscribe(
         new Membership(writer, peers, monitor::beat), writer::mail, checkpoints::mail);
     components.start(metrics);
-    // This comes last, because a failed start stops nothing, and Hazelcast would keep its port.
-    transport.start();
+    // This comes last, because Hazelcast would keep its port after a failure of any other part.
+    try {
+      transport.start();
+    } catch (RuntimeException e) {
+      if (settings.isEmbedded()) {
+        components.stop(STOP_DEADLINE);
+      }
+      throw e;
+    }
     LOG.log(System.Logger.Level.INFO, "Parley node {0} has started", replica.state().current());
   }
 
@@ -370,6 +391,11 @@ public final class RunningNode implements AutoCloseable {
   /** Starts receiving messages from other nodes. */
   public void listen() {
     transport.listen();
+  }
+
+  /** The cells of a name if they are in memory, and otherwise null. It reads no file. */
+  public <C extends NamedCell> @Nullable List<C> cached(CellKind<C> kind, String name) {
+    return store.cached(kind, name);
   }
 
   public AutoCloseable onCommit(Runnable listener) {

@@ -258,6 +258,11 @@ public final class JpaStore implements Store, StreamNames {
     byName.prefetch(names);
   }
 
+  /** As {@link CellLookup#cached}. */
+  public <C extends NamedCell> @Nullable List<C> cached(CellKind<C> kind, String name) {
+    return byName.cached(kind, new CellKey(kind, name));
+  }
+
   public CellCache cache() {
     return cache;
   }

@@ -158,7 +158,8 @@ final class Decoding {
             ? new ErasureReport(
                 report.getErasures().getFinished(), report.getErasures().getHeldByList())
             : null,
-        report.getPaused());
+        report.getPaused(),
+        report.getEmbedded());
   }
 
   private BriefMessage brief(BriefBody body) {

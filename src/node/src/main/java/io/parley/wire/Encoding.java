@@ -197,6 +197,7 @@ final class Encoding {
         .setDamaged(report.damaged())
         .setPeers(report.peers())
         .setPaused(report.paused())
+        .setEmbedded(report.embedded())
         .setState(hash(report.state()))
         .build();
   }

@@ -11,6 +11,7 @@ import io.parley.node.writer.Write;
 import io.parley.persistence.Address;
 import io.parley.persistence.Database;
 import io.parley.persistence.LocalTransactions;
+import io.parley.persistence.LocalUnit;
 import io.parley.replica.Store;
 import io.parley.replica.WriteBatch;
 import jakarta.persistence.EntityManagerFactory;
@@ -75,7 +76,7 @@ final class EmbeddedNode implements AutoCloseable, Plugin {
             "parley.tlog.key-file", folder.resolve("key").toString(),
             "parley.archive.url", Files.createDirectories(folder.resolve("archive")).toString());
     pool = Database.pool(Address.h2(folder));
-    factory = LocalTransactions.open(pool);
+    factory = LocalUnit.open(pool);
     long began = System.nanoTime();
     LongSupplier elapsed = () -> (System.nanoTime() - began) / 1000 + skipped.get();
     long start =

@@ -18,6 +18,7 @@ import io.parley.merkle.MerkleTree;
 import io.parley.persistence.Address;
 import io.parley.persistence.Database;
 import io.parley.persistence.LocalTransactions;
+import io.parley.persistence.LocalUnit;
 import io.parley.persistence.h2.H2Transactions;
 import io.parley.persistence.head.JpaHeadStore;
 import io.parley.persistence.transaction.Statements;
@@ -58,7 +59,7 @@ class HeadStorageTest {
 
   private void open(Address address) {
     pool = Database.pool(address);
-    var factory = LocalTransactions.open(pool);
+    var factory = LocalUnit.open(pool);
     database = NodeDatabase.open(pool, factory, new LocalTransactions(factory), false);
     replica = Replica.open("a", database.store(), 1, Replicas.MAX_AHEAD, new SplittableRandom(1));
     heads = database.heads();

@@ -8,6 +8,7 @@ import io.parley.node.monitor.DiskUsage;
 import io.parley.persistence.Address;
 import io.parley.persistence.Database;
 import io.parley.persistence.LocalTransactions;
+import io.parley.persistence.LocalUnit;
 import io.parley.persistence.transaction.DatabaseHealth;
 import io.parley.persistence.transaction.PostgresDatabase;
 import io.parley.persistence.transaction.Statements;
@@ -47,7 +48,7 @@ class NodeDatabaseTest {
   private NodeDatabase open(Address address) {
     var pool = Database.pool(address);
     opened.add(0, pool);
-    var factory = LocalTransactions.open(pool);
+    var factory = LocalUnit.open(pool);
     opened.add(0, factory);
     return NodeDatabase.open(pool, factory, new LocalTransactions(factory), true);
   }

@@ -13,6 +13,7 @@ import io.parley.persistence.Address;
 import io.parley.persistence.Database;
 import io.parley.persistence.LocalRecords;
 import io.parley.persistence.LocalTransactions;
+import io.parley.persistence.LocalUnit;
 import io.parley.persistence.admin.StoredSettings;
 import io.parley.persistence.admin.StoredUsers;
 import io.parley.postgres.PostgresServer;
@@ -64,7 +65,7 @@ class PostgresRestoreTest {
   private Origin start() {
     pool = Database.pool(new Address(server.url(name), name, name));
     running.push(pool);
-    var factory = LocalTransactions.open(pool);
+    var factory = LocalUnit.open(pool);
     running.push(factory);
     database = NodeDatabase.open(pool, factory, new LocalTransactions(factory), false);
     running.push(database::close);

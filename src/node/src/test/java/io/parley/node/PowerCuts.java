@@ -13,6 +13,7 @@ import io.parley.node.writer.NodeClock;
 import io.parley.persistence.Address;
 import io.parley.persistence.Database;
 import io.parley.persistence.LocalTransactions;
+import io.parley.persistence.LocalUnit;
 import io.parley.persistence.admin.StoredSettings;
 import io.parley.replica.NewEntry;
 import io.parley.replica.Store;
@@ -216,7 +217,7 @@ final class PowerCuts {
       Settings settings =
           Settings.read(name -> Optional.ofNullable(System.getProperty(name, given.get(name))), id);
       pool = Database.pool(Address.h2(data));
-      factory = LocalTransactions.open(pool);
+      factory = LocalUnit.open(pool);
       NodeDatabase database =
           NodeDatabase.open(
               pool, factory, new LocalTransactions(factory), settings.get(Settings.DB_SYNC));

@@ -32,7 +32,7 @@ public final class Database implements AutoCloseable {
   private Database(HikariDataSource pool) {
     this.pool = pool;
     Migration.run(pool);
-    factory = LocalTransactions.open(pool);
+    factory = LocalUnit.open(pool);
     statistics().setStatisticsEnabled(true);
     LocalTransactions local = new LocalTransactions(factory);
     transactions =

@@ -519,7 +519,7 @@ abstract class StoreContract {
     store.write(changes(A, List.of(state(A, 40, entries)), entries, List.of(), registers));
 
     BytesRead read = new BytesRead();
-    try (var factory = LocalTransactions.open(read.watch(DataSource.class, database.pool()))) {
+    try (var factory = LocalUnit.open(read.watch(DataSource.class, database.pool()))) {
       JpaStore watched = new JpaStore(factory, new LocalTransactions(factory));
       assertEquals(3, watched.cells(A, 0, 40, 40, 250_000).size());
       assertEquals(3, read.take() / 100_000);

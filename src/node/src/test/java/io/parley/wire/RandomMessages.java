@@ -137,6 +137,7 @@ public final class RandomMessages {
             ? null
             : new ErasureReport(
                 random.nextLong(), Collections.nCopies(random.nextInt(17), "x".repeat(24))),
+        random.nextBoolean(),
         random.nextBoolean());
   }
 

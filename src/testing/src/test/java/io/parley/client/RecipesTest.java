@@ -50,7 +50,7 @@ class RecipesTest {
   @Test
   void theReadmeWorksInJava(@TempDir Path folder) throws Exception {
     String example =
-        Files.readString(Path.of("README.md")).split("```java", -1)[1].split("```", -1)[0];
+        Files.readString(Path.of("README.md")).split("```java", -1)[2].split("```", -1)[0];
     String source =
         """
         import static org.junit.jupiter.api.Assertions.*;

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.parley.api.local.Call;
+import io.parley.api.local.Reply;
 import io.parley.cli.Run;
 import io.parley.cli.SampleLog;
 import io.parley.cli.signer.SiteProofs;

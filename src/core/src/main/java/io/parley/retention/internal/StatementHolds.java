@@ -4,6 +4,7 @@ import io.parley.replica.Entry;
 import io.parley.replica.WriteBatch;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -12,18 +13,7 @@ import java.util.function.Predicate;
  * statement is a view's signed totals for a closed period. The node's writer thread calls it.
  */
 public interface StatementHolds {
-  StatementHolds NONE =
-      new StatementHolds() {
-        @Override
-        public List<String> views(Entry entry, Set<String> corrected) {
-          return List.of();
-        }
-
-        @Override
-        public void overrun(WriteBatch batch, String view, long timestamp) {
-          throw new IllegalStateException("no view has held an entry");
-        }
-      };
+  StatementHolds NONE = noneWhile(() -> true);
 
   /**
    * The views that may still need an entry. It may lack its body.
@@ -53,6 +43,34 @@ public interface StatementHolds {
     return _ -> List.of();
   }
 
+  /**
+   * Whether this node knows the holds. If not, it decides no expiry, not even for a hard limit, and
+   * only applies those of its peers.
+   */
+  default boolean areKnown() {
+    return true;
+  }
+
+  /** The holds of a node that has none, and knows that only while a condition is true. */
+  static StatementHolds noneWhile(BooleanSupplier known) {
+    return new StatementHolds() {
+      @Override
+      public List<String> views(Entry entry, Set<String> corrected) {
+        return List.of();
+      }
+
+      @Override
+      public void overrun(WriteBatch batch, String view, long timestamp) {
+        throw new IllegalStateException("no view has held an entry");
+      }
+
+      @Override
+      public boolean areKnown() {
+        return known.getAsBoolean();
+      }
+    };
+  }
+
   /** The same holds, with these answers to {@link #mayReread} and {@link #sites}. */
   default StatementHolds with(
       Predicate<String> groups, Function<String, Function<Entry, List<String>>> sites) {
@@ -66,6 +84,11 @@ public interface StatementHolds {
       @Override
       public void overrun(WriteBatch batch, String view, long timestamp) {
         own.overrun(batch, view, timestamp);
+      }
+
+      @Override
+      public boolean areKnown() {
+        return own.areKnown();
       }
 
       @Override

@@ -45,7 +45,8 @@ class JarsIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {".war", "-cli.jar", "-client.jar", "-core.jar", "-testing.jar"})
+  @ValueSource(
+      strings = {".war", "-cli.jar", "-client.jar", "-core.jar", "-embedded.jar", "-testing.jar"})
   void eachManifestHasTheVersion(String suffix) throws Exception {
     try (JarFile jar = new JarFile(WAR.resolveSibling("parley" + suffix).toFile())) {
       assertEquals(
@@ -55,7 +56,7 @@ class JarsIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"parley-client", "parley-core", "parley-testing"})
+  @ValueSource(strings = {"parley-client", "parley-core", "parley-embedded", "parley-testing"})
   void eachInstalledPomHasTheVersionAndNeedsNoParent(String artifact) throws Exception {
     String pom = Files.readString(new InstalledPom(artifact).file());
     String version = "\n  <version>" + System.getProperty("it.version") + "</version>";

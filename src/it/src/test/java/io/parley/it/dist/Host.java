@@ -84,6 +84,26 @@ final class Host implements AutoCloseable {
     return start(script, arguments).expect(0);
   }
 
+  /**
+   * Runs a script that calls Maven, with Parley's version as {@code $3}. Its local repository
+   * shares the user's artifacts, except for Parley's.
+   */
+  String maven(String script) throws Exception {
+    return run(
+        """
+        if [ ! -d m2 ]; then
+          mkdir -p m2/io
+          find "$1"/* -prune ! -name io -exec ln -s {} m2 ';'
+          find "$1"/io/* -prune ! -name parley -exec ln -s {} m2/io ';'
+        fi
+        export PATH="$2/bin:$PATH" MAVEN_OPTS="-Dmaven.repo.local=$PWD/m2" JDK_JAVA_OPTIONS=-XX:TieredStopAtLevel=1
+        """
+            + script,
+        System.getProperty("it.maven.repository"),
+        System.getProperty("it.maven.home"),
+        System.getProperty("it.version"));
+  }
+
   Job start(String script, Object... arguments) throws IOException {
     return start(shell(script, arguments));
   }

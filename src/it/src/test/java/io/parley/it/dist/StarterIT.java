@@ -103,25 +103,18 @@ class StarterIT {
     assertEquals(2, passed.matcher(output).results().count(), output);
   }
 
-  /** Builds the starter. Its local repository shares the user's artifacts, except for Parley's. */
+  /** Builds the starter. */
   static String maven(Host host, String command) throws Exception {
-    return host.run(
+    return host.maven(
         """
-        mkdir -p m2/io
-        find "$1"/* -prune ! -name io -exec ln -s {} m2 ';'
-        find "$1"/io/* -prune ! -name parley -exec ln -s {} m2/io ';'
-        export PATH="$2/bin:$PATH" MAVEN_OPTS="-Dmaven.repo.local=$PWD/m2" JDK_JAVA_OPTIONS=-XX:TieredStopAtLevel=1
-        for name in client core testing; do
+        for name in client core embedded testing; do
           for file in .pom .jar -sources.jar -javadoc.jar; do
             ls "parley/repository/io/parley/parley-$name/$3/parley-$name-$3$file"
           done
         done
         cd parley/starter
         """
-            + command,
-        System.getProperty("it.maven.repository"),
-        System.getProperty("it.maven.home"),
-        System.getProperty("it.version"));
+            + command);
   }
 
   /** Returns the recipe's last commands, which set up the shell. */

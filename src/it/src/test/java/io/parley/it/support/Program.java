@@ -45,6 +45,10 @@ public final class Program implements AutoCloseable {
     assertTrue(lines().contains(line), () -> line + " in " + lines());
   }
 
+  public long pid() {
+    return process.pid();
+  }
+
   public boolean isAlive() {
     return process.isAlive();
   }

@@ -17,7 +17,7 @@ final class ConnectionLog implements Filter {
   private static final int MAX_A_MINUTE = 20;
 
   private static final Logger OF_CONNECTIONS =
-      Logger.getLogger(TcpServerConnection.class.getName());
+      MemberLoggers.of(TcpServerConnection.class.getName());
 
   private final LongSupplier nanos;
 

@@ -73,7 +73,9 @@ public final class Access {
       users = new UsersFile(file.get(), System::nanoTime);
     } else {
       Accounts own = new Accounts(stored, cluster, new SecureRandom());
-      ensureAdministrator(own, stored, password);
+      if (!settings.isEmbedded()) {
+        ensureAdministrator(own, stored, password);
+      }
       users = own;
       accounts = Optional.of(own);
     }

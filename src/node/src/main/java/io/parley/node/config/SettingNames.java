@@ -60,10 +60,23 @@ final class SettingNames {
         unknown.add(name);
       }
     }
+    refuse(
+        unknown,
+        unknown.isEmpty() || unknown.first().startsWith("PARLEY_") ? knownVariables : known);
+  }
+
+  /** Rejects every name that is no setting, for a source that has nothing else. */
+  static void refuseOthers(Set<String> names) {
+    Set<String> known = Settings.ALL.stream().map(Setting::name).collect(Collectors.toSet());
+    TreeSet<String> unknown = new TreeSet<>(names);
+    unknown.removeAll(known);
+    refuse(unknown, known);
+  }
+
+  private static void refuse(TreeSet<String> unknown, Set<String> known) {
     if (!unknown.isEmpty()) {
-      String first = unknown.first();
       String hint =
-          Spelling.nearest(first, first.startsWith("PARLEY_") ? knownVariables : known)
+          Spelling.nearest(unknown.first(), known)
               .map(name -> "; did you mean " + name + "?")
               .orElse("; remove those that an upgrade has made needless");
       throw new IllegalArgumentException(

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The values of a node's settings. {@link #ALL} names the classes that define them. Immutable. */
@@ -55,8 +56,11 @@ public final class Settings {
 
   private final Map<String, String> given = new TreeMap<>();
 
-  private Settings(IdentityHashMap<Setting<?>, Object> values) {
+  private final boolean embedded;
+
+  private Settings(IdentityHashMap<Setting<?>, Object> values, boolean embedded) {
     this.values = values;
+    this.embedded = embedded;
   }
 
   private static List<Setting<?>> ofPlugins() {
@@ -75,6 +79,11 @@ public final class Settings {
    *     allowed values
    */
   public static Settings read(Function<String, Optional<String>> source, String hostName) {
+    return read(source, () -> hostName, false);
+  }
+
+  private static Settings read(
+      Function<String, Optional<String>> source, Supplier<String> defaultId, boolean embedded) {
     IdentityHashMap<Setting<?>, Object> values = new IdentityHashMap<>();
     StringBuilder wrong = new StringBuilder();
     for (Setting<?> setting : ALL) {
@@ -88,7 +97,7 @@ public final class Settings {
     if (!wrong.isEmpty()) {
       throw new IllegalArgumentException(wrong.toString());
     }
-    Settings settings = new Settings(values);
+    Settings settings = new Settings(values, embedded);
     ALL.forEach(
         one -> source.apply(one.name()).ifPresent(text -> settings.given.put(one.name(), text)));
     ArchiveSettings.check(settings);
@@ -103,7 +112,7 @@ public final class Settings {
                   settings.get(ProtocolSettings.MAX_MESSAGE)));
     }
     if (settings.get(MemberSettings.NODE_ID).isEmpty()) {
-      values.put(MemberSettings.NODE_ID, MemberSettings.NODE_ID.value(hostName));
+      values.put(MemberSettings.NODE_ID, MemberSettings.NODE_ID.value(defaultId.get()));
     }
     return settings;
   }
@@ -118,6 +127,59 @@ public final class Settings {
       Iterable<String> names, Function<String, Optional<String>> source) {
     SettingNames.refuseUnknown(names, System.getenv());
     return read(source, hostName());
+  }
+
+  /**
+   * Reads the settings of a node in an application's JVM. It refuses unknown names, and those of
+   * what only a server has. The environment plays no part.
+   */
+  public static Settings ofEmbedded(Map<String, String> given) {
+    SettingNames.refuseOthers(given.keySet());
+    List<String> ofServers =
+        Stream.of(
+                HttpsSettings.ALL,
+                SignOnSettings.ALL,
+                AccessSettings.ALL,
+                ofPlugins(),
+                List.<Setting<?>>of(RestoreSettings.ONLY))
+            .flatMap(List::stream)
+            .map(Setting::name)
+            .filter(given::containsKey)
+            .toList();
+    if (!ofServers.isEmpty()) {
+      throw new IllegalArgumentException(
+          "settings: got %s, which only a server has. An embedded node serves no HTTP, and does no billing"
+              .formatted(ofServers));
+    }
+    return read(name -> Optional.ofNullable(given.get(name)), Settings::hostName, true);
+  }
+
+  /** Whether the node runs in an application's JVM, and so has no users and does no billing. */
+  public boolean isEmbedded() {
+    return embedded;
+  }
+
+  /** Whether the node has a Hazelcast member. An embedded node that nobody can join needs none. */
+  public boolean opensPort() {
+    return !embedded
+        || !get(MemberSettings.MEMBERS).isEmpty()
+        || Stream.concat(
+                MemberCredentials.ALL.stream(), Stream.of(MemberSettings.BIND, MemberSettings.PORT))
+            .anyMatch(setting -> !given.getOrDefault(setting.name(), "").isEmpty());
+  }
+
+  /**
+   * These settings for an embedded node without an id, which keeps the one that its database has.
+   * The name of a container's host may change at each start.
+   */
+  public Settings withStoredId(Supplier<Optional<String>> stored) {
+    if (!embedded || !given.getOrDefault(MemberSettings.NODE_ID.name(), "").isBlank()) {
+      return this;
+    }
+    return read(
+        name -> Optional.ofNullable(given.get(name)),
+        () -> stored.get().orElse(get(MemberSettings.NODE_ID)),
+        true);
   }
 
   /** Refuses what {@link #ofProcess} would. The launcher calls it without the WAR's libraries. */

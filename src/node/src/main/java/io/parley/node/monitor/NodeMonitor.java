@@ -57,6 +57,7 @@ public final class NodeMonitor {
   private Digest digest = Digest.EMPTY;
   private Hash stateDigest = Digest.EMPTY.stateDigest();
   private volatile ClusterView cluster;
+  private final boolean embedded;
   private volatile boolean ready;
   private volatile CatchUp.State behind = CatchUp.State.NONE;
   private long checks;
@@ -78,7 +79,9 @@ public final class NodeMonitor {
       Supplier<List<String>> componentProblems,
       Supplier<List<Warning>> componentWarnings,
       Supplier<List<String>> damage,
-      Supplier<ErasureReport> erasures) {
+      Supplier<ErasureReport> erasures,
+      boolean embedded) {
+    this.embedded = embedded;
     this.catchUp = new CatchUp(unread);
     this.erasures = erasures;
     this.damage = damage;
@@ -126,7 +129,8 @@ public final class NodeMonitor {
             damaged(),
             status.peers().stream().filter(Peer::expected).count(),
             erasures.get(),
-            status.paused());
+            status.paused(),
+            embedded);
     writer.tell(gossip -> gossip.report(report));
     List<NodeView> all = new ArrayList<>(others);
     all.add(

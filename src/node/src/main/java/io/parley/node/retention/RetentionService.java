@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -63,6 +64,7 @@ public final class RetentionService {
   private final LateErasures late;
 
   private final DroppedBodies dropped = new DroppedBodies();
+  private volatile BooleanSupplier leftToServers = () -> false;
 
   /**
    * See {@link #describeWith}. The helpers get a lambda that reads this field, as it is set later.
@@ -232,7 +234,16 @@ public final class RetentionService {
    * @return whether no such copy is left, nor can come
    */
   public boolean eraseLateCopies(ErasureCell erasure, VersionVector stable) {
-    return late.erase(erasure, stable);
+    return leftToServers.getAsBoolean() || late.erase(erasure, stable);
+  }
+
+  /**
+   * Skips {@link #eraseLateCopies} while a condition holds. A node that lacks the sites and sinks
+   * of its servers must leave that search to them, and each of them holds the erasure up until
+   * then.
+   */
+  public void leaveSearchesWhile(BooleanSupplier condition) {
+    leftToServers = condition;
   }
 
   private static boolean isInArchive(WriteBatch batch, Entry entry) {

@@ -34,6 +34,11 @@ public record Precondition(Optional<Stamps> match, Optional<Stamps> noneMatch) {
       return new Stamps(true, Set.of());
     }
 
+    /** One stamp, or every stamp for a star. */
+    public static Stamps of(String text) {
+      return text.equals("*") ? all() : new Stamps(false, Set.of(text));
+    }
+
     /** Whether it is one of these. */
     public boolean have(String stamp) {
       return any || named.contains(stamp);

@@ -2,6 +2,7 @@ package io.parley.node.writer;
 
 import io.parley.crdt.VersionVector;
 import io.parley.gossip.GossipStatus;
+import io.parley.gossip.NodeReport;
 import io.parley.gossip.Peer;
 import io.parley.replica.Stamp;
 import java.util.List;
@@ -75,6 +76,15 @@ public final class Reports {
     return peers.stream().anyMatch(peer -> peer.state() == Peer.State.LIVE);
   }
 
+  /** Whether a peer that is no embedded node is reachable, and so could do a server's work. */
+  public boolean hasLiveServer() {
+    return peers.stream().anyMatch(Reports::isLiveServer);
+  }
+
+  private static boolean isLiveServer(Peer peer) {
+    return peer.state() == Peer.State.LIVE && peer.report().filter(NodeReport::embedded).isEmpty();
+  }
+
   public List<String> unreachable() {
     List<String> names = names(peer -> peer.state() != Peer.State.LIVE);
     return names.isEmpty() && hasUnknownNodes ? List.of(UNKNOWN) : names;
@@ -100,11 +110,11 @@ public final class Reports {
   }
 
   /**
-   * How many reachable peers have a lower id. Nodes use this to take turns at work that only one of
-   * them should do, such as closing a period: the node with rank 0 goes first.
+   * How many reachable servers have a lower id. Servers use this to take turns at work that only
+   * one of them should do, such as closing a period: the node with rank 0 goes first.
    */
   public int rank(String self) {
-    return names(peer -> peer.state() == Peer.State.LIVE && peer.node().compareTo(self) < 0).size();
+    return names(peer -> isLiveServer(peer) && peer.node().compareTo(self) < 0).size();
   }
 
   private List<String> names(Predicate<Peer> test) {

@@ -70,8 +70,9 @@ public final class CellLookup {
     return own;
   }
 
+  /** The cells of a name; null if only the database can tell. */
   @SuppressWarnings("unchecked") // The key has the kind.
-  private <C extends NamedCell> @Nullable List<C> cached(CellKind<C> kind, CellKey key) {
+  public <C extends NamedCell> @Nullable List<C> cached(CellKind<C> kind, CellKey key) {
     return CellCache.takes(kind) ? (List<C>) cache.get(key) : null;
   }
 

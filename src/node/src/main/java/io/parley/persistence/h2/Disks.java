@@ -12,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Tells whether two folders are on the same physical disk, so that one failure would lose both. */
 @NullMarked
-final class Disks {
+public final class Disks {
   private Disks() {}
 
   /**
@@ -44,7 +44,12 @@ final class Disks {
   }
 
   static boolean isVolatile(String type, String source) {
-    return type.matches("(dev)?tmpfs|ramfs|overlay") || source.matches("/dev/z?ram\\d+");
+    return type.equals("overlay") || isInMemory(type, source);
+  }
+
+  /** Whether a file system ends with the machine's power. */
+  public static boolean isInMemory(String type, String source) {
+    return type.matches("(dev)?tmpfs|ramfs") || source.matches("/dev/z?ram\\d+");
   }
 
   private static long device(Path folder) throws IOException {

@@ -287,7 +287,7 @@ public final class ElementType implements DataType<Element> {
   }
 
   /** Takes an entity tag with its quotes too. */
-  static ElementVersion version(String field, String text) {
+  public static ElementVersion version(String field, String text) {
     boolean quoted = text.length() > 1 && text.startsWith("\"") && text.endsWith("\"");
     return ElementVersion.parse(quoted ? text.substring(1, text.length() - 1) : text)
         .orElseThrow(

@@ -18,7 +18,7 @@ import java.util.Optional;
  * Parses the expiry of a register, a set's member or a map's entry: a duration, an RFC 3339 time or
  * an HTTP date.
  */
-final class ExpiryText {
+public final class ExpiryText {
   static final String FORMS =
       "a duration such as 30s, 10m, 7d or PT30S, or a time such as 2031-01-01T00:00:00Z";
 
@@ -39,14 +39,26 @@ final class ExpiryText {
    */
   static Expiry parse(String field, String text) {
     Optional<Instant> time = Rfc3339.parse(text.strip()).or(() -> httpDate(text.strip()));
-    if (time.isEmpty()) {
-      // Adding the duration to the epoch only serves to convert it to microseconds, rounded up.
-      return new Expiry.After(Times.microsRoundedUp(Instant.EPOCH.plus(duration(field, text))));
+    return time.isEmpty() ? after(field, text, duration(field, text)) : at(field, text, time.get());
+  }
+
+  /**
+   * @param text how the caller has written it, for the error
+   */
+  public static Expiry after(String field, Object text, Duration duration) {
+    if (!duration.isPositive() || duration.compareTo(LONGEST) > 0) {
+      throw invalid(field, text, "a duration above 0 and up to " + LONGEST.toDays() + " days");
     }
-    if (!time.get().isAfter(Instant.EPOCH) || time.get().isAfter(LATEST)) {
+    // Adding the duration to the epoch only serves to convert it to microseconds, rounded up.
+    return new Expiry.After(Times.microsRoundedUp(Instant.EPOCH.plus(duration)));
+  }
+
+  /** As {@link #after}, for a fixed time. */
+  public static Expiry at(String field, Object text, Instant time) {
+    if (!time.isAfter(Instant.EPOCH) || time.isAfter(LATEST)) {
       throw invalid(field, text, "a time after " + Instant.EPOCH + " and before the year 10000");
     }
-    return new Expiry.At(Times.microsRoundedUp(time.get()));
+    return new Expiry.At(Times.microsRoundedUp(time));
   }
 
   private static Optional<Instant> httpDate(String text) {
@@ -58,19 +70,15 @@ final class ExpiryText {
   }
 
   private static Duration duration(String field, String text) {
-    Duration duration;
     try {
-      duration = Durations.parse(text);
+      return Durations.parse(text);
     } catch (DateTimeParseException e) {
       throw invalid(field, text, DurationText.want(e, FORMS));
     }
-    if (duration.isNegative() || duration.isZero() || duration.compareTo(LONGEST) > 0) {
-      throw invalid(field, text, "a duration above 0 and up to " + LONGEST.toDays() + " days");
-    }
-    return duration;
   }
 
-  private static RequestException invalid(String field, String text, String want) {
-    return RequestException.invalid("%s: got %s, want %s".formatted(field, Quoted.of(text), want));
+  private static RequestException invalid(String field, Object text, String want) {
+    return RequestException.invalid(
+        "%s: got %s, want %s".formatted(field, Quoted.of(text.toString()), want));
   }
 }

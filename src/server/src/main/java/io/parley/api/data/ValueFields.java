@@ -47,16 +47,25 @@ public final class ValueFields {
           case "text" -> text(fields, mediaType.orElse("text/plain;charset=utf-8"));
           default -> new Value(MediaTypes.BYTES, base64(fields));
         };
+    if (mediaType.isPresent()) {
+      return checked(mediaType.get(), value.bytes(), settings);
+    }
+    requireWithinLimit(value.bytes(), settings);
+    return value;
+  }
+
+  /** Refuses a value that is too large, or that is not what its media type says. */
+  public static Value checked(String mediaType, byte[] bytes, Settings settings) {
+    requireWithinLimit(bytes, settings);
+    return new Value(mediaType, TextBody.payload(mediaType, bytes));
+  }
+
+  private static void requireWithinLimit(byte[] bytes, Settings settings) {
     int max = settings.get(LimitSettings.MAX_VALUE);
-    if (value.bytes().length > max) {
+    if (bytes.length > max) {
       throw RequestException.tooLarge(
-          "value: got %d bytes, want at most %d (parley.max-value)"
-              .formatted(value.bytes().length, max));
+          "value: got %d bytes, want at most %d (parley.max-value)".formatted(bytes.length, max));
     }
-    if (mediaType.isEmpty()) {
-      return value;
-    }
-    return new Value(mediaType.get(), TextBody.payload(mediaType.get(), value.bytes()));
   }
 
   private static boolean suits(String mediaType, String field) {

@@ -11,7 +11,6 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Reads the precondition and the expiry of a write, from its headers or from its batch line. */
 final class WriteTerms {
@@ -40,12 +39,7 @@ final class WriteTerms {
   }
 
   private static Optional<Precondition.Stamps> stamps(JsonFields line, String name) {
-    return line.text(name, "a stamp in a string, or \"*\"")
-        .map(
-            text ->
-                text.equals("*")
-                    ? Precondition.Stamps.all()
-                    : new Precondition.Stamps(false, Set.of(text)));
+    return line.text(name, "a stamp in a string, or \"*\"").map(Precondition.Stamps::of);
   }
 
   static Expiry expiry(HttpServletRequest request) {

@@ -144,7 +144,7 @@ public final class ReceiptRequest {
     return this;
   }
 
-  Duration timeout() {
+  public Duration timeout() {
     return timeout;
   }
 

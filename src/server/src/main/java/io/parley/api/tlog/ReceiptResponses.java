@@ -40,7 +40,6 @@ public class ReceiptResponses {
   public CompletableFuture<?> signatures(List<ReceiptRequest> receipts) {
     return CompletableFuture.allOf(
         receipts.stream()
-            .filter(receipt -> !receipt.timeout().isZero() && !receipt.isComplete())
             .map(receipt -> ReceiptWait.start(receipt, heads.get(), scheduler::after))
             .toArray(CompletableFuture<?>[]::new));
   }

@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * Waits for a receipt's signatures without a thread. The callers' quotas limit the number of waits.
  * Thread-safe.
  */
-final class ReceiptWait {
+public final class ReceiptWait {
   private static final System.Logger LOG = System.getLogger(ReceiptWait.class.getName());
 
   /**
@@ -21,7 +21,7 @@ final class ReceiptWait {
   static final Duration COSIGNING = Duration.ofSeconds(2);
 
   /** Runs a task later, unless it is cancelled. */
-  interface Timers {
+  public interface Timers {
     Future<?> after(Duration delay, Runnable task);
   }
 
@@ -38,7 +38,11 @@ final class ReceiptWait {
   }
 
   /** Completes when the receipt should be read, which also reports any missing signature. */
-  static CompletableFuture<?> start(ReceiptRequest request, HeadService heads, Timers timers) {
+  public static CompletableFuture<?> start(
+      ReceiptRequest request, HeadService heads, Timers timers) {
+    if (request.timeout().isZero() || request.isComplete()) {
+      return CompletableFuture.completedFuture(null);
+    }
     ReceiptWait wait = new ReceiptWait(request, timers);
     AutoCloseable listener = heads.onChange(wait::check);
     CompletableFuture<?> closed = wait.ended.thenRun(() -> close(listener));

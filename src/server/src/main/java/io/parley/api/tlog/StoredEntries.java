@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The entries in a node's database and its archive. */
-record StoredEntries(NodeStatus node, Service<LogReader> reader, WholeLog log)
+public record StoredEntries(NodeStatus node, Service<LogReader> reader, WholeLog log)
     implements LogEntries {
   @Override
   public ReplicaState state() {

@@ -1,6 +1,9 @@
 package io.parley.client.testing;
 
 import io.parley.api.http.QueryFlag;
+import io.parley.api.local.Call;
+import io.parley.api.local.Reply;
+import io.parley.api.local.Routes;
 import io.parley.api.text.Json;
 import io.parley.app.correction.http.CorrectionList;
 import io.parley.app.correction.http.CorrectionWrites;
@@ -24,7 +27,7 @@ final class CorrectionRoutes {
         CorrectionList.page(
             node.data().wholeLog(),
             filter,
-            LogRoutes.source(node, filter, true),
+            node.list(filter, true),
             call.parameter("limit"),
             call.parameter("after")));
   }

@@ -41,7 +41,7 @@ public final class InMemoryCluster implements AutoCloseable {
   private InMemoryCluster(List<String> ids) {
     this.ids = ids;
     this.nodes = new MemoryNodes(ids);
-    this.http = new MemoryHttpClient(nodes);
+    this.http = nodes.http();
   }
 
   /** Starts 1 to 32 empty, connected nodes, named {@code n1}, {@code n2} and so on. */

@@ -1,8 +1,6 @@
 package io.parley.client.testing;
 
-import io.parley.api.tlog.LogEntries;
 import io.parley.api.tlog.SignedLogs;
-import io.parley.crdt.Origin;
 import io.parley.gossip.Peer;
 import io.parley.head.HeadsState;
 import io.parley.head.LogTiles;
@@ -11,14 +9,10 @@ import io.parley.local.LocalNetwork;
 import io.parley.local.MemoryTiles;
 import io.parley.node.head.HeadService;
 import io.parley.node.head.WitnessStatus;
-import io.parley.replica.Entry;
-import io.parley.replica.EntryFilter;
-import io.parley.replica.ReplicaState;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Signs the logs of the in-memory cluster, for receipts. Signatures cost far more than writes in
@@ -51,7 +45,7 @@ final class MemoryHeads {
       }
     }
     settle();
-    return new SignedLogs(new NodeHeads(node, listeners), new NodeEntries(node));
+    return new SignedLogs(new NodeHeads(node, listeners), node.entries());
   }
 
   /** Signs all that was written, if proofs are in use. */
@@ -106,29 +100,6 @@ final class MemoryHeads {
     @Override
     public List<Peer> peers() {
       return node.local().status().peers();
-    }
-  }
-
-  private record NodeEntries(MemoryNode node) implements LogEntries {
-    @Override
-    public ReplicaState state() {
-      return node.state();
-    }
-
-    @Override
-    public Optional<Entry> entry(Origin origin, long sequence) {
-      return headers(origin, sequence, sequence + 1).stream().findFirst();
-    }
-
-    @Override
-    public List<Entry> withBodies(List<Entry> headers, EntryFilter filter) {
-      // The entries in memory come with their bodies already.
-      return headers;
-    }
-
-    @Override
-    public List<Entry> headers(Origin origin, long from, long to) {
-      return node.entries(origin, from, to);
     }
   }
 }

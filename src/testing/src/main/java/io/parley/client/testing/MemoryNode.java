@@ -1,41 +1,63 @@
 package io.parley.client.testing;
 
+import io.parley.api.data.CounterExpiries;
+import io.parley.api.data.DataType;
+import io.parley.api.data.WatchQuery;
+import io.parley.api.local.RouteNode;
+import io.parley.api.stream.CellEvents;
+import io.parley.api.tlog.LogEntries;
+import io.parley.api.tlog.ReceiptRequest;
+import io.parley.api.tlog.SignedLogs;
 import io.parley.app.Applications;
 import io.parley.app.correction.service.CorrectionService;
 import io.parley.app.statement.service.Statements;
 import io.parley.app.threshold.service.Thresholds;
 import io.parley.app.view.service.View;
 import io.parley.app.view.service.Views;
-import io.parley.crdt.Origin;
+import io.parley.checkpoint.Checkpoints;
+import io.parley.checkpoint.Retention;
+import io.parley.checkpoint.StateHasher;
 import io.parley.crdt.OriginMap;
 import io.parley.crdt.VersionVector;
 import io.parley.local.LocalNetwork;
 import io.parley.local.LocalNode;
 import io.parley.local.MemoryStore;
 import io.parley.local.MemoryTiles;
+import io.parley.merkle.Hash;
 import io.parley.node.CellFeed;
 import io.parley.node.DataServices;
 import io.parley.node.NodeStatus;
 import io.parley.node.Platform;
 import io.parley.node.checkpoint.CheckpointService;
 import io.parley.node.checkpoint.KeptStates;
+import io.parley.node.checkpoint.StoredStates;
 import io.parley.node.config.ArchiveSettings;
 import io.parley.node.config.LimitSettings;
 import io.parley.node.config.Settings;
 import io.parley.node.erasure.NodeErasures;
+import io.parley.node.group.EventChanges;
+import io.parley.node.group.PartitionStates;
+import io.parley.node.state.CounterExpiryService;
 import io.parley.node.state.EventLog;
 import io.parley.node.writer.NodeClock;
+import io.parley.node.writer.Operation;
+import io.parley.node.writer.Write;
 import io.parley.node.writer.Writes;
+import io.parley.persistence.query.LogSieve;
+import io.parley.persistence.query.NamedPage;
 import io.parley.persistence.wipe.Marks;
 import io.parley.replica.CellKinds;
 import io.parley.replica.Changes;
 import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
 import io.parley.replica.ErasureCell;
+import io.parley.replica.HeaderCell;
 import io.parley.replica.NamedCell;
 import io.parley.replica.OriginState;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.internal.CounterExpiry;
 import io.parley.replica.internal.lane.MarkCell;
+import io.parley.retention.CleanerStatus;
 import io.parley.segment.MemoryPages;
 import io.parley.segment.Segments;
 import java.util.HashMap;
@@ -53,7 +75,7 @@ import java.util.function.Consumer;
  * threads, so {@link MemoryNodes} calls its {@code advance} methods to do a server's background
  * work.
  */
-final class MemoryNode implements NodeStatus {
+final class MemoryNode implements RouteNode {
   /**
    * The default settings, with an archive so that policies may use one. Nothing opens the archive:
    * all entries stay in memory.
@@ -73,9 +95,26 @@ final class MemoryNode implements NodeStatus {
   private final DataServices data;
   private final Applications applications;
   private final NodeErasures erasures;
+  private final MemoryReads reads = new MemoryReads(this);
+  private final Shared shared;
   private boolean needsCleaner;
+  private boolean hasSubmitted;
 
-  MemoryNode(String id, LocalNetwork network) {
+  /** What the cluster keeps for all its nodes together. */
+  interface Shared {
+    MemoryStates states();
+
+    MemoryHeads heads();
+
+    /**
+     * The states that were submitted to checkpoints, by their Merkle roots. A node finds one only
+     * once its header has been replicated there.
+     */
+    Map<Hash, byte[]> submitted();
+  }
+
+  MemoryNode(String id, LocalNetwork network, Shared shared) {
+    this.shared = shared;
     this.network = network;
     Consumer<Changes> committed =
         changes -> {
@@ -148,13 +187,109 @@ final class MemoryNode implements NodeStatus {
     return needsCleaner;
   }
 
-  /** The entries from one sequence up to before another; none unless it has them all. */
-  List<Entry> entries(Origin origin, long from, long to) {
-    List<Entry> found =
-        store.entries(origin, 0, Long.MAX_VALUE, Integer.MAX_VALUE, Long.MAX_VALUE).stream()
-            .filter(entry -> entry.sequence() >= from && entry.sequence() < to)
-            .toList();
-    return found.size() == to - from ? found : List.of();
+  @Override
+  public CleanerStatus cleanerStatus() {
+    return local.cleanerStatus();
+  }
+
+  @Override
+  public EventChanges eventChanges() {
+    return corrections();
+  }
+
+  @Override
+  public CounterExpiries counterExpiries() {
+    return new CounterExpiries(
+        new CounterExpiryService(views().definitions()), reads::counterShares, time());
+  }
+
+  @Override
+  public NamedPage<DataType.Item> items(DataType<?> type, String prefix, String after, int max) {
+    return reads
+        .names(type, prefix, after, max)
+        .map(name -> new DataType.Item(name, () -> type.show(data, name)));
+  }
+
+  @Override
+  public CellEvents watch(WatchQuery query) {
+    return new CellEvents(
+        query.filters(data, this::names),
+        Optional.empty(),
+        query.format(),
+        this::state,
+        data.cells(),
+        feed,
+        () -> {});
+  }
+
+  @Override
+  public LogSieve.Source list(EntryFilter filter, boolean descending) {
+    return (after, max) -> reads.page(filter, descending, after, max);
+  }
+
+  /** The latest selected entries, newest first. */
+  List<Entry> newest(EntryFilter filter, int max) {
+    return reads.page(filter, true, Optional.empty(), max).entries();
+  }
+
+  @Override
+  public long countAfter(VersionVector cursor, EntryFilter filter) {
+    return reads.stored(cursor, filter).count();
+  }
+
+  @Override
+  public LogEntries entries() {
+    return reads;
+  }
+
+  @Override
+  public SignedLogs signedLogs() {
+    return shared.heads().of(this);
+  }
+
+  @Override
+  public void awaitSignatures(ReceiptRequest receipt) {
+    // Only the test can bring another witness into reach.
+  }
+
+  @Override
+  public Checkpoints.Submitted submitState(
+      String checkpoint, String owner, long logicalTime, byte[] state) {
+    StateHasher hasher = new StateHasher(chunk -> {});
+    hasher.update(state);
+    Checkpoints.Submitted submitted =
+        checkpoints()
+            .submit(checkpoint, owner, logicalTime, hasher.head())
+            .toCompletableFuture()
+            .join();
+    shared.submitted().put(submitted.header().root(), state);
+    hasSubmitted = true;
+    return submitted;
+  }
+
+  /** Removes the checkpoints beyond the retention, which a real node does on a timer. */
+  void removeOldCheckpoints() {
+    if (hasSubmitted) {
+      hasSubmitted = false;
+      int retain = checkpoints().policy().retain();
+      Operation<Boolean> removal =
+          batch -> {
+            Retention.apply(batch, retain, checkpoints()::retain, Checkpoints.MAX);
+            return true;
+          };
+      data.batches().commit(new Write<>(removal, 0)).toCompletableFuture().join();
+    }
+  }
+
+  @Override
+  public byte[] submittedState(String checkpoint, String owner) {
+    HeaderCell header = StoredStates.readable(checkpoints().find(checkpoint).checkpoint(), owner);
+    return Objects.requireNonNull(shared.submitted().get(header.root()));
+  }
+
+  @Override
+  public PartitionStates partitionStates() {
+    return shared.states().of(this);
   }
 
   LocalNode local() {
@@ -169,10 +304,6 @@ final class MemoryNode implements NodeStatus {
     return store;
   }
 
-  CellFeed feed() {
-    return feed;
-  }
-
   KeptStates keptStates() {
     return keptStates;
   }
@@ -181,7 +312,8 @@ final class MemoryNode implements NodeStatus {
     keys.forgetBefore(time() - TimeUnit.MICROSECONDS.convert(EventLog.REMEMBERED));
   }
 
-  CheckpointService checkpointService() {
+  @Override
+  public CheckpointService checkpoints() {
     return new CheckpointService(writer, store, new NodeClock(network::time, network::time));
   }
 
@@ -226,7 +358,8 @@ final class MemoryNode implements NodeStatus {
     applications.notifier().advance();
   }
 
-  DataServices data() {
+  @Override
+  public DataServices data() {
     return data;
   }
 

@@ -1,30 +1,36 @@
 package io.parley.client.testing;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import io.parley.api.data.RivalReport;
+import io.parley.api.local.Call;
+import io.parley.api.local.LocalHttpClient;
+import io.parley.api.local.OpenStream;
+import io.parley.api.local.PollRoutes;
+import io.parley.api.local.Reply;
+import io.parley.api.local.Routes;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.Problems;
 import io.parley.api.problem.RequestException;
-import io.parley.api.response.JsonBody;
-import io.parley.api.route.ParleyHeader;
 import io.parley.api.session.ReplicationLevel;
 import io.parley.api.session.Sessions;
-import io.parley.api.session.Target;
 import io.parley.crdt.VersionVector;
 import io.parley.local.LocalNetwork;
+import io.parley.merkle.Hash;
 import io.parley.node.group.Poll;
 import io.parley.node.writer.NodeClock;
+import io.parley.node.writer.ReplicationWaits;
 import java.net.ConnectException;
 import java.net.URI;
+import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -35,7 +41,7 @@ import java.util.function.Supplier;
  * so that tests need not wait. The nodes' clock is the real time plus what the test has advanced.
  * Thread-safe.
  */
-final class MemoryNodes {
+final class MemoryNodes implements LocalHttpClient.Server, MemoryNode.Shared {
   /**
    * How far before the real time the network's clock starts. Joining takes simulated time, which
    * would otherwise put the nodes' clocks ahead.
@@ -51,13 +57,17 @@ final class MemoryNodes {
   /** How soon the nodes notice that something has expired in real time. */
   private static final long CLEANER_TICK_MILLIS = 100;
 
+  /** Also delivers bodies, so that no callback runs under the cluster's lock. Idle threads end. */
+  private static final Executor THREADS = Executors.newCachedThreadPool(MemoryNodes::daemon);
+
   private final NodeClock system = NodeClock.system();
   private final LocalNetwork network;
   private final Map<String, MemoryNode> byHost = new LinkedHashMap<>();
   private final MemoryStates states;
   private final MemoryHeads heads;
   private final MemoryStatements statements;
-  private final Routes routes;
+  private final Map<Hash, byte[]> submitted = new HashMap<>();
+  private final Routes<MemoryNode> routes;
   private final List<OpenStream> streams = new ArrayList<>();
   private long advancedMicros;
   private boolean connected = true;
@@ -73,11 +83,35 @@ final class MemoryNodes {
     // Each cluster has its own origins, so a cursor left by another test skips no entries.
     network =
         new LocalNetwork(system.time() - JOINING_MICROS, ThreadLocalRandom.current().nextLong());
-    ids.forEach(id -> byHost.put(address(id).getHost(), new MemoryNode(id, network)));
+    ids.forEach(id -> byHost.put(address(id).getHost(), new MemoryNode(id, network, this)));
     states = new MemoryStates(network, byHost.values());
     heads = new MemoryHeads(network, byHost.values());
     statements = new MemoryStatements(network, byHost.values());
-    routes = new Routes(states, heads, statements);
+    routes = MemoryRoutes.of(heads, statements);
+  }
+
+  /** A client of these nodes. */
+  HttpClient http() {
+    return new LocalHttpClient(this, THREADS, THREADS);
+  }
+
+  private static Thread daemon(Runnable work) {
+    return Thread.ofPlatform().name("parley-in-memory").daemon().unstarted(work);
+  }
+
+  @Override
+  public MemoryStates states() {
+    return states;
+  }
+
+  @Override
+  public MemoryHeads heads() {
+    return heads;
+  }
+
+  @Override
+  public Map<Hash, byte[]> submitted() {
+    return submitted;
   }
 
   /** No resolver knows this name (RFC 2606). */
@@ -106,7 +140,8 @@ final class MemoryNodes {
     at.forEach(node -> states.damage(node, group, partition));
   }
 
-  synchronized Reply serve(Call call) throws ConnectException {
+  @Override
+  public synchronized Reply serve(Call call) throws ConnectException {
     MemoryNode node = byHost.get(call.request().uri().getHost());
     if (node == null) {
       throw new ConnectException(call.request().uri() + " is not in this in-memory cluster");
@@ -116,25 +151,16 @@ final class MemoryNodes {
     node.forgetOldKeys();
     Reply reply;
     try {
-      reply =
-          Optional.ofNullable(call.header("Parley-Target"))
-              .flatMap(target -> Target.problem(target, node))
-              .map(problem -> Reply.of(problem, call))
-              .orElseGet(() -> serve(node, call));
+      reply = call.misdirected(node).orElseGet(() -> serve(node, call));
     } catch (RuntimeException e) {
       reply = Reply.of(Problems.of(e), call);
     }
-    return reply
-        .with("Parley-Served-By", node.state().current().toString())
-        .with(ParleyHeader.TIME.label(), Long.toString(node.hybridTime()))
-        .with(ParleyHeader.CURSOR.label(), Sessions.cursor(node.state()));
+    return reply.from(node, node.state());
   }
 
   private Reply serve(MemoryNode node, Call call) {
-    Optional<ReplicationLevel> level =
-        ReplicationLevel.of(call.header(ReplicationLevel.HEADER), null);
-    VersionVector seen =
-        Sessions.versions(call.request().headers().allValues(ParleyHeader.CURSOR.label()));
+    Optional<ReplicationLevel> level = call.level();
+    VersionVector seen = call.demanded();
     Reply first =
         serveOnceCaughtUp(
             () -> {
@@ -145,6 +171,7 @@ final class MemoryNodes {
             });
     Poll poll = first.poll();
     Reply reply = poll == null ? first : await(poll);
+    node.removeOldCheckpoints();
     replicate();
     return level.map(asked -> withHolders(call, reply, node, asked)).orElse(reply);
   }
@@ -196,20 +223,13 @@ final class MemoryNodes {
             .map(node -> node.state().current().node())
             .toList();
     boolean enough = holders.size() >= level.count().applyAsInt(byHost.size());
-    // The response to a batch also says whether its writes to sets and maps have rivals, which is
-    // known only now that they are replicated.
-    Reply reported =
-        call.matches("POST batch")
-            ? Reply.json(
-                new RivalReport(JsonBody.of(new String(reply.body(), UTF_8)), writer.data())
-                    .withRivals(holders.size() > byHost.size() / 2)
-                    .bytes())
-            : reply;
-    return (enough ? reported : reported.withStatus(202))
-        .with(ReplicationLevel.HEADER, String.join(", ", holders));
+    boolean majority = holders.size() > byHost.size() / 2;
+    return reply.heldBy(
+        new ReplicationWaits.Result(holders, enough, majority), call, writer.data());
   }
 
-  synchronized void open(OpenStream stream) {
+  @Override
+  public synchronized void open(OpenStream stream) {
     streams.add(stream);
     stream.send();
     scheduleTick();

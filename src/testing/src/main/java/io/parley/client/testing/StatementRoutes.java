@@ -2,14 +2,15 @@ package io.parley.client.testing;
 
 import io.parley.api.csv.CsvRequest;
 import io.parley.api.http.AcceptHeader;
+import io.parley.api.local.Call;
+import io.parley.api.local.Reply;
+import io.parley.api.local.Routes;
 import io.parley.app.statement.http.CustomerFile;
 import io.parley.app.statement.http.StatementCsv;
 import io.parley.app.statement.http.StatementQuery;
 import io.parley.app.statement.service.Statements;
 import io.parley.replica.EntryFilter;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -17,7 +18,7 @@ import java.util.function.Supplier;
 record StatementRoutes(MemoryStatements statements, MemoryHeads heads) {
   private static final String PERIOD = "views/*/periods/*";
 
-  void addTo(Map<String, BiFunction<MemoryNode, Call, Reply>> routes) {
+  void addTo(Routes<MemoryNode> routes) {
     routes.put(
         "GET views/*/periods", (node, call) -> Reply.json(query(node, call).periods().get()));
     routes.put(

@@ -6,6 +6,8 @@ import io.parley.access.Role;
 import io.parley.access.User;
 import io.parley.access.Users;
 import io.parley.api.http.JsonFields;
+import io.parley.api.local.Call;
+import io.parley.api.local.Reply;
 import io.parley.api.text.Json;
 import io.parley.api.token.TokenRequests;
 import io.parley.app.view.http.LinkWarnings;

@@ -2,6 +2,9 @@ package io.parley.client.testing;
 
 import io.parley.api.definition.Definitions;
 import io.parley.api.http.QueryFlag;
+import io.parley.api.local.Call;
+import io.parley.api.local.Reply;
+import io.parley.api.local.Routes;
 import io.parley.api.response.DataWrite;
 import io.parley.app.threshold.http.ThresholdCalls;
 import io.parley.app.view.http.DryRun;
@@ -10,15 +13,13 @@ import io.parley.app.view.http.ViewQuery;
 import io.parley.app.view.http.ViewType;
 import io.parley.replica.EntryFilter;
 import jakarta.json.JsonObjectBuilder;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiFunction;
 
 /** Serves the routes that define and query views in the in-memory cluster. */
 final class ViewRoutes {
   private ViewRoutes() {}
 
-  static void addTo(Map<String, BiFunction<MemoryNode, Call, Reply>> routes) {
+  static void addTo(Routes<MemoryNode> routes) {
     routes.put("GET views", (node, call) -> Reply.json(definitions(node).list()));
     routes.put("GET views/*", (node, call) -> Reply.json(definitions(node).one(call.segment(1))));
     routes.put("PUT views/*", ViewRoutes::put);
@@ -39,7 +40,7 @@ final class ViewRoutes {
         new ViewType(node.views(), node.statements(), EntryFilter.ALL, call.parameter("from"))
             .ifAbsent(call.parameter("ifAbsent"))
             .with(QueryFlag.confirmation(call.parameter("confirm")));
-    DryRun.Latest latest = (filter, max) -> LogRoutes.newest(node, filter, max);
+    DryRun.Latest latest = (filter, max) -> node.newest(filter, max);
     if (QueryFlag.of("dryRun", call.parameter("dryRun"))) {
       return Reply.json(DryRun.of(type, name, call.body(), call.parameter("limit"), latest));
     }

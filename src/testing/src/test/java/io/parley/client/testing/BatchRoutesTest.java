@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.api.local.Call;
+import io.parley.api.local.Reply;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import java.io.StringReader;

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.api.local.Call;
+import io.parley.api.local.Reply;
 import io.parley.it.support.JsonText;
 import jakarta.json.JsonObject;
 import java.io.UncheckedIOException;

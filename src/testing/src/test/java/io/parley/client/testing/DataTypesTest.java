@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.parley.api.data.DataType;
 import io.parley.api.data.DataTypes;
+import io.parley.api.local.Call;
+import io.parley.api.local.Reply;
 import io.parley.api.stream.EventSource;
 import java.io.IOException;
 import java.net.http.HttpRequest;

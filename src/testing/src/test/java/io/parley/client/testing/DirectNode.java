@@ -2,6 +2,9 @@ package io.parley.client.testing;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.parley.api.local.Call;
+import io.parley.api.local.Reply;
+import io.parley.api.local.Routes;
 import io.parley.api.problem.Problems;
 import io.parley.local.LocalNetwork;
 import java.net.URI;
@@ -23,17 +26,13 @@ public final class DirectNode {
 
   private final LocalNetwork network;
   private final MemoryNode node;
-  private final Routes routes;
+  private final Routes<MemoryNode> routes;
 
   public DirectNode(Instant start) {
     network = new LocalNetwork(ChronoUnit.MICROS.between(Instant.EPOCH, start), 1);
-    node = new MemoryNode("n1", network);
+    node = new MemoryNode("n1", network, null);
     List<MemoryNode> all = List.of(node);
-    routes =
-        new Routes(
-            new MemoryStates(network, all),
-            new MemoryHeads(network, all),
-            new MemoryStatements(network, all));
+    routes = MemoryRoutes.of(new MemoryHeads(network, all), new MemoryStatements(network, all));
   }
 
   /** Lets a millisecond pass. */

@@ -77,7 +77,7 @@ final class FaultyCluster implements AutoCloseable {
   }
 
   private final MemoryNodes nodes = new MemoryNodes(NODES);
-  private final HttpClient http = new MemoryHttpClient(nodes);
+  private final HttpClient http = nodes.http();
 
   /** Starts building a client of all nodes, with this one first. */
   Connection connection(String first, Faults faults) {

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.parley.api.local.Call;
+import io.parley.api.local.Reply;
 import io.parley.client.Codec;
 import io.parley.client.Parley;
 import io.parley.client.RefusedException;

@@ -23,7 +23,7 @@ abstract class InterceptingClient extends HttpClient {
   final HttpClient http;
 
   InterceptingClient(MemoryNodes nodes) {
-    http = new MemoryHttpClient(nodes);
+    http = nodes.http();
   }
 
   @Override

@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.parley.api.local.Call;
+import io.parley.api.local.Reply;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.Problems;
 import io.parley.api.problem.RequestException;
@@ -23,6 +25,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -50,13 +53,13 @@ class ProcessorNetworkTest {
   private static final String CHECKPOINT = "POST groups/g/partitions/0/checkpoints";
 
   private final MemoryNodes nodes = new MemoryNodes(List.of("n1", "n2"));
-  private final MemoryHttpClient memory = new MemoryHttpClient(nodes);
+  private final HttpClient memory = nodes.http();
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final List<Call> requests = new CopyOnWriteArrayList<>();
   private final RecordingListener listener = new RecordingListener();
   private final AtomicInteger calls = new AtomicInteger();
   private volatile BiFunction<Call, Reply, Reply> fault = (call, reply) -> reply;
-  private volatile MemoryHttpClient behindFirst = memory;
+  private volatile HttpClient behindFirst = memory;
   private HttpServer first;
   private HttpServer second;
   private Parley client;
@@ -117,7 +120,12 @@ class ProcessorNetworkTest {
           fault.apply(
               call,
               new Reply(
-                  response.statusCode(), response.headers().map(), response.body(), null, null));
+                  response.statusCode(),
+                  response.headers().map(),
+                  response.body(),
+                  null,
+                  null,
+                  List.of()));
       reply.fields().forEach(exchange.getResponseHeaders()::put);
       exchange.sendResponseHeaders(
           reply.statusCode(), reply.body().length == 0 ? -1 : reply.body().length);
@@ -245,7 +253,7 @@ class ProcessorNetworkTest {
   void aNodeThatReturnsEmptyDoesNotMeanThatTheGroupIsDeleted() {
     Processor processor = counting();
     handle(processor, "a");
-    behindFirst = new MemoryHttpClient(new MemoryNodes(List.of("n1")));
+    behindFirst = new MemoryNodes(List.of("n1")).http();
     processor.awaitCaughtUp(WAIT);
     assertEquals(Set.of(0), processor.partitions());
     assertEquals(List.of(), listener.failures);

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.api.local.Call;
+import io.parley.api.local.Reply;
 import io.parley.client.AppendOptions;
 import io.parley.client.AtomicBatch;
 import io.parley.client.Codec;
@@ -44,7 +46,7 @@ abstract class SavepointFixture {
   static Parley connect(MemoryNodes cluster, String node) {
     return Parley.at(MemoryNodes.address(node))
         .login("test", "test")
-        .httpClient(new MemoryHttpClient(cluster))
+        .httpClient(cluster.http())
         .connect();
   }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.api.local.Call;
 import io.parley.checkpoint.Chunk;
 import io.parley.checkpoint.StateHasher;
 import jakarta.json.Json;

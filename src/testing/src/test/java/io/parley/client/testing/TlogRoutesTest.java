@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.parley.api.local.Call;
+import io.parley.api.local.Reply;
 import io.parley.head.HeadsState;
 import io.parley.local.LocalNetwork;
 import io.parley.merkle.Hash;
@@ -100,7 +102,7 @@ class TlogRoutesTest {
   @Test
   void aNodeHasNoKeysUntilAProofIsAskedFor() {
     LocalNetwork network = new LocalNetwork(1_700_000_000_000_000L, 1);
-    MemoryNode node = new MemoryNode("n1", network);
+    MemoryNode node = new MemoryNode("n1", network, null);
     MemoryHeads heads = new MemoryHeads(network, List.of(node));
     node.local().write(batch -> batch.append("text/plain", new byte[1]));
     heads.settle();

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /**
@@ -45,13 +46,23 @@ public final class LateRows {
   /** What the pass has searched for. */
   private List<?> basis = List.of();
 
-  private LateRows(Views views, Platform node) {
+  private final BooleanSupplier leftToServers;
+
+  private LateRows(Views views, Platform node, BooleanSupplier leftToServers) {
+    this.leftToServers = leftToServers;
     this.node = node;
     this.views = views;
   }
 
   public static Component component(Views views, Platform node) {
-    LateRows rows = new LateRows(views, node);
+    return component(views, node, () -> false);
+  }
+
+  /**
+   * @param leftToServers while it holds, this node does not search, and holds up no erasure
+   */
+  public static Component component(Views views, Platform node, BooleanSupplier leftToServers) {
+    LateRows rows = new LateRows(views, node, leftToServers);
     SerialTask task = new SerialTask(node.executor(), rows::advanceIfDue);
     return new Component("late rows")
         .committed(changes -> rows.due.compareAndSet(false, PendingSearch.isChangedBy(changes)))
@@ -79,7 +90,7 @@ public final class LateRows {
   /** Searches for a while, and returns whether nothing is left to do. */
   private synchronized boolean advance() {
     try {
-      return search(PendingSearch.stored(node.store()));
+      return leftToServers.getAsBoolean() || search(PendingSearch.stored(node.store()));
     } catch (StoreException | ArchiveException | ParleyException | CompletionException e) {
       LOG.log(System.Logger.Level.DEBUG, "Late rows will be erased later", e);
       return false;

@@ -4,16 +4,18 @@ import io.parley.client.ParleyMap;
 import io.parley.client.ParleySet;
 import io.parley.client.RefusedException;
 import io.parley.client.ReplicationLevel;
+import io.parley.client.SetMember;
 import io.parley.client.Written;
 import io.parley.client.internal.Arguments;
 import io.parley.client.internal.ClaimNames;
 import io.parley.client.internal.http.Calls;
-import io.parley.client.internal.json.Json;
-import io.parley.client.internal.json.JsonObject;
 import io.parley.client.internal.operation.CollectionType;
 import io.parley.client.internal.operation.Condition;
 import io.parley.client.internal.operation.Expiry;
+import io.parley.client.internal.operation.Item;
+import io.parley.client.internal.operation.ItemType;
 import io.parley.client.internal.operation.Operation;
+import io.parley.client.internal.operation.Result;
 import io.parley.client.internal.operation.Value;
 import io.parley.client.internal.write.Write;
 import java.time.Duration;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
@@ -69,28 +72,29 @@ public record ElementLines(Nodes nodes, CollectionType type, String name, Expiry
     return new Operation.RemoveElement(type, name, Arguments.element(type.term(), key), condition);
   }
 
-  public CompletableFuture<String> send(Operation operation) {
+  public CompletableFuture<Result> send(Operation operation) {
     return nodes.write(Write.of(operation));
   }
 
   public CompletableFuture<Written> write(String key, Optional<Value> value, Condition condition) {
-    return send(writing(key, value, condition)).thenApply(ElementLines::written);
+    return send(writing(key, value, condition))
+        .thenApply(result -> ((Result.ElementWritten) result).written());
   }
 
   /** The result says whether a value was removed. */
   public CompletableFuture<Boolean> remove(String key, Condition condition) {
     return send(removing(key, condition))
-        .thenApply(response -> Json.members(response).findNumber("removed").orElse(0) > 0);
+        .thenApply(result -> ((Result.ElementRemoved) result).any());
   }
 
   /** Reads all pages of the collection, by member or key. */
-  public <T> CompletableFuture<Map<String, T>> list(Function<JsonObject, T> item) {
-    boolean set = type == CollectionType.SET;
-    return new Listing(nodes, (set ? "sets/" : "maps/") + Nodes.segment(name))
-        .readBy(
-            set ? "member" : "key",
-            key -> !ClaimNames.includes(key),
-            json -> item.apply(Json.members(json)));
+  public <T> CompletableFuture<Map<String, T>> list(BiFunction<String, Item, T> item) {
+    return items().list(name, key -> !ClaimNames.includes(key), item);
+  }
+
+  /** Reads single members or keys. */
+  public Items items() {
+    return nodes.items(type == CollectionType.SET ? ItemType.SET : ItemType.MAP);
   }
 
   /** Removes the values that a listing finds. */
@@ -99,7 +103,10 @@ public record ElementLines(Nodes nodes, CollectionType type, String name, Expiry
   }
 
   private CompletableFuture<Void> removeListed() {
-    return list(item -> item.text("version"))
+    return list((_, item) ->
+            item instanceof Item.Member(SetMember member)
+                ? member.version()
+                : ((Item.Values) item).version())
         .thenCompose(
             versions -> {
               List<Map.Entry<String, String>> all = List.copyOf(versions.entrySet());
@@ -117,17 +124,5 @@ public record ElementLines(Nodes nodes, CollectionType type, String name, Expiry
         versions.stream()
             .map(one -> remove(one.getKey(), new Condition.Replacing(one.getValue())))
             .toArray(CompletableFuture<?>[]::new));
-  }
-
-  /** Reads a node's response to the write of an element. */
-  public static Written written(String json) {
-    return written(Json.members(json));
-  }
-
-  public static Written written(JsonObject response) {
-    return new Written(
-        response.text("stamp"),
-        (int) response.findNumber("values").orElse(0),
-        response.isTrue("alone"));
   }
 }

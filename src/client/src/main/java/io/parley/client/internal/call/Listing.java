@@ -2,13 +2,12 @@ package io.parley.client.internal.call;
 
 import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.json.Json;
-import io.parley.text.internal.PathNames;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 /** Reads all pages of a list of named items. */
 public record Listing(Nodes nodes, String path) {
@@ -23,35 +22,27 @@ public record Listing(Nodes nodes, String path) {
 
   /** As {@link #read}, for items that another field identifies. */
   public <T> CompletableFuture<Map<String, T>> readBy(String field, Function<String, T> value) {
-    return readBy(field, _ -> true, value);
+    return Pending.read(nodes, readFrom(field, Optional.empty(), value, new LinkedHashMap<>()));
   }
 
-  /** The same, without the items whose names are not wanted. */
-  public <T> CompletableFuture<Map<String, T>> readBy(
-      String field, Predicate<String> wanted, Function<String, T> value) {
-    return Pending.read(nodes, readFrom(field, wanted, "", value, new LinkedHashMap<>()));
+  /** The path of one page of a list. */
+  static String pageOf(String list, Optional<String> after) {
+    return Nodes.withParameter(
+        Nodes.withParameter(list, "limit", "1000"), "after", after.orElse(""));
   }
 
   private <T> CompletableFuture<Map<String, T>> readFrom(
-      String field,
-      Predicate<String> wanted,
-      String position,
-      Function<String, T> value,
-      Map<String, T> items) {
+      String field, Optional<String> after, Function<String, T> value, Map<String, T> items) {
     return nodes
-        .read(Nodes.withParameter(path, "limit", "1000") + position)
+        .read(pageOf(path, after))
         .thenApply(Calls::object)
         .thenCompose(
             page -> {
               for (String item : Json.items(page.json("items"))) {
-                String name = Json.members(item).text(field);
-                if (wanted.test(name)) {
-                  items.put(name, value.apply(item));
-                }
+                items.put(Json.members(item).text(field), value.apply(item));
               }
               return page.has("next")
-                  ? readFrom(
-                      field, wanted, "&after=" + PathNames.encoded(page.text("next")), value, items)
+                  ? readFrom(field, page.find("next"), value, items)
                   : CompletableFuture.completedFuture(Collections.unmodifiableMap(items));
             });
   }

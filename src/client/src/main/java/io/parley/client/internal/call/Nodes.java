@@ -10,10 +10,11 @@ import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.http.Request;
 import io.parley.client.internal.http.Threads;
 import io.parley.client.internal.http.Versions;
+import io.parley.client.internal.operation.ItemType;
+import io.parley.client.internal.operation.Result;
 import io.parley.client.internal.watch.Watches;
 import io.parley.client.internal.write.Endpoint;
 import io.parley.client.internal.write.Endpoints;
-import io.parley.client.internal.write.Line;
 import io.parley.client.internal.write.Write;
 import io.parley.text.internal.PathNames;
 import java.net.URI;
@@ -25,11 +26,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -38,9 +38,9 @@ import java.util.stream.Stream;
  * It chooses the node for each call: the first one that is up, in the order in which they were
  * named. Thread-safe.
  *
- * <p>A call takes one of three paths. A {@linkplain #write(Write) write} is queued at an {@link
- * Endpoint}, and shares a batch request with concurrent writes. Any other change is a {@link
- * SingleCall}, with a request of its own. A read is a {@link FailoverRead}.
+ * <p>A call takes one of three paths. A {@linkplain #write(Write) write} or a read of {@linkplain
+ * #items items} goes to the {@link Backend}. Any other change is a {@link SingleCall}, with a
+ * request of its own. Any other read is a {@link FailoverRead}.
  *
  * <p>{@link #withLevel}, {@link #at}, {@link #withTimeout} and {@link #after} return <b>views</b>,
  * which differ in one setting and share everything else.
@@ -48,9 +48,6 @@ import java.util.stream.Stream;
 public final class Nodes {
   /** A longer cursor travels in a body, because servers limit the size of headers. */
   private static final int MAX_URL_CURSOR = 2000;
-
-  /** The memory that a write takes in addition to its bytes. */
-  private static final int OVERHEAD = 512;
 
   /** How long one node may take for a read, before the next one is asked. */
   private static final Duration READ = Duration.ofSeconds(5);
@@ -80,12 +77,9 @@ public final class Nodes {
   /** Whether a {@link #check} is under way. */
   private final AtomicBoolean checking;
 
-  /** Has a permit for each further byte that may wait to be written. */
-  private final Semaphore room;
-
-  private final int capacity;
+  private final WriteRoom room;
+  private final Backend backend;
   private final Watches watches;
-  private final SharedReads sharedReads;
   private final Watches liveMaps;
   private final Closing closing;
 
@@ -118,6 +112,19 @@ public final class Nodes {
    */
   public Nodes(
       List<URI> addresses, Endpoints endpoints, Calls calls, Duration timeout, int capacity) {
+    this(addresses, endpoints, calls, timeout, capacity, http -> http);
+  }
+
+  /**
+   * @param backend chooses the backend, given the one that uses HTTP
+   */
+  public Nodes(
+      List<URI> addresses,
+      Endpoints endpoints,
+      Calls calls,
+      Duration timeout,
+      int capacity,
+      UnaryOperator<Backend> backend) {
     this.addresses = addresses;
     this.calls = calls;
     this.endpoints = endpoints;
@@ -125,8 +132,7 @@ public final class Nodes {
     this.after = Versions.NONE;
     this.client = this;
     this.checking = new AtomicBoolean();
-    this.capacity = capacity;
-    this.room = new Semaphore(capacity);
+    this.room = new WriteRoom(capacity);
     this.watches = Watches.forCallbacks(calls, new StreamNodes());
     this.liveMaps = Watches.forLiveMaps(calls, new StreamNodes());
     this.closing = new Closing();
@@ -137,7 +143,7 @@ public final class Nodes {
     this.warnings = new NodeWarnings();
     this.levels = new ConcurrentHashMap<>(Map.of(endpoints.level(), endpoints));
     this.pinned = new ConcurrentHashMap<>();
-    this.sharedReads = new SharedReads(this);
+    this.backend = backend.apply(new HttpBackend(this));
   }
 
   private Nodes(
@@ -149,7 +155,6 @@ public final class Nodes {
     this.calls = client.calls;
     this.endpoints = endpoints;
     this.timeout = timeout;
-    this.capacity = client.capacity;
     this.room = client.room;
     this.watches = client.watches;
     this.liveMaps = client.liveMaps;
@@ -161,7 +166,7 @@ public final class Nodes {
     this.warnings = client.warnings;
     this.levels = client.levels;
     this.pinned = client.pinned;
-    this.sharedReads = client.sharedReads;
+    this.backend = client.backend;
   }
 
   /** The same client with another level for its writes. */
@@ -273,13 +278,13 @@ public final class Nodes {
   }
 
   /** What reads must see besides the session's versions. */
-  Versions demanded() {
+  public Versions demanded() {
     return after;
   }
 
   /** A cursor for another process, which covers what reads see here. */
   public String cursor() {
-    return calls.cursor(after);
+    return calls.cursor(backend.seen().merge(after));
   }
 
   /** Records that a node has not responded to a call. */
@@ -353,9 +358,9 @@ public final class Nodes {
     return watches;
   }
 
-  /** Reads counters, maxima and registers. */
-  public SharedReads.Caller sharedReads() {
-    return sharedReads.caller(this);
+  /** Reads counters, maxima, registers, members or keys. */
+  public Items items(ItemType type) {
+    return new Items(this, backend, type);
   }
 
   /** Returns the stream that serves the live maps, which no callback can hold up. */
@@ -398,7 +403,11 @@ public final class Nodes {
             ? List.of(address)
             : Stream.concat(Stream.of(address), addresses.stream()).toList();
     return new Nodes(
-        search, Endpoints.only(node, search, calls, endpoints.level()), calls, timeout, capacity);
+        search,
+        Endpoints.only(node, search, calls, endpoints.level()),
+        calls,
+        timeout,
+        room.capacity());
   }
 
   /** Returns the nodes that are up, or all nodes if none is. */
@@ -436,25 +445,18 @@ public final class Nodes {
   }
 
   /** Queues a write; fails at once if the queue is full. */
-  public CompletableFuture<String> write(Write write) {
-    Line line = new Line(write, timeout, endpoints);
-    // A write that is larger than the whole capacity takes all of it, or it could never be sent.
-    int size = Math.min(line.size() + OVERHEAD, capacity);
-    if (isClosed() && !finishing) {
-      return refusedAsClosed();
-    }
-    if (!room.tryAcquire(size)) {
-      return CompletableFuture.failedFuture(
-          new UnavailableException(
-              "more than "
-                  + capacity
-                  + " bytes wait to be written already. Wait for earlier asynchronous writes to complete, and check that a node is reachable",
-              null));
-    }
-    CompletableFuture<String> answer = line.answer();
-    var _ = answer.whenComplete((body, failure) -> room.release(size));
-    endpoints.dispatch(line);
-    return Pending.of(this, answer, line::interrupt);
+  public CompletableFuture<Result> write(Write write) {
+    return isClosed() && !finishing ? refusedAsClosed() : backend.write(this, write, room);
+  }
+
+  /** The nodes that may get this view's writes. */
+  Endpoints writeEndpoints() {
+    return endpoints;
+  }
+
+  /** The id of the node that {@link #at} has chosen for this view's writes, if any. */
+  public Optional<String> pinnedNode() {
+    return endpoints.onlyNode();
   }
 
   /** Encodes a name as a path segment. */
@@ -578,9 +580,8 @@ public final class Nodes {
     }
     long end = System.nanoTime() + timeout.toNanos();
     try {
-      if (closing.awaitFinished(timeout)
-          && room.tryAcquire(capacity, end - System.nanoTime(), TimeUnit.NANOSECONDS)) {
-        room.release(capacity);
+      if (closing.awaitFinished(timeout)) {
+        room.awaitEmpty(end);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -13,6 +13,7 @@ public final class Outcome {
    * Pending stops the call}, and the thread stays interrupted.
    */
   public static <T> T of(CompletableFuture<T> future) {
+    Pending.await(future);
     try {
       return waitFor(future);
     } catch (CompletionException e) {

@@ -1,8 +1,11 @@
 package io.parley.client.internal.call;
 
 import io.parley.client.UnconfirmedException;
+import io.parley.client.internal.http.Calls;
+import io.parley.client.internal.http.Threads;
 import java.net.URI;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -26,7 +29,11 @@ public final class Pending<T> extends CompletableFuture<T> {
   /** Whether it completes as soon as the call has ended. */
   private volatile boolean endsWithCall;
 
-  private Pending(Nodes nodes, Consumer<InterruptedException> stop) {
+  /** Whether a blocking call waits for it, or for a future that only converts its result. */
+  private final AtomicBoolean awaited;
+
+  private Pending(Nodes nodes, Consumer<InterruptedException> stop, AtomicBoolean awaited) {
+    this.awaited = awaited;
     this.nodes = nodes;
     this.stop = stop;
   }
@@ -38,18 +45,51 @@ public final class Pending<T> extends CompletableFuture<T> {
    */
   public static <T> CompletableFuture<T> of(
       Nodes nodes, CompletableFuture<T> call, Consumer<InterruptedException> stop) {
-    Pending<T> pending = new Pending<>(nodes, stop);
-    pending.endsWithCall = true;
+    Pending<T> pending = following(nodes, stop);
+    var _ = call.whenComplete(pending::end);
+    return pending;
+  }
+
+  /**
+   * Follows a call that a thread of a node may complete. The application's callbacks must not run
+   * there, so they get a thread of their own. A blocking call has no callbacks, and saves that
+   * hand-off.
+   */
+  public static <T> CompletableFuture<T> ofNodeThread(
+      Nodes nodes, CompletableFuture<T> call, Consumer<InterruptedException> stop) {
+    Pending<T> pending = following(nodes, stop);
+    Thread caller = Thread.currentThread();
     var _ =
         call.whenComplete(
             (result, failure) -> {
-              if (failure == null) {
-                pending.complete(result);
+              if (pending.awaited.get() || Thread.currentThread().equals(caller)) {
+                pending.end(result, failure);
               } else {
-                pending.completeExceptionally(failure);
+                Threads.startVirtual(() -> pending.end(result, failure));
               }
             });
     return pending;
+  }
+
+  private static <T> Pending<T> following(Nodes nodes, Consumer<InterruptedException> stop) {
+    Pending<T> pending = new Pending<>(nodes, stop, new AtomicBoolean());
+    pending.endsWithCall = true;
+    return pending;
+  }
+
+  private void end(T result, @Nullable Throwable failure) {
+    if (failure == null) {
+      complete(result);
+    } else {
+      completeExceptionally(Calls.cause(failure));
+    }
+  }
+
+  /** Notes that a blocking call waits for a future which the application has never seen. */
+  static void await(CompletableFuture<?> future) {
+    if (future instanceof Pending<?> pending && pending.endsWithCall) {
+      pending.awaited.set(true);
+    }
   }
 
   /** Follows a call whose attempts report to {@code progress}. */
@@ -98,7 +138,7 @@ public final class Pending<T> extends CompletableFuture<T> {
 
   @Override
   public <U> CompletableFuture<U> newIncompleteFuture() {
-    return new Pending<>(nodes, stop);
+    return new Pending<>(nodes, stop, awaited);
   }
 
   @Override

@@ -2,9 +2,11 @@ package io.parley.client.internal.call;
 
 import io.parley.client.internal.http.Attempt;
 import io.parley.client.internal.http.Calls;
+import io.parley.client.internal.http.ItemJson;
 import io.parley.client.internal.http.Versions;
 import io.parley.client.internal.json.Json;
-import io.parley.client.internal.json.JsonObject;
+import io.parley.client.internal.operation.Item;
+import io.parley.client.internal.operation.ItemType;
 import io.parley.client.internal.write.Endpoint;
 import io.parley.client.internal.write.LineResult;
 import java.net.http.HttpResponse;
@@ -15,12 +17,9 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Lets concurrent reads of counters, maxima, registers and elements share a request. Thread-safe.
@@ -34,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * is repeated alone, so that each caller has its own errors, retries and timeout. A read that
  * demands more than the session goes alone from the start, because a node may wait for it in vain.
  */
-public final class SharedReads {
+final class SharedReads {
   /** Up to this many callers read in parallel, and none of them waits. */
   private static final int FEW = 4;
 
@@ -47,29 +46,14 @@ public final class SharedReads {
    */
   private static final int MAX_NAMES = 64;
 
-  /** The types of items, in the order in which a node responds. */
-  public enum Type {
-    COUNTER("counters"),
-    MAXIMUM("maxima"),
-    REGISTER("registers"),
-    SET("sets"),
-    MAP("maps");
-
-    private final String path;
-
-    Type(String path) {
-      this.path = path;
-    }
-  }
-
   /**
    * What to read.
    *
    * @param key the member or key of an element; otherwise empty
    */
-  private record Item(Type type, String name, String key) {
+  private record Key(ItemType type, String name, String key) {
     String path() {
-      String named = type.path + "/" + Nodes.segment(name);
+      String named = ItemJson.plural(type) + "/" + Nodes.segment(name);
       return switch (type) {
         case SET -> named + "/members/" + Nodes.segment(key);
         case MAP -> named + "/entries/" + Nodes.segment(key) + "/values";
@@ -87,28 +71,6 @@ public final class SharedReads {
   }
 
   /**
-   * How to read an item of one type.
-   *
-   * @param alone converts the response to its own request
-   * @param shared converts its part of a shared response
-   */
-  public record Reader<T>(
-      Type type, Function<HttpResponse<byte[]>, T> alone, Function<JsonObject, T> shared) {}
-
-  /**
-   * What a node has sent: the response to a read of its own, or else the read's JSON item in a
-   * shared response. It is converted later, outside the HTTP client's thread, because that may run
-   * the application's codec.
-   */
-  private record Found(@Nullable HttpResponse<byte[]> response, String item) {
-    <T> T by(Reader<T> reader) {
-      return response == null
-          ? reader.shared().apply(Json.members(item))
-          : reader.alone().apply(response);
-    }
-  }
-
-  /**
    * A read that a caller waits for.
    *
    * @param view the client or view that it was called on
@@ -117,12 +79,12 @@ public final class SharedReads {
    */
   private record Wanted(
       Nodes view,
-      Item item,
+      Key item,
       long end,
       AtomicBoolean alone,
       Progress progress,
-      CompletableFuture<Optional<Found>> result) {
-    Type type() {
+      CompletableFuture<Optional<Item>> result) {
+    ItemType type() {
       return item.type();
     }
   }
@@ -139,51 +101,18 @@ public final class SharedReads {
     this.nodes = nodes;
   }
 
-  Caller caller(Nodes view) {
-    return new Caller(view);
-  }
-
-  /** Reads for the client or for one of its views. */
-  public final class Caller {
-    private final Nodes view;
-
-    private Caller(Nodes view) {
-      this.view = view;
-    }
-
-    /** The item; empty if there is none of this name. */
-    public <T> Optional<T> read(Reader<T> reader, String name) {
-      return read(reader, name, "");
-    }
-
-    /** The same for an element of a set or map. */
-    public <T> Optional<T> read(Reader<T> reader, String name, String key) {
-      return Outcome.of(add(view, reader.type(), name, key)).map(found -> found.by(reader));
-    }
-
-    /** As {@link #read}. Each result gets its own thread, because a callback may block. */
-    public <T> CompletableFuture<Optional<T>> readAsync(Reader<T> reader, String name) {
-      return readAsync(reader, name, "");
-    }
-
-    public <T> CompletableFuture<Optional<T>> readAsync(Reader<T> reader, String name, String key) {
-      return add(view, reader.type(), name, key)
-          .thenApplyAsync(item -> item.map(found -> found.by(reader)), nodes.calls().threads());
-    }
-  }
-
-  private CompletableFuture<Optional<Found>> add(Nodes view, Type type, String name, String key) {
+  /** As {@link Backend#read}. */
+  CompletableFuture<Optional<Item>> read(Nodes view, ItemType type, String name, String key) {
     long end = System.nanoTime() + view.timeout().toNanos();
     Wanted wanted =
         new Wanted(
             view,
-            new Item(type, Objects.requireNonNull(name, "name"), key),
+            new Key(type, name, key),
             end,
             new AtomicBoolean(),
             new Progress(),
             new CompletableFuture<>());
-    CompletableFuture<Optional<Found>> result =
-        Pending.of(view, wanted.result(), wanted.progress());
+    CompletableFuture<Optional<Item>> result = Pending.of(view, wanted.result(), wanted.progress());
     if (!nodes.calls().hasSeen(view.demanded())) {
       sendAlone(wanted, nodes.choice(), 0, () -> {});
       return result;
@@ -280,11 +209,12 @@ public final class SharedReads {
                         item ->
                             one.view()
                                 .read(item.path(), choice, attempts, one.end(), one.progress())))
+            .thenApply(response -> response.map(found -> ItemJson.of(one.type(), found)))
             .whenComplete(
-                (response, failure) -> {
+                (item, failure) -> {
                   ended.run();
                   if (failure == null) {
-                    one.result().complete(response.map(found -> new Found(found, "")));
+                    one.result().complete(item);
                   } else {
                     one.result().completeExceptionally(failure);
                   }
@@ -294,12 +224,14 @@ public final class SharedReads {
   /** Builds JSON such as <code>{"counters":["a","b"],"maxima":["c"]}</code> from sorted reads. */
   private static String body(List<Wanted> reads) {
     StringBuilder body = new StringBuilder();
-    Type type = null;
+    ItemType type = null;
     for (Wanted one : reads) {
       if (one.type() == type) {
         body.append(',');
       } else {
-        body.append(type == null ? "{\"" : "],\"").append(one.type().path).append("\":[");
+        body.append(type == null ? "{\"" : "],\"")
+            .append(ItemJson.plural(one.type()))
+            .append("\":[");
         type = one.type();
       }
       body.append(one.item().json());
@@ -339,7 +271,8 @@ public final class SharedReads {
       }
       LineResult item = LineResult.of(nodes.calls(), items.get(i), response);
       if (item.refusal() == null) {
-        reads.get(i).result().complete(Optional.of(new Found(null, item.body())));
+        Item found = ItemJson.of(reads.get(i).type(), Json.members(item.body()));
+        reads.get(i).result().complete(Optional.of(found));
       } else if (item.refusal().type().equals(Calls.UNKNOWN_NAME)) {
         reads.get(i).result().complete(Optional.empty());
       }

@@ -15,6 +15,7 @@ import io.parley.client.internal.call.Nodes;
 import io.parley.client.internal.call.Pending;
 import io.parley.client.internal.claim.Visit.Commit;
 import io.parley.client.internal.claim.Visit.FailedException;
+import io.parley.client.internal.http.ResultJson;
 import io.parley.client.internal.http.Threads;
 import io.parley.client.internal.json.JsonObject;
 import io.parley.client.internal.operation.Condition;
@@ -356,7 +357,7 @@ public final class Claim {
       return Step.MISSED;
     }
     JsonObject response = commit.line(Ledger.VALUE);
-    Written written = ElementLines.written(response);
+    Written written = ResultJson.written(response);
     // The client's time of day is not used, because it may differ from the node's.
     Optional<Duration> lifetime =
         response

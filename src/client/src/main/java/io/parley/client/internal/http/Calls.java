@@ -27,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
+import java.util.concurrent.ThreadFactory;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLHandshakeException;
@@ -47,6 +48,7 @@ public final class Calls {
   static final String UNCONFIRMED = "urn:parley:problem:unconfirmed";
   public static final String BEHIND = "urn:parley:problem:behind";
   public static final String CURSOR_EXPIRED = "urn:parley:problem:cursor-expired";
+  public static final String WRONG_NODE = "urn:parley:problem:wrong-node";
   public static final String UNKNOWN_NAME = "urn:parley:problem:unknown-name";
 
   public static final int FORBIDDEN = 403;
@@ -57,7 +59,6 @@ public final class Calls {
   /** The pause before the nodes are tried again, after all have failed. */
   public static final Duration PAUSE = Duration.ofMillis(100);
 
-  private static final String WRONG_NODE = "urn:parley:problem:wrong-node";
   private static final String LOST = Versions.HEADER + ": no node has";
   private static final String PARLEY_PROBLEM = "urn:parley:problem:";
   private static final String PROBLEM = "application/problem+json";
@@ -66,7 +67,7 @@ public final class Calls {
   private static final int TIMEOUT = 408;
   private static final int TOO_MANY = 429;
 
-  private final Threads threads = new Threads();
+  private final Threads threads;
   private final Exchanges exchanges;
   private final Directory directory = new Directory();
   private final Lanes lanes = new Lanes();
@@ -78,6 +79,15 @@ public final class Calls {
 
   public Calls(
       Function<Executor, HttpClient> client, Supplier<String> authorization, Failures failures) {
+    this(client, authorization, failures, Threads::daemon);
+  }
+
+  public Calls(
+      Function<Executor, HttpClient> client,
+      Supplier<String> authorization,
+      Failures failures,
+      ThreadFactory factory) {
+    this.threads = new Threads(factory);
     this.local = new LocalTransport(threads, (node, timeout) -> status(node, "", timeout));
     this.exchanges = new Exchanges(client, threads);
     this.authorization = authorization;

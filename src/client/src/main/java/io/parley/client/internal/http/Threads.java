@@ -5,6 +5,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
@@ -23,19 +24,22 @@ public final class Threads implements Executor {
   /** Not zero, because the timer's thread wakes this often while it waits for a task. */
   private static final Duration IDLE_WHEN_CLOSED = Duration.ofMillis(50);
 
-  private final ThreadPoolExecutor pool =
-      new ThreadPoolExecutor(
-          0,
-          Integer.MAX_VALUE,
-          IDLE.toNanos(),
-          TimeUnit.NANOSECONDS,
-          new SynchronousQueue<>(),
-          Threads::daemon);
+  private final ThreadPoolExecutor pool;
+  private final ScheduledThreadPoolExecutor timer;
 
-  private final ScheduledThreadPoolExecutor timer =
-      new ScheduledThreadPoolExecutor(1, Threads::daemon);
-
-  Threads() {
+  /**
+   * @param factory makes its threads with {@link #daemon}
+   */
+  Threads(ThreadFactory factory) {
+    pool =
+        new ThreadPoolExecutor(
+            0,
+            Integer.MAX_VALUE,
+            IDLE.toNanos(),
+            TimeUnit.NANOSECONDS,
+            new SynchronousQueue<>(),
+            factory);
+    timer = new ScheduledThreadPoolExecutor(1, factory);
     timer.setRemoveOnCancelPolicy(true);
     timer.setKeepAliveTime(IDLE.toNanos(), TimeUnit.NANOSECONDS);
     timer.allowCoreThreadTimeOut(true);
@@ -43,7 +47,13 @@ public final class Threads implements Executor {
 
   /** Creates a thread that inherits no thread-local values of the caller that needs it first. */
   public static Thread daemon(Runnable work) {
+    return daemon(Thread.currentThread().getThreadGroup(), work);
+  }
+
+  /** The same in a given group. */
+  public static Thread daemon(ThreadGroup group, Runnable work) {
     return Thread.ofPlatform()
+        .group(group)
         .name(NAME)
         .daemon()
         .inheritInheritableThreadLocals(false)

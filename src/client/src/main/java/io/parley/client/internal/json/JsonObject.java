@@ -103,16 +103,6 @@ public final class JsonObject {
     return "true".equals(values.get(name));
   }
 
-  /** A value of a counter or maximum. A node hides it from a user who may only write. */
-  public String result(String member) {
-    if (!has(member) && has("name")) {
-      throw new IllegalStateException(
-          "The write to %s took effect, but this user may not read the result. Use a batch, which omits it"
-              .formatted(text("name")));
-    }
-    return text(member);
-  }
-
   /**
    * The bytes that a node shows as {@code json}, {@code text} or {@code base64}. They are as
    * written, except that line breaks between JSON values become spaces.

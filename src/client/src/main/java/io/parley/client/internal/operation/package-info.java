@@ -1,4 +1,6 @@
-/** The writes that an application can make, as values that know nothing of HTTP or JSON. */
+/**
+ * An application's writes, reads and their results, as values that know nothing of HTTP or JSON.
+ */
 @NullMarked
 package io.parley.client.internal.operation;
 

@@ -11,6 +11,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -119,6 +120,11 @@ public final class Endpoints {
 
   public ReplicationLevel level() {
     return level;
+  }
+
+  /** The id of the one node for which these endpoints are, if they are for one. */
+  public Optional<String> onlyNode() {
+    return forOneNode ? Optional.of(endpoints.getFirst().route().node()) : Optional.empty();
   }
 
   /** All endpoints, the nearest first. */

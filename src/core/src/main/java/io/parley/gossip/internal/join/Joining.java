@@ -31,6 +31,7 @@ public final class Joining {
   /** Since when there has been no member; empty while there is one. */
   private OptionalLong alone = OptionalLong.empty();
 
+  private long aloneMicros = ALONE_MICROS;
   private long elapsed;
   private boolean done;
 
@@ -50,6 +51,10 @@ public final class Joining {
     began = OptionalLong.empty();
     alone = OptionalLong.empty();
     done = false;
+  }
+
+  public void expectNoMembers() {
+    aloneMicros = 0;
   }
 
   /** Makes the answers to the questions so far count no more when they arrive. */
@@ -90,7 +95,7 @@ public final class Joining {
   private void decide(List<String> members) {
     boolean heard =
         members.isEmpty()
-            ? since(alone, ALONE_MICROS)
+            ? since(alone, aloneMicros)
             : answered.containsAll(members)
                 || (since(began, TIMEOUT_MICROS) && !answered.isEmpty());
     done = heard && !held.getAsBoolean();

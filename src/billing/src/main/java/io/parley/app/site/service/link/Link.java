@@ -22,6 +22,7 @@ import io.parley.node.writer.Write;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.Stamp;
+import io.parley.replica.Store;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Provenance;
 import io.parley.replica.internal.stream.Patterns;
@@ -161,6 +162,11 @@ public final class Link {
     LinkRecords.pause(batch, true);
   }
 
+  /** Whether a node of this cluster has ever had a link to headquarters. */
+  public static boolean hasRecords(Store store) {
+    return LinkRecords.exist(store);
+  }
+
   private boolean isSending() {
     return sending && !stopped;
   }
@@ -227,7 +233,7 @@ public final class Link {
    */
   private boolean isMyTurn() {
     long now = host.now();
-    if (up.tries() >= TRIES_AT_ONE_NODE && host.reports().hasLivePeer()) {
+    if (up.tries() >= TRIES_AT_ONE_NODE && host.reports().hasLiveServer()) {
       yieldedAt = now;
       up.reset();
     }
@@ -323,7 +329,7 @@ public final class Link {
    * Whether this node has heard from headquarters, or else has a live peer that may be the sender.
    */
   boolean hasContact() {
-    return sending ? uplink.state().getContact() > 0 : host.reports().hasLivePeer();
+    return sending ? uplink.state().getContact() > 0 : host.reports().hasLiveServer();
   }
 
   /** Pauses the link in both directions, or resumes it. */

@@ -15,7 +15,9 @@ import io.parley.app.site.proto.UpResponse;
 import io.parley.app.site.service.transfer.Host;
 import io.parley.app.site.service.transfer.SharedRecords;
 import io.parley.node.writer.Write;
+import io.parley.replica.CellKinds;
 import io.parley.replica.Stamp;
+import io.parley.replica.Store;
 import io.parley.replica.WriteBatch;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +39,11 @@ record LinkRecords(Host host) {
   private static final String ASIDE = "link/aside";
   private static final String FEEDBACK = "link/feedback";
   private static final int MAX_ASIDE = 1000;
+
+  static boolean exist(Store store) {
+    return Stream.of(RULES, STATE, PAUSED)
+        .anyMatch(name -> !store.named(CellKinds.records().kind(), name).isEmpty());
+  }
 
   /** Empty until headquarters has given any. */
   Optional<Rules> rules() {
