@@ -151,7 +151,11 @@ public final class RunningNode implements AutoCloseable {
     } catch (RuntimeException e) {
       // An application lives on after a failed start, and may try again.
       if (given.isEmbedded()) {
-        database.close();
+        try {
+          database.close();
+        } catch (RuntimeException later) {
+          e.addSuppressed(later);
+        }
       }
       throw e;
     }

@@ -11,6 +11,7 @@ import io.parley.embedded.ParleyNode;
 import io.parley.embedded.Peers;
 import io.parley.node.RunningNode;
 import io.parley.persistence.LocalTransactions;
+import io.parley.persistence.transaction.FullDisk;
 import jakarta.persistence.EntityManagerFactory;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -55,7 +56,11 @@ public final class EmbeddedNode implements ParleyNode {
       return threads.run(() -> new EmbeddedNode(folder, settings, temporary, threads, opened));
     } catch (RuntimeException e) {
       closeAll(threads, opened);
-      throw e;
+      // The application cannot name the exceptions of the node's class loader.
+      throw e instanceof IllegalArgumentException || e instanceof IllegalStateException
+          ? e
+          : new IllegalStateException(
+              "The node cannot start: " + FullDisk.explain(e).orElse(e.getMessage()), e);
     }
   }
 

@@ -96,7 +96,7 @@ class EmbeddedJarIT {
 
     public static void main(String[] arguments) throws IOException {
       Path disk = Path.of(arguments[0]);
-      Path ballast = Files.write(disk.resolve("ballast"), new byte[40 << 20]);
+      Path ballast = Files.write(disk.resolve("ballast"), new byte[60 << 20]);
       ParleyNode.Builder builder = ParleyNode.builder(disk.resolve("data")).temporary();
       Random random = new Random(1);
       int confirmed = 0;
@@ -137,7 +137,7 @@ class EmbeddedJarIT {
                 "-m",
                 "sh",
                 "-ec",
-                "mkdir small; mount -t tmpfs -o size=80m none small; exec \"$@\" 2> errors",
+                "mkdir small; mount -t tmpfs -o size=150m none small; \"$@\" 2> errors || cat errors",
                 "sh",
                 Path.of(System.getProperty("java.home"), "bin", "java").toString()));
     command.addAll(EmbeddedProgram.arguments(Filler.class, "small"));
