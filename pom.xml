@@ -29,6 +29,7 @@
     <module>src/billing</module>
     <module>src/testing</module>
     <module>src/embedded</module>
+    <module>src/spring</module>
     <module>src/cli</module>
     <module>src/war</module>
     <module>src/appservers</module>
@@ -111,6 +112,8 @@
     <byte-buddy.version>1.17.8</byte-buddy.version>
     <yasson.version>3.0.5</yasson.version>
     <hikari.version>7.1.0</hikari.version>
+    <spring-boot.version>4.2.0</spring-boot.version>
+    <guava.version>33.8.0-jre</guava.version>
     <snakeyaml.version>2.7</snakeyaml.version>
     <webhooks.version>1.3.0</webhooks.version>
     <japicmp.version>1.1.0</japicmp.version>

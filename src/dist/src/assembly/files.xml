@@ -166,5 +166,21 @@
       <source>${output}/parley-embedded-javadoc.jar</source>
       <destName>repository/io/parley/parley-embedded/${project.version}/parley-embedded-${project.version}-javadoc.jar</destName>
     </file>
+    <file>
+      <source>${modules.output}/parley-spring-boot-starter/pom.xml</source>
+      <destName>repository/io/parley/parley-spring-boot-starter/${project.version}/parley-spring-boot-starter-${project.version}.pom</destName>
+    </file>
+    <file>
+      <source>${output}/parley-spring-boot-starter.jar</source>
+      <destName>repository/io/parley/parley-spring-boot-starter/${project.version}/parley-spring-boot-starter-${project.version}.jar</destName>
+    </file>
+    <file>
+      <source>${modules.output}/parley-spring-boot-starter/parley-spring-boot-starter-sources.jar</source>
+      <destName>repository/io/parley/parley-spring-boot-starter/${project.version}/parley-spring-boot-starter-${project.version}-sources.jar</destName>
+    </file>
+    <file>
+      <source>${output}/parley-spring-boot-starter-javadoc.jar</source>
+      <destName>repository/io/parley/parley-spring-boot-starter/${project.version}/parley-spring-boot-starter-${project.version}-javadoc.jar</destName>
+    </file>
   </files>
 </assembly>

@@ -4067,6 +4067,33 @@ paths:
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '500': {$ref: '#/components/responses/Internal'}
         '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/sets/{name}/size:
+    get:
+      operationId: getSetSize
+      tags: [sets]
+      summary: The number of a set's members
+      description: The node counts them at each call, while writes go on. An unknown set is empty.
+      parameters:
+      - $ref: '#/components/parameters/collection'
+      - {name: except, in: query, description: Leaves out those with this prefix, schema: {type: string, maxLength: 200}}
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: The number
+          content: {application/json: {schema: {$ref: '#/components/schemas/CollectionSize'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
   /api/v1/sets/{name}/members/{member}:
     get:
       operationId: getSetMember
@@ -4236,6 +4263,33 @@ paths:
         '200':
           description: A page
           content: {application/json: {schema: {$ref: '#/components/schemas/ElementPage'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/maps/{name}/size:
+    get:
+      operationId: getMapSize
+      tags: [maps]
+      summary: The number of a map's keys
+      description: The node counts them at each call, while writes go on. An unknown map is empty.
+      parameters:
+      - $ref: '#/components/parameters/collection'
+      - {name: except, in: query, description: Leaves out those with this prefix, schema: {type: string, maxLength: 200}}
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: The number
+          content: {application/json: {schema: {$ref: '#/components/schemas/CollectionSize'}}}
           headers:
             Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
             Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
@@ -10482,8 +10536,9 @@ components:
       properties:
         op:
           type: string
-          enum: [append, increment, decrement, raise, put, delete, resetCounter, resetMaximum, add, remove, putEntry, removeEntry, atomic]
+          enum: [append, increment, decrement, raise, put, delete, resetCounter, resetMaximum, add, remove, putEntry, removeEntry, atomic, renew, renewEntry]
           description: '`put` and `delete` act on registers only; a counter or maximum of that name stays. `add` and `remove` act on sets, and `putEntry` and `removeEntry` on maps.
+            `renew` and `renewEntry` write all values of a member or key again with the expiry in `expires`, and respond with their number in `renewed`.
             `atomic` makes the next `lines` lines a group that is written whole or not at all. It needs `atomic=false`, and a request can have 256 groups'
         name:
           type: string
@@ -10522,7 +10577,7 @@ components:
           description: For a register, a stamp or `*`. For a set or map, a version or `*`
         expires:
           type: string
-          description: For `put`, `add` and `putEntry`, as the header Parley-Expires
+          description: For `put`, `add`, `putEntry`, `renew` and `renewEntry`, as the header Parley-Expires
         stream:
           type: string
           description: For `append`; `default` if absent
@@ -10540,8 +10595,8 @@ components:
           format: int64
           description: Likewise for Parley-Source-Sequence
           minimum: 1
-        member: {type: string, minLength: 1, maxLength: 200, description: For `add` and `remove`}
-        entry: {type: string, minLength: 1, maxLength: 200, description: 'For `putEntry` and `removeEntry`, the key in the map'}
+        member: {type: string, minLength: 1, maxLength: 200, description: 'For `add`, `remove` and `renew`'}
+        entry: {type: string, minLength: 1, maxLength: 200, description: 'For `putEntry`, `removeEntry` and `renewEntry`, the key in the map'}
         replaces: {type: string, description: 'For a set or map, as the header Parley-Replaces'}
         atLeast: {type: integer, format: int64, description: 'For `decrement`, the floor below which it is refused'}
         lines: {type: integer, minimum: 1, description: 'For `atomic`, the number of lines in the group'}
@@ -10717,6 +10772,13 @@ components:
         json: {description: The value if it is JSON}
         text: {type: string, description: Else the value if it is text}
         base64: {type: string, format: byte, description: Else the value}
+    CollectionSize:
+      type: object
+      properties:
+        set: {type: string}
+        map: {type: string}
+        size: {type: integer, format: int64}
+      required: [size]
     ElementPage:
       type: object
       required: [items]

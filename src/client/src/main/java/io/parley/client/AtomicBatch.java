@@ -288,7 +288,7 @@ public final class AtomicBatch {
         case Operation.Put put -> stamps.put(put.name(), ((Result.Stamped) result).stamp());
         case Operation.Delete(String name) -> stamps.put(name, ((Result.Stamped) result).stamp());
         case Operation.PutElement _ -> elements.add(((Result.ElementWritten) result).written());
-        case Operation.RemoveElement _, Operation.StoredAppend _ -> {}
+        case Operation.RemoveElement _, Operation.RenewElement _, Operation.StoredAppend _ -> {}
       }
     }
     return new BatchResult(entries, counters, maxima, stamps, elements);

@@ -16,11 +16,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
 
 /**
- * Reads and administers a consumer group without joining it. All methods block, and throw a {@link
+ * Reads and administers a consumer group without joining it. All methods throw a {@link
  * RefusedException} with status 404 if the group does not exist. Replaying, discarding, rewinding
  * and deleting need the role {@code parley-admin}. Thread-safe.
  *
@@ -57,6 +58,15 @@ public final class ConsumerGroup {
         });
   }
 
+  /**
+   * As {@link #read(State)}, without waiting.
+   *
+   * @since 2.0.0
+   */
+  public <T> CompletableFuture<Map<String, T>> readAsync(State<T> state) {
+    return Nodes.inBackground(() -> read(state));
+  }
+
   /** As {@link #read(State)}, and merges the values of a key that is in several partitions. */
   public <T> Map<String, T> read(State<T> state, BinaryOperator<T> merge) {
     Map<String, T> all = new TreeMap<>();
@@ -66,6 +76,15 @@ public final class ConsumerGroup {
       }
     }
     return Collections.unmodifiableMap(all);
+  }
+
+  /**
+   * As {@link #read(State, BinaryOperator)}, without waiting.
+   *
+   * @since 2.0.0
+   */
+  public <T> CompletableFuture<Map<String, T>> readAsync(State<T> state, BinaryOperator<T> merge) {
+    return Nodes.inBackground(() -> read(state, merge));
   }
 
   /** As {@link #read(State)}, of one partition. */
@@ -96,6 +115,15 @@ public final class ConsumerGroup {
       stored.table(state.name()).forEach((key, value) -> values.put(key, decode.apply(value)));
     }
     return Collections.unmodifiableMap(values);
+  }
+
+  /**
+   * As {@link #read(State, int)}, without waiting.
+   *
+   * @since 2.0.0
+   */
+  public <T> CompletableFuture<Map<String, T>> readAsync(State<T> state, int partition) {
+    return Nodes.inBackground(() -> read(state, partition));
   }
 
   /**
@@ -132,75 +160,179 @@ public final class ConsumerGroup {
 
   /** Its members, partitions and statistics. */
   public GroupStatus status() {
-    return GroupStatus.of(Calls.object(Outcome.of(nodes.read(path))));
+    return Outcome.of(statusAsync());
+  }
+
+  /**
+   * As {@link #status}, without waiting.
+   *
+   * @since 2.0.0
+   */
+  public CompletableFuture<GroupStatus> statusAsync() {
+    return nodes.read(path).thenApply(response -> GroupStatus.of(Calls.object(response)));
   }
 
   /** See {@link GroupStatus#lag}. */
   public Lag lag() {
-    return status().lag();
+    return Outcome.of(lagAsync());
+  }
+
+  /**
+   * As {@link #lag}, without waiting.
+   *
+   * @since 2.0.0
+   */
+  public CompletableFuture<Lag> lagAsync() {
+    return statusAsync().thenApply(GroupStatus::lag);
   }
 
   /** The parked entries of all partitions. */
   public List<ParkedEntry> parked() {
-    return List.copyOf(
-        Outcome.of(new Listing(nodes, path + "/parked").readBy("ref", ParkedEntry::of)).values());
+    return Outcome.of(parkedAsync());
+  }
+
+  /**
+   * As {@link #parked}, without waiting.
+   *
+   * @since 2.0.0
+   */
+  public CompletableFuture<List<ParkedEntry>> parkedAsync() {
+    return new Listing(nodes, path + "/parked")
+        .readBy("ref", ParkedEntry::of)
+        .thenApply(all -> List.copyOf(all.values()));
   }
 
   /** Asks the owners to try these parked entries once more. Returns their number. */
   public long replay(String... refs) {
+    return Outcome.of(replayAsync(refs));
+  }
+
+  /**
+   * As {@link #replay}, without waiting.
+   *
+   * @since 2.0.0
+   */
+  public CompletableFuture<Long> replayAsync(String... refs) {
     return request("replay", refs);
   }
 
   /** As {@link #replay}, for all parked entries. */
   public long replayAll() {
+    return Outcome.of(replayAllAsync());
+  }
+
+  /**
+   * As {@link #replayAll}, without waiting.
+   *
+   * @since 2.0.0
+   */
+  public CompletableFuture<Long> replayAllAsync() {
     return count("replay", Map.of("all", true));
   }
 
   /** Gives up these parked entries, which stay in the log. Returns their number. */
   public long discard(String... refs) {
+    return Outcome.of(discardAsync(refs));
+  }
+
+  /**
+   * As {@link #discard}, without waiting.
+   *
+   * @since 2.0.0
+   */
+  public CompletableFuture<Long> discardAsync(String... refs) {
     return request("discard", refs);
   }
 
   /** As {@link #discard}, for all parked entries. */
   public long discardAll() {
+    return Outcome.of(discardAllAsync());
+  }
+
+  /**
+   * As {@link #discardAll}, without waiting.
+   *
+   * @since 2.0.0
+   */
+  public CompletableFuture<Long> discardAllAsync() {
     return count("discard", Map.of("all", true));
   }
 
-  private long request(String action, String[] refs) {
+  private CompletableFuture<Long> request(String action, String[] refs) {
     return refs.length == 0
-        ? 0
+        ? CompletableFuture.completedFuture(0L)
         : count(action, Map.of("refs", Json.array(List.of(refs), Json::quoted)));
   }
 
-  private long count(String action, Map<String, ?> body) {
-    return Calls.object(post("/parked/" + action, Json.object(body))).number("count");
+  private CompletableFuture<Long> count(String action, Map<String, ?> body) {
+    return post("/parked/" + action, Json.object(body))
+        .thenApply(response -> Calls.object(response).number("count"));
   }
 
   /** Asks all members for a checkpoint, without waiting for it. */
   public void requestCheckpoint() {
-    Outcome.of(nodes.callIdempotent(Request.json("POST", path + "/checkpoints", "")));
+    Outcome.of(requestCheckpointAsync());
+  }
+
+  /**
+   * As {@link #requestCheckpoint}, without waiting.
+   *
+   * @since 2.0.0
+   */
+  public CompletableFuture<Void> requestCheckpointAsync() {
+    return nodes
+        .callIdempotent(Request.json("POST", path + "/checkpoints", ""))
+        .thenAccept(_ -> {});
   }
 
   /** Discards all states, and starts again at the beginning of the log. */
   public void rewind() {
-    rewindTo("beginning");
+    Outcome.of(rewindAsync());
+  }
+
+  /**
+   * As {@link #rewind()}, without waiting.
+   *
+   * @since 2.0.0
+   */
+  public CompletableFuture<Void> rewindAsync() {
+    return rewindTo("beginning");
   }
 
   /** Discards all states, and starts again at this time. Earlier parked entries stay parked. */
   public void rewind(Instant time) {
-    rewindTo(time.toString());
+    Outcome.of(rewindAsync(time));
   }
 
-  private void rewindTo(String start) {
-    post("/rewind", Json.object(Map.of("start", Json.quoted(start), "discardState", true)));
+  /**
+   * As {@link #rewind(Instant)}, without waiting.
+   *
+   * @since 2.0.0
+   */
+  public CompletableFuture<Void> rewindAsync(Instant time) {
+    return rewindTo(time.toString());
+  }
+
+  private CompletableFuture<Void> rewindTo(String start) {
+    return post("/rewind", Json.object(Map.of("start", Json.quoted(start), "discardState", true)))
+        .thenAccept(_ -> {});
   }
 
   /** Deletes the group with its states. Its processors end with an error. */
   public void delete() {
-    Outcome.of(nodes.callIdempotent(Request.json("DELETE", path, "")));
+    Outcome.of(deleteAsync());
   }
 
-  private HttpResponse<byte[]> post(String below, String json) {
-    return Outcome.of(nodes.call(Request.json("POST", path + below, json)));
+  /**
+   * As {@link #delete}, without waiting.
+   *
+   * @since 2.0.0
+   */
+  public CompletableFuture<Void> deleteAsync() {
+    return nodes.callIdempotent(Request.json("DELETE", path, "")).thenAccept(_ -> {});
+  }
+
+  private CompletableFuture<HttpResponse<byte[]>> post(String below, String json) {
+    return nodes.call(Request.json("POST", path + below, json));
   }
 }

@@ -2,12 +2,14 @@ package io.parley.client;
 
 import io.parley.client.internal.HostServer;
 import io.parley.client.internal.call.LogFilter;
+import io.parley.client.internal.call.Nodes;
 import io.parley.client.internal.call.Outcome;
 import io.parley.client.internal.group.ConsumerStops;
 import io.parley.client.internal.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -307,6 +309,15 @@ public final class LogConsumer implements Runnable, AutoCloseable {
       }
       return log.lag(e.first());
     }
+  }
+
+  /**
+   * As {@link #lag}, without waiting.
+   *
+   * @since 2.0.0
+   */
+  public CompletableFuture<Lag> lagAsync() {
+    return Nodes.inBackground(this::lag);
   }
 
   private boolean goesOn() {

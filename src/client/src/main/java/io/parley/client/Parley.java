@@ -30,8 +30,10 @@ import javax.sql.DataSource;
  * parley.counter("visits").add(1);
  * }</pre>
  *
- * <p>Blocking methods have non-blocking forms whose names end in {@code Async}. Both fail with a
- * {@link ParleyException} no later than {@link Connection#timeout} or {@link #withTimeout}:
+ * <p>Each method that waits for a node's response has a non-blocking form whose name ends in {@code
+ * Async}. Only lazy streams and files, the {@code java.util} views, the outbox and running
+ * processors have none. Both forms fail with a {@link ParleyException} no later than {@link
+ * Connection#timeout} or {@link #withTimeout}:
  *
  * <ul>
  *   <li>{@link RefusedException}: the node refused the call; nothing has changed.
@@ -306,6 +308,15 @@ public final class Parley implements AutoCloseable {
    * @since 1.2.0
    */
   public List<String> listSets(String prefix) {
+    return Outcome.of(listSetsAsync(prefix));
+  }
+
+  /**
+   * As {@link #listSets}, without waiting.
+   *
+   * @since 2.0.0
+   */
+  public CompletableFuture<List<String>> listSetsAsync(String prefix) {
     return collections("sets", prefix);
   }
 
@@ -315,11 +326,22 @@ public final class Parley implements AutoCloseable {
    * @since 1.2.0
    */
   public List<String> listMaps(String prefix) {
+    return Outcome.of(listMapsAsync(prefix));
+  }
+
+  /**
+   * As {@link #listMaps}, without waiting.
+   *
+   * @since 2.0.0
+   */
+  public CompletableFuture<List<String>> listMapsAsync(String prefix) {
     return collections("maps", prefix);
   }
 
-  private List<String> collections(String path, String prefix) {
-    return List.copyOf(Outcome.of(new Listing(nodes, path, prefix).read(json -> json)).keySet());
+  private CompletableFuture<List<String>> collections(String path, String prefix) {
+    return new Listing(nodes, path, prefix)
+        .read(json -> json)
+        .thenApply(all -> List.copyOf(all.keySet()));
   }
 
   /** A number that only rises. */
@@ -396,6 +418,15 @@ public final class Parley implements AutoCloseable {
       throw refusal.copy();
     }
     return false;
+  }
+
+  /**
+   * As {@link #isReady}, without waiting.
+   *
+   * @since 2.0.0
+   */
+  public CompletableFuture<Boolean> isReadyAsync() {
+    return Nodes.inBackground(this::isReady);
   }
 
   /**

@@ -5,6 +5,7 @@ import io.parley.client.internal.call.ElementLines;
 import io.parley.client.internal.call.Nodes;
 import io.parley.client.internal.call.Outcome;
 import io.parley.client.internal.claim.Claim;
+import io.parley.client.internal.collection.MapView;
 import io.parley.client.internal.http.ItemJson;
 import io.parley.client.internal.json.JsonObject;
 import io.parley.client.internal.operation.CollectionType;
@@ -17,9 +18,8 @@ import io.parley.client.internal.watch.Selector;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Collection;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -97,6 +97,64 @@ public final class ParleyMap<V> {
         .readAsync(name(), Arguments.element("key", key), item -> versioned(item, codec));
   }
 
+  /**
+   * Whether the node that responds has a value for this key.
+   *
+   * @since 2.0.0
+   */
+  public boolean containsKey(String key) {
+    return Outcome.of(containsKeyAsync(key));
+  }
+
+  /**
+   * As {@link #containsKey}, without waiting.
+   *
+   * @since 2.0.0
+   */
+  public CompletableFuture<Boolean> containsKeyAsync(String key) {
+    return lines
+        .items()
+        .readAsync(name(), Arguments.element("key", key), _ -> true)
+        .thenApply(Optional::isPresent);
+  }
+
+  /**
+   * The values of those keys that have any, in the order of the keys. The reads share requests, but
+   * are no snapshot.
+   *
+   * @since 2.0.0
+   */
+  public Map<String, Versioned<V>> getAll(Collection<String> keys) {
+    return Outcome.of(getAllAsync(keys));
+  }
+
+  /**
+   * As {@link #getAll}, without waiting.
+   *
+   * @since 2.0.0
+   */
+  public CompletableFuture<Map<String, Versioned<V>>> getAllAsync(Collection<String> keys) {
+    return lines.readAll(keys, this::listed);
+  }
+
+  /**
+   * The number of keys. The node counts them at each call, but sends neither keys nor values.
+   *
+   * @since 2.0.0
+   */
+  public long size() {
+    return Outcome.of(sizeAsync());
+  }
+
+  /**
+   * As {@link #size}, without waiting.
+   *
+   * @since 2.0.0
+   */
+  public CompletableFuture<Long> sizeAsync() {
+    return lines.size();
+  }
+
   private Versioned<V> versioned(JsonObject event) {
     return versioned(ItemJson.of(ItemType.MAP, event), codec);
   }
@@ -145,9 +203,31 @@ public final class ParleyMap<V> {
    * @since 1.2.0
    */
   public Map<String, V> toMap() {
-    Map<String, V> values = new LinkedHashMap<>();
-    entries().forEach((key, versioned) -> values.put(key, versioned.value()));
-    return Collections.unmodifiableMap(values);
+    return Outcome.of(toMapAsync());
+  }
+
+  /**
+   * As {@link #toMap}, without waiting.
+   *
+   * @since 2.0.0
+   */
+  public CompletableFuture<Map<String, V>> toMapAsync() {
+    return lines.list((key, item) -> listed(key, item).value());
+  }
+
+  /**
+   * This map as a writable {@link Map} of plain values, as in {@link #toMap}. Each of its calls
+   * goes to a node, and its iterators read a page at a time. It takes no nulls.
+   *
+   * <p>It is no {@link java.util.concurrent.ConcurrentMap}, because nodes take writes without
+   * asking each other. So two callers can both succeed with {@code putIfAbsent}, or overwrite each
+   * other's {@code merge}. Use {@link #claim} and {@link #update} for those.
+   *
+   * @since 2.0.0
+   */
+  public Map<String, V> asMap() {
+    return new MapView<>(
+        this, () -> lines.iterator((key, item) -> Map.entry(key, listed(key, item).value())));
   }
 
   /** Writes a value in place of all that the node has under the key. */
@@ -158,6 +238,49 @@ public final class ParleyMap<V> {
   /** As {@link #put(String, V)}, without waiting. */
   public CompletableFuture<Written> putAsync(String key, V value) {
     return lines.write(key, encoded(value), Condition.NONE);
+  }
+
+  /**
+   * Writes each value as {@link #put(String, Object)} does. This is not atomic, so some may be
+   * written even if it fails. To write all or none, use an {@link AtomicBatch}.
+   *
+   * @since 2.0.0
+   */
+  public void putAll(Map<String, ? extends V> values) {
+    Outcome.of(putAllAsync(values));
+  }
+
+  /**
+   * As {@link #putAll}, without waiting.
+   *
+   * @since 2.0.0
+   */
+  public CompletableFuture<Void> putAllAsync(Map<String, ? extends V> values) {
+    return lines.sendAll(
+        values.entrySet().stream()
+            .map(one -> lines.writing(one.getKey(), encoded(one.getValue()), Condition.NONE))
+            .toList());
+  }
+
+  /**
+   * Lets a key's values expire after this time from now, without sending them. The node writes each
+   * again, so a renewal survives a concurrent removal, and is a rival of a concurrent write.
+   *
+   * @return whether the key had a value; false for a user who may not read the map
+   * @throws UnconfirmedException if the node fails during the write
+   * @since 2.0.0
+   */
+  public boolean renew(String key, Duration time) {
+    return Outcome.of(renewAsync(key, time));
+  }
+
+  /**
+   * As {@link #renew}, without waiting.
+   *
+   * @since 2.0.0
+   */
+  public CompletableFuture<Boolean> renewAsync(String key, Duration time) {
+    return lines.renew(key, time);
   }
 
   /**

@@ -5,6 +5,7 @@ import io.parley.client.internal.call.ElementLines;
 import io.parley.client.internal.call.Nodes;
 import io.parley.client.internal.call.Outcome;
 import io.parley.client.internal.claim.Claim;
+import io.parley.client.internal.collection.SetView;
 import io.parley.client.internal.operation.CollectionType;
 import io.parley.client.internal.operation.Condition;
 import io.parley.client.internal.operation.Expiry;
@@ -69,6 +70,25 @@ public final class ParleySet {
   }
 
   /**
+   * As {@link ParleyMap#renew}. Unlike {@link #add}, it does not bring back a member that the node
+   * no longer has.
+   *
+   * @since 2.0.0
+   */
+  public boolean renew(String member, Duration time) {
+    return Outcome.of(renewAsync(member, time));
+  }
+
+  /**
+   * As {@link #renew}, without waiting.
+   *
+   * @since 2.0.0
+   */
+  public CompletableFuture<Boolean> renewAsync(String member, Duration time) {
+    return lines.renew(member, time);
+  }
+
+  /**
    * Adds a member that nobody else has, as {@link ParleyMap#claim} does. The result is empty if the
    * set has it already.
    */
@@ -119,6 +139,33 @@ public final class ParleySet {
     return get(member).isPresent();
   }
 
+  /**
+   * As {@link #contains}, without waiting.
+   *
+   * @since 2.0.0
+   */
+  public CompletableFuture<Boolean> containsAsync(String member) {
+    return getAsync(member).thenApply(Optional::isPresent);
+  }
+
+  /**
+   * The number of members. The node counts them at each call, but does not send them.
+   *
+   * @since 2.0.0
+   */
+  public long size() {
+    return Outcome.of(sizeAsync());
+  }
+
+  /**
+   * As {@link #size}, without waiting.
+   *
+   * @since 2.0.0
+   */
+  public CompletableFuture<Long> sizeAsync() {
+    return lines.size();
+  }
+
   /** A member with its version; empty if the set does not have it. */
   public Optional<SetMember> get(String member) {
     return lines.items().read(name(), Arguments.element("member", member), SetMember::of);
@@ -132,6 +179,25 @@ public final class ParleySet {
   /** The members, in order. Each 1,000 take a request, so this is no snapshot. */
   public Set<String> members() {
     return list().keySet();
+  }
+
+  /**
+   * As {@link #members}, without waiting.
+   *
+   * @since 2.0.0
+   */
+  public CompletableFuture<Set<String>> membersAsync() {
+    return listAsync().thenApply(Map::keySet);
+  }
+
+  /**
+   * This set as a writable {@link Set}, with the limits of {@link ParleyMap#asMap}. So two callers
+   * can both get true from {@code add}, which {@link #claim} rules out.
+   *
+   * @since 2.0.0
+   */
+  public Set<String> asSet() {
+    return new SetView(this, () -> lines.iterator((member, _) -> member));
   }
 
   /** As {@link #members}, with their versions. */

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
@@ -48,14 +49,33 @@ public final class Thresholds {
    * @throws RefusedException naming the argument that is wrong
    */
   public void set(String name, String value, BigDecimal at) {
-    change("PUT", name, Json.object(members(value, at)));
+    Outcome.of(setAsync(name, value, at));
+  }
+
+  /**
+   * As {@link #set}, without waiting.
+   *
+   * @since 2.0.0
+   */
+  public CompletableFuture<Void> setAsync(String name, String value, BigDecimal at) {
+    return change("PUT", name, Json.object(members(value, at)));
   }
 
   /** As {@link #set}, for one key. */
   public void setForKey(String name, String value, BigDecimal at, String key) {
+    Outcome.of(setForKeyAsync(name, value, at, key));
+  }
+
+  /**
+   * As {@link #setForKey}, without waiting.
+   *
+   * @since 2.0.0
+   */
+  public CompletableFuture<Void> setForKeyAsync(
+      String name, String value, BigDecimal at, String key) {
     Map<String, String> members = members(value, at);
     members.put("key", Json.quoted(Arguments.attribute("key", key)));
-    change("PUT", name, Json.object(members));
+    return change("PUT", name, Json.object(members));
   }
 
   private static Map<String, String> members(String value, BigDecimal at) {
@@ -71,12 +91,21 @@ public final class Thresholds {
    * @throws RefusedException if there is no such threshold
    */
   public void delete(String name) {
-    change("DELETE", name, "");
+    Outcome.of(deleteAsync(name));
   }
 
-  private void change(String method, String name, String json) {
+  /**
+   * As {@link #delete}, without waiting.
+   *
+   * @since 2.0.0
+   */
+  public CompletableFuture<Void> deleteAsync(String name) {
+    return change("DELETE", name, "");
+  }
+
+  private CompletableFuture<Void> change(String method, String name, String json) {
     String path = viewPath + "/thresholds/" + Arguments.name("threshold", name);
-    Outcome.of(nodes.call(Request.json(method, path, json)));
+    return nodes.call(Request.json(method, path, json)).thenAccept(_ -> {});
   }
 
   /** All of them, by name. */
@@ -94,12 +123,30 @@ public final class Thresholds {
   }
 
   /**
+   * As {@link #usage(String)}, without waiting.
+   *
+   * @since 2.0.0
+   */
+  public CompletableFuture<List<Usage>> usageAsync(String key) {
+    return Nodes.inBackground(() -> usage(key));
+  }
+
+  /**
    * The same for any period.
    *
    * @param period as in {@link ViewPeriod#name}
    */
   public List<Usage> usage(String key, String period) {
     return read(viewPath + "/usage?period=" + Arguments.period(period), key);
+  }
+
+  /**
+   * As {@link #usage(String, String)}, without waiting.
+   *
+   * @since 2.0.0
+   */
+  public CompletableFuture<List<Usage>> usageAsync(String key, String period) {
+    return Nodes.inBackground(() -> usage(key, period));
   }
 
   private List<Usage> read(String path, String key) {

@@ -156,6 +156,15 @@ public final class View extends ViewQuery {
   }
 
   /**
+   * As {@link #dryRunWarnings}, without waiting.
+   *
+   * @since 2.0.0
+   */
+  public CompletableFuture<List<String>> dryRunWarningsAsync(String definition) {
+    return Nodes.inBackground(() -> dryRunWarnings(definition));
+  }
+
+  /**
    * The stable codes of the {@link #dryRunWarnings}, in the same order.
    *
    * @since 1.2.0
@@ -164,6 +173,15 @@ public final class View extends ViewQuery {
     JsonObject trial = Outcome.of(trial(definition));
     return Stream.concat(trial.texts("droppedCodes").stream(), trial.texts("warningCodes").stream())
         .toList();
+  }
+
+  /**
+   * As {@link #dryRunWarningCodes}, without waiting.
+   *
+   * @since 2.0.0
+   */
+  public CompletableFuture<List<String>> dryRunWarningCodesAsync(String definition) {
+    return Nodes.inBackground(() -> dryRunWarningCodes(definition));
   }
 
   private CompletableFuture<JsonObject> trial(String definition) {
@@ -351,6 +369,15 @@ public final class View extends ViewQuery {
    */
   public List<String> deletionWarnings() {
     return Outcome.of(RepeatableCall.read(nodes, path + "/deletion")).texts("warnings");
+  }
+
+  /**
+   * As {@link #deletionWarnings}, without waiting.
+   *
+   * @since 2.0.0
+   */
+  public CompletableFuture<List<String>> deletionWarningsAsync() {
+    return Nodes.inBackground(this::deletionWarnings);
   }
 
   /**

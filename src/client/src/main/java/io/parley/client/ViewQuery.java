@@ -20,6 +20,7 @@ import java.time.temporal.TemporalUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -297,12 +298,30 @@ public class ViewQuery {
   }
 
   /**
+   * As {@link #warnings}, without waiting.
+   *
+   * @since 2.0.0
+   */
+  public CompletableFuture<List<String>> warningsAsync() {
+    return Nodes.inBackground(this::warnings);
+  }
+
+  /**
    * The stable codes of the {@link #warnings}, in the same order.
    *
    * @since 1.2.0
    */
   public List<String> warningCodes() {
     return firstEntry().texts("warningCodes");
+  }
+
+  /**
+   * As {@link #warningCodes}, without waiting.
+   *
+   * @since 2.0.0
+   */
+  public CompletableFuture<List<String>> warningCodesAsync() {
+    return Nodes.inBackground(this::warningCodes);
   }
 
   private JsonObject firstEntry() {
@@ -313,6 +332,15 @@ public class ViewQuery {
   public ViewOmissions omissions() {
     return new ViewOmissions(
         ViewPages.read(nodes, withFormulas(ViewSelection.ALL).totalsPath(""), true));
+  }
+
+  /**
+   * As {@link #omissions}, without waiting.
+   *
+   * @since 2.0.0
+   */
+  public CompletableFuture<ViewOmissions> omissionsAsync() {
+    return Nodes.inBackground(this::omissions);
   }
 
   private Stream<ViewTotal> totalsPer(String window, String[] by) {

@@ -18,6 +18,7 @@ import java.util.Collections;
 import java.util.Enumeration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
@@ -50,11 +51,25 @@ final class NodeLoader extends ClassLoader {
   }
 
   static ParleyNode start(Path folder, Map<String, String> settings, boolean temporary) {
+    return (ParleyNode)
+        call(
+            folder,
+            "start",
+            new Class<?>[] {Path.class, Map.class, boolean.class},
+            folder,
+            settings,
+            temporary);
+  }
+
+  static Set<String> settingNames(Path folder) {
+    return Set.of((String[]) call(folder, "settingNames", new Class<?>[0]));
+  }
+
+  private static Object call(Path folder, String method, Class<?>[] types, Object... arguments) {
     try {
-      return (ParleyNode)
-          Class.forName(INTERNAL + "EmbeddedNode", true, shared(folder))
-              .getMethod("start", Path.class, Map.class, boolean.class)
-              .invoke(null, folder, settings, temporary);
+      return Class.forName(INTERNAL + "EmbeddedNode", true, shared(folder))
+          .getMethod(method, types)
+          .invoke(null, arguments);
     } catch (InvocationTargetException e) {
       throw e.getCause() instanceof RuntimeException cause
           ? cause

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /**
  * A node in this JVM, which keeps its data in a folder. It has the guarantees of a server's node,
@@ -94,6 +95,11 @@ public interface ParleyNode extends AutoCloseable {
     public Builder set(String name, String value) {
       settings.put(Objects.requireNonNull(name, "name"), Objects.requireNonNull(value, name));
       return this;
+    }
+
+    /** The names of all settings, for looking them up in a configuration that cannot be listed. */
+    public Set<String> settingNames() {
+      return NodeLoader.settingNames(folder);
     }
 
     /** Accepts a folder in memory, which a restart of the machine loses. Use it only for tests. */

@@ -151,6 +151,7 @@ class ParleyNodeTest {
             (name, words) ->
                 assertFails(
                     IllegalArgumentException.class, words, () -> at(data).set(name, "x").start()));
+    assertTrue(at(data).settingNames().containsAll(Set.of("parley.node-id", "parley.db.user")));
     assertFalse(Files.exists(data));
     Path file = Files.writeString(folder.resolve("file"), "mine");
     assertFails(IllegalArgumentException.class, "want a folder", () -> at(file).start());
@@ -273,13 +274,16 @@ class ParleyNodeTest {
 
   @Test
   void longListsAreWhole() {
-    List<String> keys = IntStream.range(0, 2500).mapToObj("k%04d"::formatted).toList();
+    List<String> keys = IntStream.range(0, 5500).mapToObj("k%04d"::formatted).toList();
     keys.stream()
         .map(key -> parley.map("long", TEXT).putAsync(key, key))
         .toList()
         .forEach(CompletableFuture::join);
     parley.map("long2", TEXT).put("other", "");
     assertEquals(keys, List.copyOf(parley.map("long", TEXT).toMap().values()));
+    assertEquals(keys, parley.map("long", TEXT).asMap().keySet().stream().toList());
+    assertEquals(keys, List.copyOf(parley.map("long", TEXT).getAll(keys).keySet()));
+    assertEquals(keys.size(), parley.map("long", TEXT).size());
   }
 
   @Test

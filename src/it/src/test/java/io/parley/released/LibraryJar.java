@@ -18,6 +18,7 @@ public enum LibraryJar {
   CLIENT("io.parley."),
   CORE("io.parley."),
   EMBEDDED("io.parley."),
+  SPRING_BOOT_STARTER("io.parley."),
   /** Its other packages are the core, and the server's classes that the in-memory cluster runs. */
   TESTING("io.parley.client.testing.");
 
@@ -28,7 +29,7 @@ public enum LibraryJar {
   }
 
   public String fileName() {
-    return "parley-" + name().toLowerCase(Locale.ROOT) + ".jar";
+    return "parley-" + name().toLowerCase(Locale.ROOT).replace('_', '-') + ".jar";
   }
 
   public static boolean isInternal(String packageOrType) {

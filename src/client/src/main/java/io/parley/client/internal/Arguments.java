@@ -57,6 +57,20 @@ public final class Arguments {
     return text(field, text, 1, MAX_ELEMENT);
   }
 
+  /** Whether {@link #element} would pass. */
+  public static boolean isElement(String text) {
+    return isText(text, 1, MAX_ELEMENT);
+  }
+
+  private static boolean isText(String text, int min, int max) {
+    int length = text.codePointCount(0, text.length());
+    return length >= min
+        && length <= max
+        && text.codePoints()
+            .noneMatch(
+                c -> Character.isISOControl(c) || Character.getType(c) == Character.SURROGATE);
+  }
+
   /** Refuses half of a surrogate pair, which would be sent as "?" and so name something else. */
   public static String wellFormed(String name) {
     for (int i = 0; i < name.length(); i += Character.charCount(name.codePointAt(i))) {
@@ -98,12 +112,7 @@ public final class Arguments {
   }
 
   public static String text(String field, String text, int min, int max) {
-    int length = Objects.requireNonNull(text, field).codePointCount(0, text.length());
-    if (length < min
-        || length > max
-        || text.codePoints()
-            .anyMatch(
-                c -> Character.isISOControl(c) || Character.getType(c) == Character.SURROGATE)) {
+    if (!isText(Objects.requireNonNull(text, field), min, max)) {
       throw new IllegalArgumentException(
           "%s: got \"%s\", want %d to %d characters, without control characters or unpaired surrogates"
               .formatted(field, text, min, max));

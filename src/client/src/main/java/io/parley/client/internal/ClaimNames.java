@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
  * Names the members and keys that claims write for their own use. Lists and watches leave them out.
  */
 public final class ClaimNames {
-  private static final String PREFIX = "parley-claim:";
+  public static final String PREFIX = "parley-claim:";
   private static final Pattern NAME = Pattern.compile(PREFIX + "[0-9a-f-]{36}");
 
   private ClaimNames() {}

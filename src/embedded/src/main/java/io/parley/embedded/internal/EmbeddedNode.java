@@ -48,7 +48,7 @@ public final class EmbeddedNode implements ParleyNode {
   private final NodeAdministration administration;
   private boolean closed;
 
-  /** The entry point for {@code NodeLoader}. A failure leaves nothing open. */
+  /** An entry point for {@code NodeLoader}. A failure leaves nothing open. */
   public static ParleyNode start(Path folder, Map<String, String> settings, boolean temporary) {
     NodeThreads threads = new NodeThreads();
     Deque<AutoCloseable> opened = new ConcurrentLinkedDeque<>();
@@ -62,6 +62,11 @@ public final class EmbeddedNode implements ParleyNode {
           : new IllegalStateException(
               "The node cannot start: " + FullDisk.explain(e).orElse(e.getMessage()), e);
     }
+  }
+
+  /** An entry point for {@code NodeLoader}. */
+  public static String[] settingNames() {
+    return new NodeThreads().run(EmbeddedSettings::names);
   }
 
   private EmbeddedNode(

@@ -1,6 +1,8 @@
 package io.parley.embedded.internal;
 
 import io.parley.client.ReplicationLevel;
+import io.parley.client.internal.Arguments;
+import io.parley.node.config.Setting;
 import io.parley.node.config.Settings;
 import io.parley.text.Durations;
 import java.time.Duration;
@@ -9,12 +11,18 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The settings of an embedded node, and those that a server has for its database and its clients.
  */
 record EmbeddedSettings(
     Settings node, String user, String password, Duration timeout, ReplicationLevel level) {
+  private static final String USER = "parley.db.user";
+  private static final String PASSWORD = "parley.db.password";
+  private static final String TIMEOUT = "parley.client.timeout";
+  private static final String LEVEL = "parley.client.level";
+
   /**
    * @throws IllegalArgumentException naming the setting that is unknown or wrong
    */
@@ -24,16 +32,18 @@ record EmbeddedSettings(
       throw new IllegalArgumentException(
           "parley.db.url: an embedded node keeps its data in its folder. For another database, run the WAR");
     }
-    String user = take(rest, "parley.db.user", "sa", text -> text);
-    String password = take(rest, "parley.db.password", "sa", text -> text);
+    String user = take(rest, USER, "sa", text -> text);
+    String password = take(rest, PASSWORD, "sa", text -> text);
     Duration timeout =
-        take(
-            rest,
-            "parley.client.timeout",
-            "30s",
-            text -> io.parley.client.internal.Arguments.timeout(Durations.parse(text.strip())));
-    ReplicationLevel level = take(rest, "parley.client.level", "1", ReplicationLevel::parse);
+        take(rest, TIMEOUT, "30s", text -> Arguments.timeout(Durations.parse(text.strip())));
+    ReplicationLevel level = take(rest, LEVEL, "1", ReplicationLevel::parse);
     return new EmbeddedSettings(Settings.ofEmbedded(rest), user, password, timeout, level);
+  }
+
+  static String[] names() {
+    return Stream.concat(
+            Settings.ALL.stream().map(Setting::name), Stream.of(USER, PASSWORD, TIMEOUT, LEVEL))
+        .toArray(String[]::new);
   }
 
   private static <T> T take(

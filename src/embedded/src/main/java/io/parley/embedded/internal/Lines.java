@@ -152,7 +152,16 @@ record Lines(DataServices data) {
             target.kind(),
             target.name(),
             data.elements().removing(target),
-            removed -> new Result.ElementRemoved(removed.removed() > 0));
+            removed -> new Result.ElementFound(removed.removed() > 0));
+      }
+      case Operation.RenewElement renew -> {
+        ElementService.Target target =
+            target(renew.type(), renew.name(), renew.key(), Condition.NONE);
+        yield line(
+            target.kind(),
+            target.name(),
+            data.elements().renewing(target.kind(), target.name(), expiry(renew.expiry())),
+            renewed -> new Result.ElementFound(renewed > 0));
       }
       case Operation.StoredAppend _ ->
           throw new IllegalArgumentException("An outbox sends its stored lines through the routes");

@@ -2,6 +2,7 @@ package io.parley.embedded.internal;
 
 import io.parley.api.data.CounterExpiries;
 import io.parley.api.data.DataType;
+import io.parley.api.data.ElementType;
 import io.parley.api.data.WatchQuery;
 import io.parley.api.local.RouteNode;
 import io.parley.api.response.PageBudget;
@@ -47,6 +48,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntUnaryOperator;
+import java.util.function.Predicate;
 
 /** A running node as its routes and its direct calls see it. Thread-safe. */
 record NodeServices(
@@ -118,6 +120,11 @@ record NodeServices(
   @Override
   public NamedPage<DataType.Item> items(DataType<?> type, String prefix, String after, int max) {
     return type.list(node.cellReader, this, prefix, after, max);
+  }
+
+  @Override
+  public long count(ElementType type, String prefix, Predicate<String> wanted) {
+    return node.cellReader.elements().count(type.kind(), prefix, wanted, time());
   }
 
   @Override

@@ -86,7 +86,7 @@ class EmbeddedJarIT {
       }
     }
     return rows.stream()
-        .filter(row -> open.contains("socket:[" + row.strip().split("\\s+")[9] + "]"))
+        .filter(row -> open.contains("socket:[" + row.strip().split("\\s+", -1)[9] + "]"))
         .toList();
   }
 

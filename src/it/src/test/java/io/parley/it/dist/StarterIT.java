@@ -107,7 +107,7 @@ class StarterIT {
   static String maven(Host host, String command) throws Exception {
     return host.maven(
         """
-        for name in client core embedded testing; do
+        for name in client core embedded spring-boot-starter testing; do
           for file in .pom .jar -sources.jar -javadoc.jar; do
             ls "parley/repository/io/parley/parley-$name/$3/parley-$name-$3$file"
           done

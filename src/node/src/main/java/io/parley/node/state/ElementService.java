@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -135,7 +136,7 @@ public final class ElementService {
           }
           limits.requireForValue(batch, kept == values.size(), size - replacedBytes);
           long expires = expiry.time(batch.now());
-          ElementCell cell = write(batch, target, value, expires);
+          ElementCell cell = write(batch, target.name(), value, expires, target::replaces);
           return new Written(
               cell,
               kept + (cell.hasValue(batch.now()) ? 1 : 0),
@@ -153,11 +154,41 @@ public final class ElementService {
   }
 
   private static ElementCell write(
-      WriteBatch batch, Target target, @Nullable Value value, long expires) {
+      WriteBatch batch,
+      String name,
+      @Nullable Value value,
+      long expires,
+      Predicate<ElementCell> replaced) {
     return value == null
-        ? Elements.add(batch, target.name(), expires, target::replaces)
-        : Elements.put(
-            batch, target.name(), value.mediaType(), value.bytes(), expires, target::replaces);
+        ? Elements.add(batch, name, expires, replaced)
+        : Elements.put(batch, name, value.mediaType(), value.bytes(), expires, replaced);
+  }
+
+  /**
+   * Writes each value of an element again, with another expiry. It works at the limits, and writes
+   * nothing if there are none.
+   *
+   * @return how many values it has renewed
+   */
+  public Write<Integer> renewing(CellKind<ElementCell> kind, String name, Expiry expiry) {
+    return new Write<>(
+        batch -> {
+          List<ElementCell> values = Elements.values(batch.named(kind, name), batch.now());
+          // The oldest goes first, so that the latest stays the latest.
+          for (ElementCell old : values.reversed()) {
+            String mediaType = old.mediaType();
+            write(
+                batch,
+                name,
+                mediaType == null
+                    ? null
+                    : new Value(mediaType, Objects.requireNonNull(old.value())),
+                expiry.time(batch.now()),
+                old::equals);
+          }
+          return values.size();
+        },
+        WEIGHT);
   }
 
   /** Removes values. It works at the limits, and writes nothing if there are none. */

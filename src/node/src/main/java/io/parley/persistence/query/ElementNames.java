@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Finds the elements of sets and maps by the names of their cells. It reads no values. A name has
@@ -24,6 +25,9 @@ public final class ElementNames {
 
   /** The most tombstones that a page skips. Bounds its time. */
   private static final int MAX_SKIPPED = 4096;
+
+  /** The rows that one query of a count reads. Bounds its memory. */
+  private static final int COUNTED_ROWS = 5000;
 
   private record Row(String name, boolean live) {}
 
@@ -76,6 +80,44 @@ public final class ElementNames {
         start(prefix, after),
         order.end(em, prefix),
         max);
+  }
+
+  /**
+   * Counts the wanted names with a prefix that have a value at a time. It is no snapshot.
+   *
+   * @param now in microseconds since the epoch
+   */
+  public long count(CellKind<?> kind, String prefix, Predicate<String> wanted, long now) {
+    return reads.read(
+        "the number of elements",
+        em -> {
+          long count = 0;
+          for (String after = ""; ; ) {
+            List<String> names = withValue(em, kind, prefix, after, now);
+            count += names.stream().distinct().filter(wanted).count();
+            if (names.size() < COUNTED_ROWS) {
+              return count;
+            }
+            after = names.getLast();
+          }
+        });
+  }
+
+  /** A name is repeated for each of its values. */
+  private List<String> withValue(
+      EntityManager em, CellKind<?> kind, String prefix, String after, long now) {
+    return Statements.query(
+        em,
+        """
+        select name%s and size_bytes is not null and not exists
+        (select 1 from parley_expiry e where e.id = parley_cell.id and e.expires <= ?)
+        order by kind, %s fetch first ? rows only"""
+            .formatted(range(em, kind, prefix, after), order.inByteOrder(em)),
+        row -> row.getString(1),
+        start(prefix, after),
+        order.end(em, prefix),
+        now,
+        COUNTED_ROWS);
   }
 
   /**

@@ -13,6 +13,7 @@ import io.parley.api.route.RequestContext;
 import io.parley.api.session.IdempotencyKey;
 import io.parley.api.text.Json;
 import io.parley.node.DataServices;
+import io.parley.node.NodeStatus;
 import io.parley.node.Service;
 import io.parley.node.config.LimitSettings;
 import io.parley.node.state.Element;
@@ -42,6 +43,7 @@ public class ElementCalls {
 
   @Inject private Service<DataServices> data;
   @Inject private Service<NamedCellReader> reader;
+  @Inject private NodeStatus node;
   @Inject private PageBudget budget;
   @Inject private AsyncResponses responses;
 
@@ -65,6 +67,15 @@ public class ElementCalls {
   Response elements(ElementType type, String name, NamedList list, HttpServletRequest request) {
     rights(request).requireReadName(Names.check(name));
     return budget.page(request, () -> lists(type).elements(name, list));
+  }
+
+  Response size(
+      ElementType type, String name, @Nullable String except, HttpServletRequest request) {
+    rights(request).requireReadName(Names.check(name));
+    ElementType.Count count =
+        (same, prefix, wanted) ->
+            reader.get().elements().count(same.kind(), prefix, wanted, node.time());
+    return budget.page(request, () -> Json.bytes(type.size(name, except, count)));
   }
 
   Response conflicts(NamedList list, HttpServletRequest request) {

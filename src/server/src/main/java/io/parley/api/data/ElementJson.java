@@ -113,6 +113,10 @@ record ElementJson(String type, String field) {
         : json.add("droppedExpiry", Times.rfc3339(written.droppedExpiry()));
   }
 
+  JsonObjectBuilder renewed(String name, int values) {
+    return named(name).add("renewed", values);
+  }
+
   JsonObjectBuilder removed(String name, ElementService.Removed removed) {
     return named(name).add("removed", removed.removed()).add(VALUES, removed.values());
   }

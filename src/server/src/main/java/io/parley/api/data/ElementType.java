@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -56,23 +57,31 @@ public final class ElementType implements DataType<Element> {
 
   private final String writeOp;
   private final String removeOp;
+  private final String renewOp;
 
   private ElementType(
-      CellKind<ElementCell> kind, String field, String lineField, String writeOp, String removeOp) {
+      CellKind<ElementCell> kind,
+      String field,
+      String lineField,
+      String writeOp,
+      String removeOp,
+      String renewOp) {
     this.kind = kind;
     this.singular = CellKinds.traits(kind).label();
     this.json = new ElementJson(singular, field);
     this.lineField = lineField;
     this.writeOp = writeOp;
     this.removeOp = removeOp;
+    this.renewOp = renewOp;
   }
 
   static ElementType ofSets() {
-    return new ElementType(ElementCell.SET, "member", "member", "add", "remove");
+    return new ElementType(ElementCell.SET, "member", "member", "add", "remove", "renew");
   }
 
   static ElementType ofMaps() {
-    return new ElementType(ElementCell.MAP, "key", "entry", "putEntry", "removeEntry");
+    return new ElementType(
+        ElementCell.MAP, "key", "entry", "putEntry", "removeEntry", "renewEntry");
   }
 
   @Override
@@ -166,6 +175,24 @@ public final class ElementType implements DataType<Element> {
         .map(name -> new Item(name, () -> json.named(name)));
   }
 
+  /** Counts the elements whose cells have a name with a prefix. */
+  public interface Count {
+    long of(ElementType type, String prefix, Predicate<String> wanted);
+  }
+
+  /**
+   * The number of a collection's elements.
+   *
+   * @param except the prefix of the members or keys to leave out, if any
+   */
+  public JsonObjectBuilder size(String collection, @Nullable String except, Count count) {
+    String all = ElementCell.nameOf(Names.check(collection), "");
+    String skipped = all + Names.prefix(except);
+    return Json.object()
+        .add(singular, collection)
+        .add("size", count.of(this, all, name -> skipped.equals(all) || !name.startsWith(skipped)));
+  }
+
   @Override
   public JsonObjectBuilder json(String name, Element element) {
     return json.described(json.named(name), element);
@@ -219,7 +246,31 @@ public final class ElementType implements DataType<Element> {
     }
     return List.of(
         new BatchOp(kind, writeOp, ofWrite, this::writeLine, this::writtenAgain),
-        new BatchOp(kind, removeOp, terms, this::removeLine, this::removedAgain));
+        new BatchOp(kind, removeOp, terms, this::removeLine, this::removedAgain),
+        new BatchOp(
+            kind,
+            renewOp,
+            List.of(lineField, WriteTerms.EXPIRES),
+            this::renewLine,
+            this::renewedAgain));
+  }
+
+  private Supplier<DataWrite<?>> renewLine(DataServices data, String collection, JsonFields line) {
+    String name = cellName(collection, line);
+    var _ = required(line, WriteTerms.EXPIRES);
+    Expiry expiry = WriteTerms.expiry(line);
+    return () ->
+        new DataWrite<>(
+            data.elements().renewing(kind, name, expiry),
+            renewed -> json.renewed(name, renewed),
+            List.of(renewOp, name, expiry.text()));
+  }
+
+  /** A late copy of a renewal would bring back values that were replaced after it. */
+  private Repetition<JsonObjectBuilder> renewedAgain(
+      DataServices data, String collection, JsonFields line) {
+    String name = cellName(collection, line);
+    return new Repetition<>(Change.ONCE, (_, copy) -> json.renewed(name, copy.cells()));
   }
 
   private Supplier<DataWrite<?>> writeLine(DataServices data, String name, JsonFields line) {

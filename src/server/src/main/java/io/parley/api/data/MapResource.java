@@ -54,6 +54,17 @@ public class MapResource {
         DataTypes.MAP, name, NamedList.of(DataTypes.MAP, prefix, limit, after), request);
   }
 
+  /** The number of a map's keys. */
+  @GET
+  @Path("{name}/size")
+  @Produces(MediaType.APPLICATION_JSON)
+  public Response size(
+      @PathParam("name") String name,
+      @QueryParam("except") String except,
+      @Context HttpServletRequest request) {
+    return calls.size(DataTypes.MAP, name, except, request);
+  }
+
   /** The bytes of the latest value, and how many values there are. */
   @GET
   @Path("{name}/entries/{key}")

@@ -48,6 +48,16 @@ public class SetResource {
         DataTypes.SET, name, NamedList.of(DataTypes.SET, prefix, limit, after), request);
   }
 
+  /** The number of a set's members. */
+  @GET
+  @Path("{name}/size")
+  public Response size(
+      @PathParam("name") String name,
+      @QueryParam("except") String except,
+      @Context HttpServletRequest request) {
+    return calls.size(DataTypes.SET, name, except, request);
+  }
+
   /** One member. */
   @GET
   @Path("{name}/members/{member}")

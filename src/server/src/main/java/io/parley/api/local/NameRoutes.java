@@ -65,6 +65,10 @@ final class NameRoutes {
     return Reply.json(lists(type, node).elements(call.segment(1), query(type, call)));
   }
 
+  static Reply size(ElementType type, RouteNode node, Call call) {
+    return Reply.json(type.size(call.segment(1), call.parameter("except"), node::count));
+  }
+
   private static ElementLists lists(ElementType type, RouteNode node) {
     return new ElementLists(type, node.data(), node::names);
   }

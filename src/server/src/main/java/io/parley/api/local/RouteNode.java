@@ -2,6 +2,7 @@ package io.parley.api.local;
 
 import io.parley.api.data.CounterExpiries;
 import io.parley.api.data.DataType;
+import io.parley.api.data.ElementType;
 import io.parley.api.data.WatchQuery;
 import io.parley.api.stream.CellEvents;
 import io.parley.api.tlog.LogEntries;
@@ -18,6 +19,7 @@ import io.parley.persistence.query.LogSieve;
 import io.parley.persistence.query.NamedPage;
 import io.parley.replica.EntryFilter;
 import io.parley.retention.CleanerStatus;
+import java.util.function.Predicate;
 
 /** What the {@link Routes} need of a node, whose data may be in memory or in a database. */
 public interface RouteNode extends NodeStatus {
@@ -32,6 +34,9 @@ public interface RouteNode extends NodeStatus {
 
   /** As {@link DataType#list}. */
   NamedPage<DataType.Item> items(DataType<?> type, String prefix, String after, int max);
+
+  /** As {@link ElementType.Count}. */
+  long count(ElementType type, String prefix, Predicate<String> wanted);
 
   /** The events of a watch that has seen nothing yet. */
   CellEvents watch(WatchQuery query);

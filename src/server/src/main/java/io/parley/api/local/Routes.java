@@ -30,7 +30,9 @@ public final class Routes<N extends RouteNode> {
   /** Callers in the same JVM do not log in, so their entries have no writer. */
   public static final Caller CALLER = new Caller("", Set.of(Role.ADMIN), () -> true);
 
-  private final Map<Pattern, BiFunction<? super N, Call, Reply>> routes = new LinkedHashMap<>();
+  private record Route<N>(Pattern pattern, BiFunction<? super N, Call, Reply> serve) {}
+
+  private final Map<String, Route<N>> routes = new LinkedHashMap<>();
   private final BiFunction<? super N, Call, Reply> unknown;
 
   /**
@@ -63,6 +65,7 @@ public final class Routes<N extends RouteNode> {
     for (ElementType type : List.of(DataTypes.SET, DataTypes.MAP)) {
       put("GET " + type.plural(), (node, call) -> NameRoutes.collections(type, node, call));
       put("GET " + type.plural() + "/*", (node, call) -> NameRoutes.elements(type, node, call));
+      put("GET " + type.plural() + "/*/size", (node, call) -> NameRoutes.size(type, node, call));
     }
     put("GET sets/*/members/*", (node, call) -> NameRoutes.element(DataTypes.SET, node, call));
     put(
@@ -87,7 +90,7 @@ public final class Routes<N extends RouteNode> {
    * stands for one segment of the path.
    */
   public void put(String route, BiFunction<? super N, Call, Reply> serve) {
-    routes.put(pattern(route), serve);
+    routes.put(route, new Route<>(pattern(route), serve));
   }
 
   static Pattern pattern(String route) {
@@ -96,9 +99,9 @@ public final class Routes<N extends RouteNode> {
 
   public Reply serve(N node, Call call) {
     String line = call.line();
-    for (var route : routes.entrySet()) {
-      if (route.getKey().matcher(line).matches()) {
-        return route.getValue().apply(node, call);
+    for (Route<N> route : routes.values()) {
+      if (route.pattern().matcher(line).matches()) {
+        return route.serve().apply(node, call);
       }
     }
     return unknown.apply(node, call);

@@ -2,6 +2,7 @@ package io.parley.client.testing;
 
 import io.parley.api.data.CounterExpiries;
 import io.parley.api.data.DataType;
+import io.parley.api.data.ElementType;
 import io.parley.api.data.WatchQuery;
 import io.parley.api.local.RouteNode;
 import io.parley.api.stream.CellEvents;
@@ -69,6 +70,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * One node of the in-memory cluster: the server's own services on a replica in memory. It has no
@@ -208,6 +210,11 @@ final class MemoryNode implements RouteNode {
     return reads
         .names(type, prefix, after, max)
         .map(name -> new DataType.Item(name, () -> type.show(data, name)));
+  }
+
+  @Override
+  public long count(ElementType type, String prefix, Predicate<String> wanted) {
+    return names(type, prefix, "", Integer.MAX_VALUE).items().stream().filter(wanted).count();
   }
 
   @Override

@@ -21,10 +21,13 @@ import io.parley.client.Stored;
 import io.parley.client.Versioned;
 import io.parley.client.Written;
 import io.parley.text.AwkwardNames;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -69,6 +72,57 @@ public interface CollectionsContract extends ClientContract {
     assertTrue(set("n2").remove("ann", second.version()));
     assertFalse(set("n2").contains("ann"));
     assertTrue(set("n2").contains("bob"));
+  }
+
+  @Test
+  default void manyKeysAreWrittenReadAndCounted() {
+    ParleyMap<String> map = map("n1");
+    assertEquals(0, map.size());
+    assertThrows(IllegalArgumentException.class, () -> map.putAll(Map.of("a", "1", "", "2")));
+    assertFalse(map.containsKey("a"));
+    map.putAll(Map.of("a", "1", "b", "2", "c", "3"));
+    String first = map.get("b").orElseThrow().version();
+    map.put("b", "one", first);
+    map.put("b", "rival", first);
+    map.remove("c");
+    map.expiringAt(Instant.now().minusSeconds(60)).put("expired", "");
+    map.put("parley-claim:" + UUID.randomUUID(), "a set's reservation");
+    set("n1").add("ann");
+    awaitReplication();
+
+    assertEquals(List.of(2L, 1L), List.of(map("n2").size(), set("n2").size()));
+    assertTrue(map("n2").containsKey("b"));
+    Map<String, Versioned<String>> read = map("n2").getAll(List.of("b", "c", "a", "b"));
+    assertEquals(List.of("b", "a"), List.copyOf(read.keySet()));
+    assertEquals(map.entries(), read);
+    assertEquals(map.toMap(), map("n2").asMap());
+    assertEquals(Set.of("ann"), set("n2").asSet());
+  }
+
+  @Test
+  default void aRenewalKeepsEachValueAndAddsNone() {
+    Duration day = Duration.ofDays(1);
+    ParleyMap<String> map = map("n1").expiringAfter(Duration.ofHours(1));
+    assertFalse(map.renew("k", day));
+    assertFalse(set("n1").renew("ann", day));
+    assertEquals(List.of(0L, 0L), List.of(map.size(), set("n1").size()));
+
+    String first = map.put("k", "first").version();
+    map.put("k", "earlier", first);
+    map.put("k", "later", first);
+    set("n1").add("ann");
+    assertTrue(map.renew("k", day));
+    assertTrue(set("n1").renew("ann", day));
+    awaitReplication();
+    assertEquals(List.of("later", "earlier"), values(map("n2"), "k"));
+    for (Stored<String> value : map("n2").get("k").orElseThrow().values()) {
+      assertEquals(
+          24,
+          Duration.between(value.timestamp(), value.expires().orElseThrow())
+              .plusMinutes(1)
+              .toHours());
+    }
+    assertTrue(set("n2").get("ann").orElseThrow().expires().isPresent());
   }
 
   @Test

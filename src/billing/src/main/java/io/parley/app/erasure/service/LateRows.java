@@ -59,6 +59,8 @@ public final class LateRows {
   }
 
   /**
+   * The same for a node that may have to leave the search to others.
+   *
    * @param leftToServers while it holds, this node does not search, and holds up no erasure
    */
   public static Component component(Views views, Platform node, BooleanSupplier leftToServers) {

@@ -19,20 +19,27 @@ import io.parley.client.internal.operation.Result;
 import io.parley.client.internal.operation.Value;
 import io.parley.client.internal.write.Write;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Gatherers;
 
 /**
  * Builds and sends the operations on the <b>elements</b> of one {@link ParleySet} or {@link
  * ParleyMap}, which are its members or keys.
  */
 public record ElementLines(Nodes nodes, CollectionType type, String name, Expiry expires) {
-  /** How many removals of one {@link #clear} are under way at once. */
-  private static final int REMOVALS_AT_ONCE = 1000;
+  /** How many calls of one operation on many elements are under way at once. */
+  private static final int CALLS_AT_ONCE = 1000;
 
   private static final int PRECONDITION_FAILED = 412;
 
@@ -83,8 +90,51 @@ public record ElementLines(Nodes nodes, CollectionType type, String name, Expiry
 
   /** The result says whether a value was removed. */
   public CompletableFuture<Boolean> remove(String key, Condition condition) {
-    return send(removing(key, condition))
-        .thenApply(result -> ((Result.ElementRemoved) result).any());
+    return send(removing(key, condition)).thenApply(result -> ((Result.ElementFound) result).any());
+  }
+
+  /** The result says whether there was a value. */
+  public CompletableFuture<Boolean> renew(String key, Duration time) {
+    return send(new Operation.RenewElement(
+            type, name, Arguments.element(type.term(), key), new Expiry.After(time)))
+        .thenApply(result -> ((Result.ElementFound) result).any());
+  }
+
+  /** Makes each write on its own. */
+  public CompletableFuture<Void> sendAll(List<Operation> operations) {
+    return finishing(open -> inRounds(operations, open::send));
+  }
+
+  /** Those of the members or keys that have a value, in the given order. */
+  public <T> CompletableFuture<Map<String, T>> readAll(
+      Collection<String> keys, BiFunction<String, Item, T> convert) {
+    List<String> wanted =
+        keys.stream().map(key -> Arguments.element(type.term(), key)).distinct().toList();
+    Map<String, Item> found = new ConcurrentHashMap<>();
+    Function<String, CompletableFuture<?>> read =
+        key -> items().readAsync(name, key, item -> found.putIfAbsent(key, item) == null);
+    return Pending.read(nodes, inRounds(wanted, read))
+        .thenApply(
+            _ -> {
+              Map<String, T> all = new LinkedHashMap<>();
+              for (String key : wanted) {
+                Optional.ofNullable(found.get(key))
+                    .ifPresent(item -> all.put(key, convert.apply(key, item)));
+              }
+              return Collections.unmodifiableMap(all);
+            });
+  }
+
+  public CompletableFuture<Long> size() {
+    String path = (type == CollectionType.SET ? "sets/" : "maps/") + Nodes.segment(name) + "/size";
+    return nodes
+        .read(Nodes.withParameter(path, "except", ClaimNames.PREFIX))
+        .thenApply(response -> Calls.object(response).number("size"));
+  }
+
+  /** Reads the collection by member or key, and each page only when the iterator reaches it. */
+  public <T> Iterator<T> iterator(BiFunction<String, Item, T> convert) {
+    return items().iterator(name, key -> !ClaimNames.includes(key), convert);
   }
 
   /** Reads all pages of the collection, by member or key. */
@@ -108,21 +158,26 @@ public record ElementLines(Nodes nodes, CollectionType type, String name, Expiry
                 ? member.version()
                 : ((Item.Values) item).version())
         .thenCompose(
-            versions -> {
-              List<Map.Entry<String, String>> all = List.copyOf(versions.entrySet());
-              CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
-              for (int i = 0; i < all.size(); i += REMOVALS_AT_ONCE) {
-                var some = all.subList(i, Math.min(all.size(), i + REMOVALS_AT_ONCE));
-                done = done.thenCompose(_ -> removeAll(some));
-              }
-              return done;
-            });
+            versions ->
+                inRounds(
+                    versions.keySet(),
+                    key ->
+                        remove(
+                            key,
+                            new Condition.Replacing(Objects.requireNonNull(versions.get(key))))));
   }
 
-  private CompletableFuture<Void> removeAll(List<Map.Entry<String, String>> versions) {
-    return CompletableFuture.allOf(
-        versions.stream()
-            .map(one -> remove(one.getKey(), new Condition.Replacing(one.getValue())))
-            .toArray(CompletableFuture<?>[]::new));
+  /** Makes a call for each input, and many at once. After a failure, no further round begins. */
+  private static <T> CompletableFuture<Void> inRounds(
+      Collection<T> inputs, Function<T, CompletableFuture<?>> call) {
+    CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
+    for (List<T> round : inputs.stream().gather(Gatherers.<T>windowFixed(CALLS_AT_ONCE)).toList()) {
+      done =
+          done.thenCompose(
+              _ ->
+                  CompletableFuture.allOf(
+                      round.stream().map(call).toArray(CompletableFuture<?>[]::new)));
+    }
+    return done;
   }
 }

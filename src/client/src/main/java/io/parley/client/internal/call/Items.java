@@ -1,10 +1,15 @@
 package io.parley.client.internal.call;
 
 import io.parley.client.internal.operation.Item;
+import io.parley.client.internal.operation.ItemPage;
 import io.parley.client.internal.operation.ItemType;
+import java.util.ArrayDeque;
 import java.util.Collections;
+import java.util.Deque;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -50,6 +55,38 @@ public record Items(Nodes view, Backend backend, ItemType type) {
       String scope, Predicate<String> wanted, BiFunction<String, Item, T> convert) {
     return Pending.read(
         view, listFrom(scope, Optional.empty(), wanted, convert, new LinkedHashMap<>()));
+  }
+
+  /** As {@link #list}, but reads each page only when the iterator reaches it. */
+  public <T> Iterator<T> iterator(
+      String scope, Predicate<String> wanted, BiFunction<String, Item, T> convert) {
+    return new Iterator<>() {
+      private final Deque<Map.Entry<String, Item>> page = new ArrayDeque<>();
+      private Optional<String> after = Optional.empty();
+      private boolean more = true;
+
+      @Override
+      public boolean hasNext() {
+        while (page.isEmpty() && more) {
+          ItemPage next = Outcome.of(backend.page(view, type, scope, after));
+          next.items().entrySet().stream()
+              .filter(one -> wanted.test(one.getKey()))
+              .forEach(page::add);
+          after = next.next();
+          more = after.isPresent();
+        }
+        return !page.isEmpty();
+      }
+
+      @Override
+      public T next() {
+        if (!hasNext()) {
+          throw new NoSuchElementException();
+        }
+        Map.Entry<String, Item> item = page.remove();
+        return convert.apply(item.getKey(), item.getValue());
+      }
+    };
   }
 
   private <T> CompletableFuture<Map<String, T>> listFrom(

@@ -80,6 +80,11 @@ public final class BatchJson {
               .element(remove.type(), remove.key())
               .condition(remove.condition())
               .end();
+      case Operation.RenewElement renew ->
+          begin(renew.type() == CollectionType.SET ? "renew" : "renewEntry", renew.name())
+              .element(renew.type(), renew.key())
+              .expiry(renew.expiry())
+              .end();
     };
   }
 

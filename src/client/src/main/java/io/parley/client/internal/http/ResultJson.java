@@ -26,7 +26,9 @@ public final class ResultJson {
       case Operation.Put _, Operation.Delete _ -> body -> new Result.Stamped(body.text("stamp"));
       case Operation.PutElement _ -> body -> new Result.ElementWritten(written(body));
       case Operation.RemoveElement _ ->
-          body -> new Result.ElementRemoved(body.findNumber("removed").orElse(0) > 0);
+          body -> new Result.ElementFound(body.findNumber("removed").orElse(0) > 0);
+      case Operation.RenewElement _ ->
+          body -> new Result.ElementFound(body.findNumber("renewed").orElse(0) > 0);
       case Operation.ResetCounter _, Operation.ResetMaximum _, Operation.StoredAppend _ ->
           _ -> Result.DONE;
     };

@@ -14,7 +14,8 @@ public sealed interface Operation
         Operation.Put,
         Operation.Delete,
         Operation.PutElement,
-        Operation.RemoveElement {
+        Operation.RemoveElement,
+        Operation.RenewElement {
 
   /** An append with an identity, in the form in which an outbox has stored it. */
   record StoredAppend(String line) implements Operation {}
@@ -60,6 +61,10 @@ public sealed interface Operation
   record RemoveElement(CollectionType type, String name, String key, Condition condition)
       implements Operation {}
 
+  /** Gives the values of a member or key a new expiry. */
+  record RenewElement(CollectionType type, String name, String key, Expiry.After expiry)
+      implements Operation {}
+
   /**
    * Whether a node can apply it in place of one that may have done so. What depends on one node's
    * state cannot be judged at another.
@@ -67,7 +72,7 @@ public sealed interface Operation
   default boolean canFailOver() {
     return switch (this) {
       case StoredAppend _, Add _, ResetCounter _, Raise _, Delete _ -> true;
-      case Subtract _, ResetMaximum _ -> false;
+      case Subtract _, ResetMaximum _, RenewElement _ -> false;
       case Append append -> append.hasIdentity();
       case Put put -> alwaysHolds(put.condition());
       case PutElement put -> alwaysHolds(put.condition());

@@ -34,9 +34,11 @@ public sealed interface Result {
   record ElementWritten(Written written) implements Result {}
 
   /**
-   * @param any whether the member or key had a value to remove
+   * Of a removal or a renewal.
+   *
+   * @param any whether the member or key had a value
    */
-  record ElementRemoved(boolean any) implements Result {}
+  record ElementFound(boolean any) implements Result {}
 
   record EntryAppended(Appended entry) implements Result {
     /**

@@ -1,0 +1,5 @@
+/** Spring's cache. */
+@NullMarked
+package io.parley.spring.internal.cache;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** Spring Session's repository. */
+@NullMarked
+package io.parley.spring.internal.session;
+
+import org.jspecify.annotations.NullMarked;
