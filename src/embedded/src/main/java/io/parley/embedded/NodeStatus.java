@@ -24,6 +24,8 @@ public record NodeStatus(
   }
 
   /**
+   * Something that needs attention.
+   *
    * @param code stays the same in later releases, and the manual lists it
    */
   public record Warning(String code, String message) {}

@@ -4,6 +4,7 @@ import io.parley.text.internal.Spelling;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -73,7 +74,7 @@ final class SettingNames {
     refuse(unknown, known);
   }
 
-  private static void refuse(TreeSet<String> unknown, Set<String> known) {
+  private static void refuse(SortedSet<String> unknown, Set<String> known) {
     if (!unknown.isEmpty()) {
       String hint =
           Spelling.nearest(unknown.first(), known)

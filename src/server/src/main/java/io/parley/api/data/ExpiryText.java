@@ -43,6 +43,8 @@ public final class ExpiryText {
   }
 
   /**
+   * Checks an expiry.
+   *
    * @param text how the caller has written it, for the error
    */
   public static Expiry after(String field, Object text, Duration duration) {

@@ -23,6 +23,8 @@ public interface DirectNode {
   /** An {@link java.net.http.HttpClient} that passes its requests to such a node. */
   interface Source {
     /**
+     * The node, for one client.
+     *
      * @param failures lets the node make the client's exceptions
      */
     DirectNode node(Failures failures);
@@ -54,6 +56,8 @@ public interface DirectNode {
   boolean has(Versions versions);
 
   /**
+   * Checks a write, and copies its bytes.
+   *
    * @param atomic whether the result is that of a batch; if not, there is one operation
    * @throws DirectRefusal if an operation is invalid
    */

@@ -42,6 +42,8 @@ public sealed interface Result {
 
   record EntryAppended(Appended entry) implements Result {
     /**
+     * The entry as the application gets it.
+     *
      * @param ownIdentity whether the application chose the entry's identity. A repeat of one that
      *     the client has made up is only the client's own retry
      */

@@ -43,6 +43,8 @@ public final class Serialization {
   }
 
   /**
+   * Serializes a value.
+   *
    * @param what names the value in a message
    * @throws IllegalArgumentException if {@link #read} would refuse the bytes
    */
@@ -76,6 +78,8 @@ public final class Serialization {
   }
 
   /**
+   * Deserializes a value.
+   *
    * @throws IOException if a class has changed, is gone or is not allowed
    */
   public Object read(byte[] bytes) throws IOException {

@@ -52,6 +52,8 @@ public final class SessionStore implements FindByIndexNameSessionRepository<Load
   private static final int ATTEMPTS = 64;
 
   /**
+   * The settings of the sessions.
+   *
    * @param timeout of a new session
    * @param maxWait for a cursor, or for a majority
    */
