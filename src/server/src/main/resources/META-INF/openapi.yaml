@@ -4072,10 +4072,9 @@ paths:
       operationId: getSetSize
       tags: [sets]
       summary: The number of a set's members
-      description: The node counts them at each call, while writes go on. An unknown set is empty.
+      description: The node counts them at each call, while writes go on. It leaves out the reservations of claims. An unknown set is empty.
       parameters:
       - $ref: '#/components/parameters/collection'
-      - {name: except, in: query, description: Leaves out those with this prefix, schema: {type: string, maxLength: 200}}
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
       responses:
@@ -4280,10 +4279,9 @@ paths:
       operationId: getMapSize
       tags: [maps]
       summary: The number of a map's keys
-      description: The node counts them at each call, while writes go on. An unknown map is empty.
+      description: The node counts them at each call, while writes go on. It leaves out the reservations of claims. An unknown map is empty.
       parameters:
       - $ref: '#/components/parameters/collection'
-      - {name: except, in: query, description: Leaves out those with this prefix, schema: {type: string, maxLength: 200}}
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
       responses:

@@ -17,6 +17,7 @@ import io.parley.client.internal.operation.Value;
 import io.parley.client.internal.watch.Selector;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -217,7 +218,7 @@ public final class ParleyMap<V> {
 
   /**
    * This map as a writable {@link Map} of plain values, as in {@link #toMap}. Each of its calls
-   * goes to a node, and its iterators read a page at a time. It takes no nulls.
+   * goes to a node, and its iterators read a page at a time. It writes no nulls.
    *
    * <p>It is no {@link java.util.concurrent.ConcurrentMap}, because nodes take writes without
    * asking each other. So two callers can both succeed with {@code putIfAbsent}, or overwrite each
@@ -227,7 +228,11 @@ public final class ParleyMap<V> {
    */
   public Map<String, V> asMap() {
     return new MapView<>(
-        this, () -> lines.iterator((key, item) -> Map.entry(key, listed(key, item).value())));
+        this,
+        () ->
+            lines.iterator(
+                (key, item) ->
+                    new AbstractMap.SimpleImmutableEntry<>(key, listed(key, item).value())));
   }
 
   /** Writes a value in place of all that the node has under the key. */

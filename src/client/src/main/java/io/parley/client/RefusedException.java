@@ -1,5 +1,6 @@
 package io.parley.client;
 
+import io.parley.client.internal.direct.DirectNode;
 import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.json.JsonObject;
 import java.net.URI;
@@ -32,7 +33,9 @@ public class RefusedException extends ParleyException {
 
   RefusedException(int status, String type, String detail, @Nullable URI node, String nodeId) {
     super(
-        node == null ? detail : "%s (%s at %s)".formatted(detail, ("node " + nodeId).strip(), node),
+        node == null || node.equals(DirectNode.ADDRESS)
+            ? detail
+            : "%s (%s at %s)".formatted(detail, ("node " + nodeId).strip(), node),
         null);
     this.status = status;
     this.type = type;

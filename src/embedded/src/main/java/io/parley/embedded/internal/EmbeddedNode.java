@@ -115,7 +115,7 @@ public final class EmbeddedNode implements ParleyNode {
 
     Gateway gateway = new Gateway(node);
     this.owned =
-        Parley.at(Refusals.ADDRESS)
+        Parley.at(DirectNode.ADDRESS)
             .login("", "")
             .httpClient(gateway)
             .timeout(settings.timeout())

@@ -5,20 +5,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.parley.api.problem.Problem;
 import io.parley.api.problem.Problems;
 import io.parley.client.NotReplicatedException;
+import io.parley.client.internal.direct.DirectNode;
 import io.parley.client.internal.direct.DirectRefusal;
 import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.http.Failures;
 import io.parley.client.internal.json.Json;
 import io.parley.replica.StoreException;
-import java.net.URI;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 
 /** Turns the node's exceptions into those that a client gets from a server for the same cause. */
 record Refusals(NodeServices node, Failures failures) {
-  /** Names the node in exceptions. No resolver knows this name (RFC 2606). */
-  static final URI ADDRESS = URI.create("http://embedded.invalid");
-
   private static final int UNAVAILABLE = 503;
 
   DirectRefusal of(Throwable failure) {
@@ -29,7 +26,7 @@ record Refusals(NodeServices node, Failures failures) {
         failures.refusal(
             problem.status(),
             Json.members(new String(problem.body(""), UTF_8)),
-            ADDRESS,
+            DirectNode.ADDRESS,
             node.state().current().node()),
         problem.status() == UNAVAILABLE && !isLasting(cause));
   }
@@ -44,7 +41,7 @@ record Refusals(NodeServices node, Failures failures) {
     return !node.started() || node.node().writer.draining() != null;
   }
 
-  /** The same future, failing as {@link io.parley.client.internal.direct.DirectNode} says. */
+  /** The same future, failing as {@link DirectNode} says. */
   <T> CompletableFuture<T> in(CompletableFuture<T> call) {
     return call.exceptionally(
         failure -> {

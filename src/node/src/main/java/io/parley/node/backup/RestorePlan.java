@@ -229,7 +229,7 @@ public final class RestorePlan {
             + (passphrase.isEmpty()
                 ? " is encrypted; give its passphrase with --passphrase-file or parley.backup.passphrase-file"
                 : " was encrypted with another passphrase")
-            + ". The node kept it in the file backup-passphrase of its data folder, and nothing can"
+            + ". parley-server keeps it in the file backup-passphrase of its data folder, and nothing can"
             + " be restored without it");
   }
 

@@ -63,7 +63,7 @@ public final class RestoreWarning {
         + how
         + ". "
         + all.substring(0, Math.min(all.length(), MAX_DETAIL_CHARS))
-        + "To end this warning, run parley backup --confirm-restore";
+        + "To end this warning, run parley backup --confirm-restore, or call confirmRestore() of an embedded node";
   }
 
   public Optional<String> get() {

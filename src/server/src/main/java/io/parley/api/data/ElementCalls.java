@@ -69,13 +69,12 @@ public class ElementCalls {
     return budget.page(request, () -> lists(type).elements(name, list));
   }
 
-  Response size(
-      ElementType type, String name, @Nullable String except, HttpServletRequest request) {
+  Response size(ElementType type, String name, HttpServletRequest request) {
     rights(request).requireReadName(Names.check(name));
     ElementType.Count count =
         (same, prefix, wanted) ->
             reader.get().elements().count(same.kind(), prefix, wanted, node.time());
-    return budget.page(request, () -> Json.bytes(type.size(name, except, count)));
+    return budget.page(request, () -> Json.bytes(type.size(name, count)));
   }
 
   Response conflicts(NamedList list, HttpServletRequest request) {

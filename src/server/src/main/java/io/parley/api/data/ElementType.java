@@ -29,6 +29,7 @@ import io.parley.replica.ReplicaState;
 import io.parley.replica.Stamp;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.lane.Change;
+import io.parley.text.internal.ClaimNames;
 import jakarta.json.JsonObjectBuilder;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -180,17 +181,12 @@ public final class ElementType implements DataType<Element> {
     long of(ElementType type, String prefix, Predicate<String> wanted);
   }
 
-  /**
-   * The number of a collection's elements.
-   *
-   * @param except the prefix of the members or keys to leave out, if any
-   */
-  public JsonObjectBuilder size(String collection, @Nullable String except, Count count) {
+  /** The number of a collection's elements, without those that claims write for their own use. */
+  public JsonObjectBuilder size(String collection, Count count) {
     String all = ElementCell.nameOf(Names.check(collection), "");
-    String skipped = all + Names.prefix(except);
     return Json.object()
         .add(singular, collection)
-        .add("size", count.of(this, all, name -> skipped.equals(all) || !name.startsWith(skipped)));
+        .add("size", count.of(this, all, name -> !ClaimNames.includes(ElementCell.keyOf(name))));
   }
 
   @Override

@@ -58,11 +58,8 @@ public class MapResource {
   @GET
   @Path("{name}/size")
   @Produces(MediaType.APPLICATION_JSON)
-  public Response size(
-      @PathParam("name") String name,
-      @QueryParam("except") String except,
-      @Context HttpServletRequest request) {
-    return calls.size(DataTypes.MAP, name, except, request);
+  public Response size(@PathParam("name") String name, @Context HttpServletRequest request) {
+    return calls.size(DataTypes.MAP, name, request);
   }
 
   /** The bytes of the latest value, and how many values there are. */

@@ -51,11 +51,8 @@ public class SetResource {
   /** The number of a set's members. */
   @GET
   @Path("{name}/size")
-  public Response size(
-      @PathParam("name") String name,
-      @QueryParam("except") String except,
-      @Context HttpServletRequest request) {
-    return calls.size(DataTypes.SET, name, except, request);
+  public Response size(@PathParam("name") String name, @Context HttpServletRequest request) {
+    return calls.size(DataTypes.SET, name, request);
   }
 
   /** One member. */

@@ -66,7 +66,7 @@ final class NameRoutes {
   }
 
   static Reply size(ElementType type, RouteNode node, Call call) {
-    return Reply.json(type.size(call.segment(1), call.parameter("except"), node::count));
+    return Reply.json(type.size(call.segment(1), node::count));
   }
 
   private static ElementLists lists(ElementType type, RouteNode node) {

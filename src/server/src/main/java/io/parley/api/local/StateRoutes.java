@@ -15,9 +15,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.function.IntFunction;
 
-/**
- * Serves the routes for the states and checkpoints of partitions, and the savepoints of groups,.
- */
+/** Serves the routes for the states and checkpoints of partitions, and the savepoints of groups. */
 final class StateRoutes {
   private StateRoutes() {}
 

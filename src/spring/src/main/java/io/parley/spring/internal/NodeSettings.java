@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -19,12 +20,15 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 final class NodeSettings {
   private static final String PREFIX = "parley.";
 
+  /** The variables that describe a service, whose name may be {@code parley-cluster}. */
+  private static final Pattern KUBERNETES =
+      Pattern.compile(".*(_SERVICE_(HOST|PORT)|_PORT_[0-9]+_|_PORT=[a-z]+://).*");
+
   private NodeSettings() {}
 
   /**
    * The known settings, and whatever else begins with {@code parley.} and is not the starter's, so
-   * that the node refuses a misspelt name. Variables are left out of that, because the command has
-   * its own, and Kubernetes makes some up.
+   * that the node refuses a misspelt name.
    */
   static Map<String, String> of(ConfigurableEnvironment environment, Set<String> known) {
     Map<String, String> settings = new TreeMap<>();
@@ -49,8 +53,16 @@ final class NodeSettings {
             .map(NodeSettings::relaxed)
             .toList();
     for (PropertySource<?> source : environment.getPropertySources()) {
-      if (source instanceof EnumerablePropertySource<?> listed
-          && !(source instanceof SystemEnvironmentPropertySource)) {
+      if (source instanceof SystemEnvironmentPropertySource variables) {
+        variables
+            .getSource()
+            .forEach(
+                (name, value) -> {
+                  if (isMisspelt(name, value.toString(), known)) {
+                    settings.put(name.toLowerCase(Locale.ROOT).replace('_', '.'), "");
+                  }
+                });
+      } else if (source instanceof EnumerablePropertySource<?> listed) {
         Stream.of(listed.getPropertyNames())
             .filter(name -> name.startsWith(PREFIX))
             .filter(name -> taken.stream().noneMatch(relaxed(name)::startsWith))
@@ -58,6 +70,17 @@ final class NodeSettings {
       }
     }
     return settings;
+  }
+
+  /** Others have variables with this prefix too, so only one that begins like a setting counts. */
+  private static boolean isMisspelt(String variable, String value, Set<String> known) {
+    String letters =
+        variable.toLowerCase(Locale.ROOT).replaceFirst("_[0-9]+_?$", "").replace("_", "");
+    return !KUBERNETES.matcher(variable + "=" + value).matches()
+        && known.stream().noneMatch(name -> name.replaceAll("[.-]", "").equals(letters))
+        && known.stream()
+            .map(name -> "PARLEY_" + name.split("[.-]", -1)[1].toUpperCase(Locale.ROOT) + "_")
+            .anyMatch(variable::startsWith);
   }
 
   /**

@@ -29,6 +29,10 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProp
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.BindHandler;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.handler.NoUnboundElementsBindHandler;
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -41,6 +45,7 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.util.StringUtils;
 import tools.jackson.databind.json.JsonMapper;
@@ -53,6 +58,25 @@ public final class ParleyAutoConfiguration {
 
   /** Leaves each of a few nodes some time, and is shorter than the usual limits of probes. */
   private static final Duration HEALTH_TIMEOUT = Duration.ofSeconds(3);
+
+  /** Refuses misspelt names. The node does that for those directly below {@code parley}. */
+  ParleyAutoConfiguration(Environment environment) {
+    Map.<String, Class<?>>of(
+            "parley.client", ParleyProperties.Client.class,
+            "parley.session", ParleyProperties.Sessions.class,
+            "parley.cache", ParleyProperties.Caches.class)
+        .forEach(
+            (prefix, type) ->
+                Binder.get(environment)
+                    .bind(
+                        prefix,
+                        Bindable.of(type),
+                        new NoUnboundElementsBindHandler(
+                            BindHandler.DEFAULT,
+                            source ->
+                                !(source.getUnderlyingSource()
+                                    instanceof SystemEnvironmentPropertySource))));
+  }
 
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnBooleanProperty(IN_MEMORY)

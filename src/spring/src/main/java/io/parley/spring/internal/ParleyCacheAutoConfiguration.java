@@ -9,6 +9,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.CacheAspectSupport;
 import org.springframework.context.annotation.Bean;
@@ -44,6 +45,7 @@ public final class ParleyCacheAutoConfiguration {
         parley,
         ParleyAutoConfiguration.namespace(properties, environment),
         properties.cache(),
+        Binder.get(environment),
         serialization,
         observations.getIfAvailable(() -> ObservationRegistry.NOOP));
   }

@@ -28,6 +28,7 @@ import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.cache.support.NoOpCacheManager;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.mock.env.MockEnvironment;
@@ -131,6 +132,48 @@ class ParleyAutoConfigurationTest {
   }
 
   @Test
+  void aMisspeltPropertyOrACacheWithoutATimeToLiveStopsTheStart() {
+    Map.of("parley.session.max-wiat=1s", "max-wiat", "spring.cache.cache-names=a", "time-to-live.a")
+        .forEach(
+            (property, words) ->
+                application
+                    .withUserConfiguration(Caching.class)
+                    .withPropertyValues("parley.in-memory=true", property)
+                    .run(
+                        context -> {
+                          String message =
+                              NestedExceptionUtils.getRootCause(context.getStartupFailure())
+                                  .getMessage();
+                          assertTrue(message.contains(words), message);
+                        }));
+  }
+
+  @Test
+  void variablesSetTheTimeToLiveOfAnyCache() {
+    Map<String, Object> variables =
+        Map.of(
+            "PARLEY_CACHE_TIME_TO_LIVE_TOP_ITEMS",
+            "1m",
+            "PARLEY_CACHE_TIMETOLIVE_USERPROFILES",
+            "1m");
+    application
+        .withUserConfiguration(Caching.class)
+        .withInitializer(
+            context ->
+                context
+                    .getEnvironment()
+                    .getPropertySources()
+                    .addFirst(
+                        new SystemEnvironmentPropertySource("test-systemEnvironment", variables)))
+        .withPropertyValues(
+            "parley.in-memory=true",
+            "parley.cache.time-to-live.[a/b]=1m",
+            "spring.cache.cache-names=top-items,userProfiles,a/b")
+        .run(
+            context -> assertEquals(3, context.getBean(CacheManager.class).getCacheNames().size()));
+  }
+
+  @Test
   void theNodeGetsItsSettingsInAnySpellingAndTheMisspeltOnes() {
     MockEnvironment environment =
         new MockEnvironment()
@@ -145,14 +188,28 @@ class ParleyAutoConfigurationTest {
         .addFirst(
             new SystemEnvironmentPropertySource(
                 StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME,
-                Map.of("PARLEY_NODE_ID", "n1", "PARLEY_SERVICE_HOST", "ignored")));
+                Map.of(
+                    "PARLEY_NODE_ID",
+                    "n1",
+                    "PARLEY_TOKEN_FILE",
+                    "ignored",
+                    "PARLEY_CLUSTER_PORT",
+                    "tcp://ignored",
+                    "PARLEY_HAZELCAST_MEMBER",
+                    "misspelt")));
     ConfigurationPropertySources.attach(environment);
     assertEquals(
         Map.of(
-            "parley.node-id", "n1",
-            "parley.hazelcast.members", "a,b",
-            "parley.cluster.secret-file", "with, a comma",
-            "parley.database", ""),
+            "parley.node-id",
+            "n1",
+            "parley.hazelcast.members",
+            "a,b",
+            "parley.cluster.secret-file",
+            "with, a comma",
+            "parley.hazelcast.member",
+            "",
+            "parley.database",
+            ""),
         NodeSettings.of(
             environment,
             Set.of(

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.client.AtomicBatch;
 import io.parley.client.BatchResult;
+import io.parley.client.Codec;
 import io.parley.client.LiveMap;
 import io.parley.client.Parley;
 import io.parley.client.ParleyMap;
@@ -87,7 +88,7 @@ public interface CollectionsContract extends ClientContract {
     map.remove("c");
     map.expiringAt(Instant.now().minusSeconds(60)).put("expired", "");
     map.put("parley-claim:" + UUID.randomUUID(), "a set's reservation");
-    set("n1").add("ann");
+    set("n1").add("parley-claim:ann");
     awaitReplication();
 
     assertEquals(List.of(2L, 1L), List.of(map("n2").size(), set("n2").size()));
@@ -96,7 +97,12 @@ public interface CollectionsContract extends ClientContract {
     assertEquals(List.of("b", "a"), List.copyOf(read.keySet()));
     assertEquals(map.entries(), read);
     assertEquals(map.toMap(), map("n2").asMap());
-    assertEquals(Set.of("ann"), set("n2").asSet());
+    assertEquals(Set.of("parley-claim:ann"), set("n2").asSet());
+
+    ParleyMap<Integer> numbers =
+        client("n1").map(name("numbers"), Codec.of("text/plain", _ -> new byte[0], _ -> null));
+    numbers.put("none", 0);
+    assertEquals(numbers.toMap().entrySet(), numbers.asMap().entrySet());
   }
 
   @Test

@@ -7,7 +7,6 @@ import io.parley.client.ReplicationLevel;
 import io.parley.client.SetMember;
 import io.parley.client.Written;
 import io.parley.client.internal.Arguments;
-import io.parley.client.internal.ClaimNames;
 import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.operation.CollectionType;
 import io.parley.client.internal.operation.Condition;
@@ -18,6 +17,7 @@ import io.parley.client.internal.operation.Operation;
 import io.parley.client.internal.operation.Result;
 import io.parley.client.internal.operation.Value;
 import io.parley.client.internal.write.Write;
+import io.parley.text.internal.ClaimNames;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
@@ -127,9 +127,7 @@ public record ElementLines(Nodes nodes, CollectionType type, String name, Expiry
 
   public CompletableFuture<Long> size() {
     String path = (type == CollectionType.SET ? "sets/" : "maps/") + Nodes.segment(name) + "/size";
-    return nodes
-        .read(Nodes.withParameter(path, "except", ClaimNames.PREFIX))
-        .thenApply(response -> Calls.object(response).number("size"));
+    return nodes.read(path).thenApply(response -> Calls.object(response).number("size"));
   }
 
   /** Reads the collection by member or key, and each page only when the iterator reaches it. */

@@ -1,12 +1,12 @@
 package io.parley.client.internal.claim;
 
 import io.parley.client.ReplicationLevel;
-import io.parley.client.internal.ClaimNames;
 import io.parley.client.internal.claim.Visit.Commit;
 import io.parley.client.internal.claim.Visit.FailedException;
 import io.parley.client.internal.http.Route;
 import io.parley.client.internal.operation.Condition;
 import io.parley.client.internal.operation.Operation;
+import io.parley.text.internal.ClaimNames;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -102,8 +102,10 @@ public final class MapView<V> extends AbstractMap<String, V> {
       @Override
       public boolean contains(@Nullable Object other) {
         return other instanceof Map.Entry<?, ?> entry
-            && entry.getValue() != null
-            && entry.getValue().equals(get(entry.getKey()));
+            && asKey(entry.getKey())
+                .flatMap(map::get)
+                .filter(read -> Objects.equals(read.value(), entry.getValue()))
+                .isPresent();
       }
 
       @Override

@@ -8,6 +8,7 @@ import io.parley.client.internal.operation.ItemPage;
 import io.parley.client.internal.operation.ItemType;
 import io.parley.client.internal.operation.Operation;
 import io.parley.client.internal.operation.Result;
+import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -20,6 +21,9 @@ import java.util.function.BooleanSupplier;
  * DirectRefusal} or with a {@link io.parley.client.NotReplicatedException}. Thread-safe.
  */
 public interface DirectNode {
+  /** Stands for the node's address. No resolver knows this name (RFC 2606). */
+  URI ADDRESS = URI.create("http://embedded.invalid");
+
   /** An {@link java.net.http.HttpClient} that passes its requests to such a node. */
   interface Source {
     /**

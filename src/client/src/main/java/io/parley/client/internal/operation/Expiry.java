@@ -12,7 +12,7 @@ public sealed interface Expiry {
 
   record After(Duration time) implements Expiry {
     public After {
-      if (!time.isPositive()) {
+      if (!Objects.requireNonNull(time, "time").isPositive()) {
         throw new IllegalArgumentException("time: got " + time + ", want more than 0");
       }
     }

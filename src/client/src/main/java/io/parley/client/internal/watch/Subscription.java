@@ -1,8 +1,8 @@
 package io.parley.client.internal.watch;
 
 import io.parley.client.Watch;
-import io.parley.client.internal.ClaimNames;
 import io.parley.client.internal.json.JsonObject;
+import io.parley.text.internal.ClaimNames;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

@@ -22,7 +22,7 @@ public final class Serialization {
   private static final String USUAL =
       """
       java.lang.*;java.math.*;java.net.URI;java.net.URL;java.sql.*;java.time.**;java.util.*;\
-      java.util.concurrent.**;org.springframework.cache.support.NullValue;\
+      java.util.concurrent.**;sun.util.calendar.ZoneInfo;org.springframework.cache.support.NullValue;\
       org.springframework.data.domain.*;org.springframework.http.*;org.springframework.security.**;\
       org.springframework.util.*;org.springframework.validation.**;org.springframework.web.**""";
 

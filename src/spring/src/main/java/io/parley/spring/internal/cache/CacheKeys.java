@@ -7,6 +7,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Map;
@@ -42,9 +43,16 @@ final class CacheKeys {
       throw new IllegalArgumentException(
           "The cache's key refers to itself, or is nested too deeply. Name a simpler one, such as an id, with @Cacheable(key = ...)");
     }
+    // A subclass of a collection may have fields that tell its objects apart.
+    return key instanceof Collection || key instanceof Map || key instanceof Map.Entry
+        ? plain(key, depth) + tagged("fields", fields(key, depth, CacheKeys::isAdded))
+        : plain(key, depth);
+  }
+
+  private static String plain(@Nullable Object key, int depth) {
     return switch (key) {
       case null -> tagged("null", "");
-      case String _, Integer _, Long _, Boolean _, Class<?> _, Method _ ->
+      case String _, Integer _, Long _, Boolean _, Class<?> _, Method _, Charset _ ->
           tagged(key.getClass().getName(), key.toString());
       case Path path -> tagged("path", path.toString());
       case Enum<?> constant -> tagged(constant.getDeclaringClass().getName(), constant.name());
@@ -68,6 +76,11 @@ final class CacheKeys {
     if (type.getName().startsWith("java.") && key instanceof Serializable) {
       return Hashes.text(Objects.requireNonNull(SerializationUtils.serialize(key)));
     }
+    return fields(key, depth, CacheKeys::isContent);
+  }
+
+  private static String fields(Object key, int depth, ReflectionUtils.FieldFilter wanted) {
+    Class<?> type = key.getClass();
     StringBuilder fields = new StringBuilder();
     try {
       ReflectionUtils.doWithFields(
@@ -76,7 +89,7 @@ final class CacheKeys {
             ReflectionUtils.makeAccessible(field);
             fields.append(tagged(field.getName(), text(field.get(key), depth + 1)));
           },
-          CacheKeys::isContent);
+          wanted);
     } catch (InaccessibleObjectException e) {
       throw new IllegalArgumentException(
           "The cache's key has an object of %s, whose content is hidden. Name another key with @Cacheable(key = ...)"
@@ -84,6 +97,12 @@ final class CacheKeys {
           e);
     }
     return fields.toString();
+  }
+
+  /** A collection's transient fields hold its elements, or views of them. */
+  private static boolean isAdded(Field field) {
+    return (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0
+        && !field.getDeclaringClass().getName().startsWith("java.");
   }
 
   /** A stored hash code may differ between JVMs. */

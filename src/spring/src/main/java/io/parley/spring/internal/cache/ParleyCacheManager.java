@@ -10,6 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 
@@ -20,20 +23,25 @@ public final class ParleyCacheManager implements CacheManager {
   final ParleyProperties.Caches properties;
   final Serialization serialization;
   final ObservationRegistry observations;
+  private final Binder binder;
   private final Map<String, Cache> caches = new ConcurrentHashMap<>();
 
   public ParleyCacheManager(
       Parley parley,
       String namespace,
       ParleyProperties.Caches properties,
+      Binder binder,
       Serialization serialization,
       ObservationRegistry observations) {
     this.parley = parley;
     this.namespace = namespace;
     this.properties = properties;
+    this.binder = binder;
     this.serialization = serialization;
     this.observations = observations;
-    properties.timeToLive().keySet().forEach(this::getCache);
+    binder
+        .bind("spring.cache.cache-names", Bindable.listOf(String.class))
+        .ifBound(names -> names.forEach(this::getCache));
   }
 
   @Override
@@ -42,7 +50,12 @@ public final class ParleyCacheManager implements CacheManager {
   }
 
   private Duration timeToLive(String name) {
-    return Optional.ofNullable(properties.timeToLive().get(name))
+    // Only the binder knows how a variable spells a name, and only the map has one in brackets.
+    var property = ConfigurationPropertyName.adapt("parley.cache.time-to-live." + name, '.');
+    return Optional.ofNullable(
+            binder
+                .bind(property, Bindable.of(Duration.class))
+                .orElse(properties.timeToLive().get(name)))
         .or(() -> Optional.ofNullable(properties.defaultTimeToLive()))
         .filter(Duration::isPositive)
         .orElseThrow(

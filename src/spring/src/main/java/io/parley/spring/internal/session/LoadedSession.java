@@ -102,6 +102,13 @@ public final class LoadedSession implements Session {
         changed);
   }
 
+  /**
+   * Gives up the changes of attributes, so that the page for the error does not fail on them too.
+   */
+  synchronized void discardChanges() {
+    used.clear();
+  }
+
   private byte[] write(String name, Object value) {
     return store.serialization.write(value, "The session's attribute \"" + name + "\"");
   }

@@ -48,6 +48,8 @@ public final class SessionStore implements FindByIndexNameSessionRepository<Load
   /** A logout is kept this much longer, for instances whose clocks are behind. */
   private static final Duration CLOCK_MARGIN = Duration.ofHours(1);
 
+  private static final int TOO_LARGE = 413;
+
   /** A key takes 16 rivals, so this many rounds serve more requests than a server has threads. */
   private static final int ATTEMPTS = 64;
 
@@ -164,7 +166,15 @@ public final class SessionStore implements FindByIndexNameSessionRepository<Load
 
   @Override
   public void save(LoadedSession session) {
-    LoadedSession.Changes changes = session.changes();
+    try {
+      save(session, session.changes());
+    } catch (IllegalArgumentException e) {
+      session.discardChanges();
+      throw e;
+    }
+  }
+
+  private void save(LoadedSession session, LoadedSession.Changes changes) {
     if (changes.areVisible() || !changes.applyTo(changes.base(), now()).equals(changes.base())) {
       observation("write").observe(() -> write(session, changes));
       if (changes.areVisible()) {
@@ -179,6 +189,12 @@ public final class SessionStore implements FindByIndexNameSessionRepository<Load
         attempt(session, changes);
         return;
       } catch (RefusedException e) {
+        if (e.status() == TOO_LARGE) {
+          throw new IllegalArgumentException(
+              "The session is too large after the change of %s: %s"
+                  .formatted(changes.attributes().keySet(), e.detail()),
+              e);
+        }
         // Other requests have left too many rivals, or a value has come where there was none.
         if (attempt == ATTEMPTS
             || !(e.type().endsWith("merge-conflict") || e.type().endsWith("precondition-failed"))) {

@@ -16,6 +16,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -30,6 +31,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.SimpleKey;
@@ -44,6 +47,24 @@ class ParleyCacheTest {
       manager(cluster.client("n2"), Duration.ofMinutes(1)).getCache("prices");
 
   record Query(String item, Set<Integer> sizes) {}
+
+  static final class Page extends ArrayList<Integer> {
+    final int number;
+
+    Page(int number) {
+      this.number = number;
+    }
+
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof Page page && page.number == number && super.equals(other);
+    }
+
+    @Override
+    public int hashCode() {
+      return number;
+    }
+  }
 
   static final class Opaque {
     Object content;
@@ -62,7 +83,10 @@ class ParleyCacheTest {
     return new ParleyCacheManager(
         parley,
         "shop",
-        new ParleyProperties.Caches(Map.of("prices", TIME_TO_LIVE), null, timeout),
+        new ParleyProperties.Caches(Map.of(), null, timeout),
+        new Binder(
+            new MapConfigurationPropertySource(
+                Map.of("parley.cache.time-to-live.prices", TIME_TO_LIVE))),
         new Serialization(List.of(), null),
         ObservationRegistry.NOOP);
   }
@@ -127,6 +151,9 @@ class ParleyCacheTest {
             Optional.of(1),
             Map.of(1, 2),
             Map.of(2, 1),
+            new Page(1),
+            new Page(2),
+            StandardCharsets.UTF_8,
             new Opaque(1),
             new Opaque(2),
             LocalDate.of(2030, 1, 1),

@@ -244,6 +244,18 @@ class SessionStoreTest {
   }
 
   @Test
+  void aSessionThatIsTooLargeIsRefusedOnceAndKeepsWhatItHad() {
+    String id = logIn("ann");
+    LoadedSession session = east.findById(id);
+    session.setAttribute("picture", new byte[300_000]);
+    String refusal =
+        assertThrows(IllegalArgumentException.class, () -> east.save(session)).getMessage();
+    assertTrue(refusal.matches(".*picture.*parley.max-value.*"), refusal);
+    east.save(session);
+    assertEquals(Map.of(USER, "ann"), attributes(west, id));
+  }
+
+  @Test
   void onlyAllowedClassesAreWrittenOrRead() {
     String id = logIn("ann");
     SessionStore strict = store("n2", List.of());

@@ -1,14 +1,15 @@
-package io.parley.client.internal;
+package io.parley.text.internal;
 
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 import java.util.regex.Pattern;
 
 /**
- * Names the members and keys that claims write for their own use. Lists and watches leave them out.
+ * Names the members and keys that claims write for their own use. Sizes, and the client's lists and
+ * watches, leave them out.
  */
 public final class ClaimNames {
-  public static final String PREFIX = "parley-claim:";
+  private static final String PREFIX = "parley-claim:";
   private static final Pattern NAME = Pattern.compile(PREFIX + "[0-9a-f-]{36}");
 
   private ClaimNames() {}
