@@ -211,12 +211,6 @@
                     <exclude>META-INF/services/*</exclude>
                   </excludes>
                 </filter>
-                <filter>
-                  <artifact>org.hibernate.orm:hibernate-core</artifact>
-                  <excludes>
-                    <exclude>META-INF/services/org.hibernate.bytecode.spi.BytecodeProvider</exclude>
-                  </excludes>
-                </filter>
                 <!-- The rest is left out for its size, as in the WAR. -->
                 <filter>
                   <artifact>com.hazelcast:hazelcast</artifact>

@@ -33,6 +33,7 @@ class InternalsTest {
               "client.internal.http.LocalTransport",
               "client.internal.json.ValueClass",
               "embedded.NodeLoader",
+              "embedded.internal.OwnHibernate",
               "hazelcast.tls",
               "persistence.h2",
               "run",

@@ -19,7 +19,6 @@ import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.h2.api.ErrorCode;
 import org.h2.jdbcx.JdbcDataSource;
-import org.hibernate.jpa.boot.internal.EntityManagerFactoryBuilderImpl;
 import org.hibernate.jpa.boot.internal.ParsedPersistenceXmlDescriptor;
 
 /**
@@ -107,10 +106,7 @@ final class FolderDatabase {
             org.h2.engine.Constants.VERSION_MAJOR,
             "jakarta.persistence.database-minor-version",
             org.h2.engine.Constants.VERSION_MINOR);
-    // Hibernate begins with the system properties, which are meant for the application's own.
-    return new EntityManagerFactoryBuilderImpl(
-            unit, database, merged -> merged.getConfigurationValues().clear())
-        .build();
+    return OwnHibernate.builder(unit, database).build();
   }
 
   private static String persistenceXml() {
