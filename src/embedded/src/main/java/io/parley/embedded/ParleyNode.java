@@ -18,6 +18,9 @@ import java.util.Set;
  * }
  * }
  *
+ * <p>A write is on the disk when its call returns. The application's callbacks never run on the
+ * node's threads, and an interrupt never harms the node.
+ *
  * <p>Its calls fail with the exceptions of the {@linkplain Parley client}. Applications must not
  * implement this interface.
  *
