@@ -116,6 +116,25 @@ class StoredElementsTest {
     }
     assertEquals(List.of(nameOf("cart", "x")), all(after -> names.live(SET, "", after, 9)));
     assertEquals(contested.size(), names.countContested());
+    for (String one : COLLECTIONS) {
+      assertEquals(KEYS.size(), names.count(MAP, nameOf(one, ""), _ -> true, 0), one);
+    }
+  }
+
+  @Test
+  void aCountLeavesOutWhatHasExpiredOrIsRemovedOrUnwanted() {
+    long expires = Long.MAX_VALUE / 2;
+    String all = nameOf("s", "");
+    Replicas.write(
+        replica,
+        batch -> {
+          List.of("stays", "removed", "unwanted")
+              .forEach(member -> Elements.add(batch, all + member, 0, _ -> true));
+          Elements.add(batch, all + "expiring", expires, _ -> true);
+          Elements.remove(batch, SET, all + "removed", _ -> true);
+        });
+    assertEquals(2, names.count(SET, all, name -> !name.endsWith("unwanted"), expires - 1));
+    assertEquals(1, names.count(SET, all, name -> !name.endsWith("unwanted"), expires));
   }
 
   @Test
