@@ -6,6 +6,7 @@ import io.parley.app.erasure.service.Scans;
 import io.parley.app.sink.SinkDefinition;
 import io.parley.app.site.service.hub.Sites;
 import io.parley.app.site.service.link.Link;
+import io.parley.app.site.service.link.ReceivedRegisters;
 import io.parley.app.view.index.Directory;
 import io.parley.app.view.service.Views;
 import io.parley.node.Component;
@@ -46,6 +47,8 @@ public final class WithoutBilling implements BillingPlugin {
     Applications applications = new Applications(node);
     installed = new Installed(node, applications);
     node.data().retention().leaveSearchesWhile(this::bills);
+    ReceivedRegisters received = new ReceivedRegisters(node.store());
+    node.data().registers().guardWith((name, _) -> received.requireOwn(name));
     Directory indexes = new Directory(node.storage().segments());
     return new Components(
         new Component("what servers bill")
@@ -62,6 +65,7 @@ public final class WithoutBilling implements BillingPlugin {
                       return true;
                     }))
             .warnings("billing-without-server", this::warnings),
+        new Component("the registers of headquarters").committed(received::committed),
         LateRows.component(applications.views(), node, this::bills),
         applications.conflicts().component());
   }

@@ -9,6 +9,7 @@ import io.parley.client.internal.group.Restores;
 import io.parley.client.internal.group.StoredPartition;
 import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.http.Request;
+import io.parley.client.internal.http.Threads;
 import io.parley.client.internal.json.Json;
 import java.net.http.HttpResponse;
 import java.time.Instant;
@@ -64,7 +65,7 @@ public final class ConsumerGroup {
    * @since 2.0.0
    */
   public <T> CompletableFuture<Map<String, T>> readAsync(State<T> state) {
-    return Nodes.inBackground(() -> read(state));
+    return Threads.inBackground(() -> read(state));
   }
 
   /** As {@link #read(State)}, and merges the values of a key that is in several partitions. */
@@ -84,7 +85,7 @@ public final class ConsumerGroup {
    * @since 2.0.0
    */
   public <T> CompletableFuture<Map<String, T>> readAsync(State<T> state, BinaryOperator<T> merge) {
-    return Nodes.inBackground(() -> read(state, merge));
+    return Threads.inBackground(() -> read(state, merge));
   }
 
   /** As {@link #read(State)}, of one partition. */
@@ -123,7 +124,7 @@ public final class ConsumerGroup {
    * @since 2.0.0
    */
   public <T> CompletableFuture<Map<String, T>> readAsync(State<T> state, int partition) {
-    return Nodes.inBackground(() -> read(state, partition));
+    return Threads.inBackground(() -> read(state, partition));
   }
 
   /**

@@ -2,9 +2,9 @@ package io.parley.client;
 
 import io.parley.client.internal.HostServer;
 import io.parley.client.internal.call.LogFilter;
-import io.parley.client.internal.call.Nodes;
 import io.parley.client.internal.call.Outcome;
 import io.parley.client.internal.group.ConsumerStops;
+import io.parley.client.internal.http.Threads;
 import io.parley.client.internal.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
@@ -317,7 +317,7 @@ public final class LogConsumer implements Runnable, AutoCloseable {
    * @since 2.0.0
    */
   public CompletableFuture<Lag> lagAsync() {
-    return Nodes.inBackground(this::lag);
+    return Threads.inBackground(this::lag);
   }
 
   private boolean goesOn() {

@@ -9,6 +9,7 @@ import io.parley.client.internal.call.Pending;
 import io.parley.client.internal.call.RepeatableCall;
 import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.http.Request;
+import io.parley.client.internal.http.Threads;
 import io.parley.client.internal.http.Versions;
 import io.parley.client.internal.operation.Append;
 import io.parley.client.internal.write.Endpoint;
@@ -426,7 +427,7 @@ public final class Parley implements AutoCloseable {
    * @since 2.0.0
    */
   public CompletableFuture<Boolean> isReadyAsync() {
-    return Nodes.inBackground(this::isReady);
+    return Threads.inBackground(this::isReady);
   }
 
   /**

@@ -4,6 +4,7 @@ import io.parley.client.internal.Arguments;
 import io.parley.client.internal.call.Nodes;
 import io.parley.client.internal.call.Outcome;
 import io.parley.client.internal.http.Request;
+import io.parley.client.internal.http.Threads;
 import io.parley.client.internal.json.Json;
 import io.parley.client.internal.json.JsonObject;
 import io.parley.client.internal.view.ViewPages;
@@ -128,7 +129,7 @@ public final class Thresholds {
    * @since 2.0.0
    */
   public CompletableFuture<List<Usage>> usageAsync(String key) {
-    return Nodes.inBackground(() -> usage(key));
+    return Threads.inBackground(() -> usage(key));
   }
 
   /**
@@ -146,7 +147,7 @@ public final class Thresholds {
    * @since 2.0.0
    */
   public CompletableFuture<List<Usage>> usageAsync(String key, String period) {
-    return Nodes.inBackground(() -> usage(key, period));
+    return Threads.inBackground(() -> usage(key, period));
   }
 
   private List<Usage> read(String path, String key) {

@@ -6,6 +6,7 @@ import io.parley.client.internal.call.Outcome;
 import io.parley.client.internal.call.RepeatableCall;
 import io.parley.client.internal.http.Calls;
 import io.parley.client.internal.http.Request;
+import io.parley.client.internal.http.Threads;
 import io.parley.client.internal.json.Json;
 import io.parley.client.internal.json.JsonObject;
 import io.parley.client.internal.view.ViewPages;
@@ -161,7 +162,7 @@ public final class View extends ViewQuery {
    * @since 2.0.0
    */
   public CompletableFuture<List<String>> dryRunWarningsAsync(String definition) {
-    return Nodes.inBackground(() -> dryRunWarnings(definition));
+    return Threads.inBackground(() -> dryRunWarnings(definition));
   }
 
   /**
@@ -181,7 +182,7 @@ public final class View extends ViewQuery {
    * @since 2.0.0
    */
   public CompletableFuture<List<String>> dryRunWarningCodesAsync(String definition) {
-    return Nodes.inBackground(() -> dryRunWarningCodes(definition));
+    return Threads.inBackground(() -> dryRunWarningCodes(definition));
   }
 
   private CompletableFuture<JsonObject> trial(String definition) {
@@ -377,7 +378,7 @@ public final class View extends ViewQuery {
    * @since 2.0.0
    */
   public CompletableFuture<List<String>> deletionWarningsAsync() {
-    return Nodes.inBackground(this::deletionWarnings);
+    return Threads.inBackground(this::deletionWarnings);
   }
 
   /**

@@ -5,6 +5,7 @@ import io.parley.client.internal.call.LogFilter;
 import io.parley.client.internal.call.Nodes;
 import io.parley.client.internal.call.Outcome;
 import io.parley.client.internal.call.RepeatableCall;
+import io.parley.client.internal.http.Threads;
 import io.parley.client.internal.json.JsonObject;
 import io.parley.client.internal.view.Formulas;
 import io.parley.client.internal.view.ViewPages;
@@ -303,7 +304,7 @@ public class ViewQuery {
    * @since 2.0.0
    */
   public CompletableFuture<List<String>> warningsAsync() {
-    return Nodes.inBackground(this::warnings);
+    return Threads.inBackground(this::warnings);
   }
 
   /**
@@ -321,7 +322,7 @@ public class ViewQuery {
    * @since 2.0.0
    */
   public CompletableFuture<List<String>> warningCodesAsync() {
-    return Nodes.inBackground(this::warningCodes);
+    return Threads.inBackground(this::warningCodes);
   }
 
   private JsonObject firstEntry() {
@@ -340,7 +341,7 @@ public class ViewQuery {
    * @since 2.0.0
    */
   public CompletableFuture<ViewOmissions> omissionsAsync() {
-    return Nodes.inBackground(this::omissions);
+    return Threads.inBackground(this::omissions);
   }
 
   private Stream<ViewTotal> totalsPer(String window, String[] by) {

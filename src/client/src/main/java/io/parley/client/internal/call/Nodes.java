@@ -29,7 +29,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -221,11 +220,6 @@ public final class Nodes {
     }
     var _ = result.whenComplete((_, _) -> closing.leave());
     return result;
-  }
-
-  /** Runs a blocking read of several steps on a thread of its own. */
-  public static <T> CompletableFuture<T> inBackground(Supplier<T> read) {
-    return CompletableFuture.supplyAsync(read, Threads::startVirtual);
   }
 
   /**

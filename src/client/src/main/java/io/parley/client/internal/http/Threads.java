@@ -1,6 +1,7 @@
 package io.parley.client.internal.http;
 
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -8,6 +9,7 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * The threads and the timer of one client. The JVM's shared ones will not do, because an
@@ -63,6 +65,11 @@ public final class Threads implements Executor {
   /** Runs work that mostly waits on a virtual thread of its own. */
   public static void startVirtual(Runnable work) {
     Thread.ofVirtual().name(NAME).inheritInheritableThreadLocals(false).start(work);
+  }
+
+  /** Runs a blocking read of several steps on a thread of its own. */
+  public static <T> CompletableFuture<T> inBackground(Supplier<T> read) {
+    return CompletableFuture.supplyAsync(read, Threads::startVirtual);
   }
 
   /** Whether the caller runs on a thread of any client, as an application's callback does. */

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * nodes of the site share. Thread-safe.
  */
 record LinkRecords(Host host) {
-  private static final String RULES = "link/rules";
+  static final String RULES = "link/rules";
   private static final String STATE = "link/state";
   private static final String PAUSED = "link/paused";
   private static final String CORRECTION_LOCKS = "link/correction-locks";

@@ -25,6 +25,10 @@ public record LocalWriteGuard(Host host, LinkRecords records, RegisterReceiver r
         deletion
             ? registers.accepted()
             : records.rules().<List<String>>map(Rules::getRegistersList).orElse(List.of());
+    requireOutside(prefixes, register);
+  }
+
+  static void requireOutside(List<String> prefixes, String register) {
     if (prefixes.stream().anyMatch(register::startsWith)) {
       throw new ForbiddenException(
           "register: got \"%s\", which comes from headquarters. Change it there"
