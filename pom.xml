@@ -61,6 +61,8 @@
     <awssdk.version>2.61.10</awssdk.version>
     <kafka.version>4.4.0</kafka.version>
     <pekko.version>1.7.1</pekko.version>
+    <lettuce.version>7.9.0.RELEASE</lettuce.version>
+    <spring-session.version>4.2.0</spring-session.version>
     <slf4j.version>2.0.20</slf4j.version>
     <picocli.version>4.7.7</picocli.version>
     <gson.version>2.15.0</gson.version>

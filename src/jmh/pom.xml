@@ -27,6 +27,25 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.parley</groupId>
+      <artifactId>parley-spring-boot-starter</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <!-- The baselines of counters, registers and sessions. -->
+    <dependency>
+      <groupId>io.lettuce</groupId>
+      <artifactId>lettuce-core</artifactId>
+      <version>${lettuce.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.session</groupId>
+      <artifactId>spring-session-data-redis</artifactId>
+      <version>${spring-session.version}</version>
+      <scope>test</scope>
+    </dependency>
     <!-- The baseline of the benchmark of sets. -->
     <dependency>
       <groupId>org.apache.pekko</groupId>
@@ -74,9 +93,10 @@
         <parley.bench.table>true</parley.bench.table>
         <parley.bench.folder/>
         <parley.bench.limit>PT1H</parley.bench.limit>
-        <!-- For state: how long each cluster is warmed, and the registers of the large case. -->
+        <!-- For state and calls: how long each cluster is warmed, the names of the large case, and the program of Redis. -->
         <parley.bench.warm>PT3M</parley.bench.warm>
         <parley.bench.names>1000000</parley.bench.names>
+        <parley.bench.redis>redis-server</parley.bench.redis>
       </properties>
       <build>
         <plugins>
@@ -111,6 +131,7 @@
                     <argument>-Dparley.bench.limit=${parley.bench.limit}</argument>
                     <argument>-Dparley.bench.warm=${parley.bench.warm}</argument>
                     <argument>-Dparley.bench.names=${parley.bench.names}</argument>
+                    <argument>-Dparley.bench.redis=${parley.bench.redis}</argument>
                     <argument>-Dit.maven.home=${maven.home}</argument>
                     <argument>-Dparley.bench.wildfly=${wildfly.home}</argument>
                     <argument>-classpath</argument>

@@ -3,6 +3,8 @@ package io.parley.bench;
 import io.parley.bench.metering.Metering;
 import io.parley.bench.metering.Questions;
 import io.parley.bench.metering.Upgrade;
+import io.parley.bench.state.CallTimes;
+import io.parley.bench.state.CollectionLoads;
 import io.parley.bench.state.StateBenchmark;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -30,6 +32,8 @@ public final class Benchmarks {
 
   static {
     ALL.put("state", StateBenchmark::measure);
+    ALL.put("calls", CallTimes::measure);
+    ALL.put("collections", CollectionLoads::measure);
     ALL.put("append", new DurableAppend());
     ALL.put("commit", new CommitBytes());
     ALL.put("retention", RetentionBenchmark::appends);
@@ -93,7 +97,7 @@ public final class Benchmarks {
   }
 
   /** Measures the CPU load while we are idle. A high load makes the figures unreliable. */
-  private static double othersPercent() {
+  public static double othersPercent() {
     var system =
         (com.sun.management.OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
     system.getCpuLoad();

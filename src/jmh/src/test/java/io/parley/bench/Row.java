@@ -29,6 +29,12 @@ public record Row(
     return new Row(line, "failed: " + failure, "", "", "", false);
   }
 
+  /** Prints this row at once, because a run is long and a later part may fail. */
+  public Row printed() {
+    System.out.println(String.join(" | ", line, ours, baseline, ratio));
+    return this;
+  }
+
   String verdict() {
     return met == null ? "" : met ? "yes" : "**no**";
   }

@@ -3,29 +3,45 @@ package io.parley.bench.state;
 import static io.parley.bench.state.Turns.perSecond;
 
 import io.parley.bench.Row;
+import io.parley.bench.metering.Options;
 import io.parley.bench.state.Turns.Entrant;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Consumer;
 
-/**
- * Measures sets and maps in a cluster that is warm already.
- *
- * @param on begins the label of each row
- */
-record CollectionLoads(String on, Contender ours, Consumer<Row> report) {
+/** Measures sets and maps at embedded nodes, beside registers and beside Pekko. */
+public final class CollectionLoads {
   private static final Duration WARM_UP = Duration.ofSeconds(15);
   private static final List<Integer> THREADS = List.of(64, 1);
   private static final double OF_REGISTERS = 0.7;
 
-  void besideRegisters() throws IOException {
+  private final Contender ours;
+  private final List<Row> rows = new ArrayList<>();
+
+  private CollectionLoads(Contender ours) {
+    this.ours = ours;
+  }
+
+  public static List<Row> measure(Path folder) throws IOException {
+    try (Contender ours = new Contender("Embedded", folder.resolve("embedded"))) {
+      ours.startEmbedded();
+      CollectionLoads loads = new CollectionLoads(ours);
+      loads.besideRegisters();
+      loads.besidePekko(folder);
+      loads.inALargeSet(Integer.parseInt(Options.get("names", "1000000")));
+      return loads.rows;
+    }
+  }
+
+  private void besideRegisters() throws IOException {
     List<Entrant> calls =
         List.of(new Entrant(ours, "put"), new Entrant(ours, "member"), new Entrant(ours, "entry"));
-    ours.rate("member", 64, WARM_UP);
-    ours.rate("entry", 64, WARM_UP);
+    for (Entrant call : calls) {
+      ours.rate(call.call(), 64, WARM_UP.multipliedBy(2));
+    }
     for (int threads : THREADS) {
       double[] rates = Turns.medians(calls, threads);
       compare("`set.add`, threads: " + threads, rates[1], "`register.put`", rates[0], OF_REGISTERS);
@@ -34,7 +50,7 @@ record CollectionLoads(String on, Contender ours, Consumer<Row> report) {
   }
 
   /** Without a delay, Pekko's store syncs each change. With one, a crash loses the last changes. */
-  void besidePekko(Path folder) throws IOException {
+  private void besidePekko(Path folder) throws IOException {
     for (String writeBehind : List.of("off", "200ms")) {
       String name = "Pekko, write-behind " + writeBehind;
       try (Contender pekko = new Contender(name, folder.resolve("pekko-" + writeBehind))) {
@@ -51,7 +67,7 @@ record CollectionLoads(String on, Contender ours, Consumer<Row> report) {
   }
 
   /** Each call adds a new member, and removes it again. */
-  void inALargeSet(int members) throws IOException {
+  private void inALargeSet(int members) throws IOException {
     ours.run("fill-set small 10");
     ours.run("fill-set large " + members);
     ours.rate("large", 64, WARM_UP);
@@ -62,8 +78,8 @@ record CollectionLoads(String on, Contender ours, Consumer<Row> report) {
   }
 
   private void compare(String label, double rate, String other, double theirs, double goal) {
-    report.accept(
-        Row.atLeast(
-            on + label, perSecond(rate), other + " " + perSecond(theirs), rate / theirs, goal));
+    rows.add(
+        Row.atLeast(label, perSecond(rate), other + " " + perSecond(theirs), rate / theirs, goal)
+            .printed());
   }
 }

@@ -6,10 +6,8 @@ import io.parley.bench.Ports;
 import io.parley.bench.ServerNode;
 import io.parley.run.Database;
 import io.parley.run.ParentWatchdog;
-import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
-import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,14 +22,21 @@ import org.jspecify.annotations.Nullable;
 
 /** Three members of one product, and the process of its {@link LoadGenerator}. */
 final class Contender implements AutoCloseable {
-  private static final int MEMBERS = 3;
+  static final int MEMBERS = 3;
+
+  /** The default of a million leaves no room beside a million registers. */
+  static final String MAX_NAMES = "100000000";
+
+  private static final String GENERATOR = "generator";
 
   private final String name;
   private final Path folder;
   private final List<Process> processes = new ArrayList<>();
   private @Nullable ServerNode cluster;
-  private @Nullable Writer commands;
-  private @Nullable BufferedReader results;
+  private @Nullable Process generator;
+
+  /** The process that reads at the last member, if the generator cannot. */
+  private @Nullable Process checker;
 
   Contender(String name, Path folder) throws IOException {
     this.name = name;
@@ -42,21 +47,64 @@ final class Contender implements AutoCloseable {
     return name;
   }
 
-  void startParley(Path war, Path clientJar, Database database)
-      throws IOException, InterruptedException {
+  ServerNode startServers(Path war, Database database) throws IOException, InterruptedException {
     Map<String, String> settings =
         Map.of(
             "parley.run.nodes",
             Integer.toString(MEMBERS),
-            // The default of a million leaves no room beside a million registers.
             "parley.max-names",
-            "100000000",
+            MAX_NAMES,
+            "parley.db.sync",
+            "true",
             "parley.run.database",
             database.name().toLowerCase(Locale.ROOT));
     cluster = ServerNode.launch(folder, war, settings).awaitReady();
-    int port = cluster.port();
+    return cluster;
+  }
+
+  void startParley(Path war, Path clientJar, Database database)
+      throws IOException, InterruptedException {
+    int port = startServers(war, database).port();
     startGenerator(
-        clientJar + File.pathSeparator, port, port + MEMBERS - 1, folder.resolve("admin-password"));
+        clientJar + File.pathSeparator,
+        "parley",
+        port,
+        port + MEMBERS - 1,
+        folder.resolve("admin-password"));
+  }
+
+  void startEmbedded() throws IOException {
+    int first = startEmbeddedPeers();
+    generator = java(GENERATOR, "", EmbeddedMember.class, folder, first, 0);
+    run("prepare");
+  }
+
+  /** Starts all embedded members but the first, and returns that one's port. */
+  int startEmbeddedPeers() throws IOException {
+    // The last port is for a node that joins later.
+    int first = Ports.consecutive(MEMBERS + 1);
+    EmbeddedMember.createSecret(folder);
+    for (int i = 1; i < MEMBERS; i++) {
+      checker = java("member-" + i, "", EmbeddedMember.class, folder, first, i);
+    }
+    return first;
+  }
+
+  /** Starts a primary and two replicas. */
+  void startRedis(String program) throws IOException {
+    int first = Ports.consecutive(MEMBERS);
+    for (int i = 0; i < MEMBERS; i++) {
+      Path data = Files.createDirectories(folder.resolve("member-" + i));
+      Process server =
+          new ProcessBuilder(RedisState.server(program, data, first + i, first)).start();
+      processes.add(server);
+      if (server.inputReader(UTF_8).lines().noneMatch(line -> line.contains("Ready to accept"))) {
+        throw new IOException(program + " has ended before it was ready");
+      }
+      // A full pipe would stop the server.
+      Thread.ofVirtual().start(() -> server.inputReader(UTF_8).lines().forEach(_ -> {}));
+    }
+    startGenerator("", "redis", first, first + MEMBERS - 1);
   }
 
   /** Each member has the heap of a Parley node. */
@@ -69,7 +117,7 @@ final class Contender implements AutoCloseable {
         throw new IOException("Hazelcast's members have not joined; see " + folder);
       }
     }
-    startGenerator("", first, first + MEMBERS - 1);
+    startGenerator("", "hazelcast", first, first + MEMBERS - 1);
   }
 
   /**
@@ -78,20 +126,15 @@ final class Contender implements AutoCloseable {
   void startPekko(String writeBehind) throws IOException {
     int first = Ports.consecutive(MEMBERS);
     for (int i = MEMBERS - 1; i >= 0; i--) {
-      String log = i == 0 ? "generator" : "member-" + i;
+      String log = i == 0 ? GENERATOR : "member-" + i;
       Path store = folder.resolve("store-" + i).toAbsolutePath();
-      connect(java(log, "", PekkoState.class, first + i, first, store, writeBehind));
+      generator = java(log, "", PekkoState.class, first + i, first, store, writeBehind);
     }
   }
 
   private void startGenerator(String classesFirst, Object... arguments) throws IOException {
-    connect(java("generator", classesFirst, LoadGenerator.class, arguments));
+    generator = java(GENERATOR, classesFirst, LoadGenerator.class, arguments);
     run("prepare");
-  }
-
-  private void connect(Process generator) {
-    commands = generator.outputWriter(UTF_8);
-    results = generator.inputReader(UTF_8);
   }
 
   private Process java(String log, String classesFirst, Class<?> main, Object... arguments)
@@ -124,19 +167,23 @@ final class Contender implements AutoCloseable {
 
   /** Runs a command of the generator, and returns its numbers. */
   double[] run(String command) throws IOException {
-    Objects.requireNonNull(commands).append(command).append('\n').flush();
-    String line = Objects.requireNonNull(results).readLine();
+    return run(Objects.requireNonNull(generator), command);
+  }
+
+  /** Fails unless the last member counts exactly the acknowledged increments. */
+  void checkCounters() throws IOException {
+    run(Objects.requireNonNullElse(checker, generator), "check " + (long) run("added")[0]);
+  }
+
+  private double[] run(Process process, String command) throws IOException {
+    process.outputWriter(UTF_8).append(command).append('\n').flush();
+    String line = process.inputReader(UTF_8).readLine();
     if (line == null) {
       throw new IOException(
           "%s failed at \"%s\": %s"
               .formatted(name, command, Files.readString(folder.resolve("generator.log"))));
     }
     return Arrays.stream(line.split(" ", -1)).mapToDouble(Double::parseDouble).toArray();
-  }
-
-  /** The first node's heap after a full collection, in MiB. */
-  double liveHeap() throws IOException, InterruptedException {
-    return (double) Objects.requireNonNull(cluster).liveHeap() / (1 << 20);
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.parley.bench.state;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.BufferedReader;
+import java.io.IOException;
 import java.io.InputStreamReader;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
@@ -26,6 +28,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The callers of one product, in a JVM of their own, so that each product has its own client jar
@@ -44,6 +47,8 @@ public final class LoadGenerator {
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final LongAdder added = new LongAdder();
   private int manyNames;
+  private byte[] manyValue = value;
+  private @Nullable Sessions<?> sessions;
 
   LoadGenerator(StateClient client, StateClient atLastNode) {
     this.client = client;
@@ -51,19 +56,21 @@ public final class LoadGenerator {
     new Random(7).nextBytes(value);
   }
 
-  /** Takes the ports of the first and the last member, and for Parley the file of its password. */
-  public static void main(String[] arguments) throws Exception {
-    int first = Integer.parseInt(arguments[0]);
-    int last = Integer.parseInt(arguments[1]);
-    LoadGenerator generator;
-    if (arguments.length == 2) {
-      generator = new LoadGenerator(new HazelcastState(first), new HazelcastState(last));
-    } else {
-      String password = Files.readString(Path.of(arguments[2])).strip();
-      generator =
-          new LoadGenerator(ParleyClient.at(first, password), ParleyClient.at(last, password));
-    }
-    generator.serve();
+  /**
+   * Takes the product, the ports of its first and its last member, and for Parley the file of its
+   * password.
+   */
+  public static void main(String[] arguments) throws IOException {
+    new LoadGenerator(connect(arguments, 1), connect(arguments, 2)).serve();
+  }
+
+  private static StateClient connect(String[] arguments, int member) throws IOException {
+    int port = Integer.parseInt(arguments[member]);
+    return switch (arguments[0]) {
+      case "hazelcast" -> new HazelcastState(port);
+      case "redis" -> new RedisState(port);
+      default -> ParleyClient.at(port, Files.readString(Path.of(arguments[3])).strip());
+    };
   }
 
   /** Runs the commands of the standard input, and ends the JVM. */
@@ -87,7 +94,9 @@ public final class LoadGenerator {
               fill(number -> client.put(REGISTERS.get(number), value), REGISTERS.size()));
       case "fill" -> {
         manyNames = Integer.parseInt(command[1]);
-        yield Double.toString(fill(number -> client.put(MANY + number, value), manyNames));
+        manyValue = new byte[Integer.parseInt(command[2])];
+        new Random(7).nextBytes(manyValue);
+        yield Double.toString(fill(number -> client.put(MANY + number, manyValue), manyNames));
       }
       case "fill-set" ->
           Double.toString(
@@ -95,7 +104,8 @@ public final class LoadGenerator {
                   number -> client.addMember(command[1], MANY + number),
                   Integer.parseInt(command[2])));
       case "watch" -> watchDelays(Integer.parseInt(command[1]));
-      case "check" -> Long.toString(checkCounters());
+      case "added" -> Long.toString(added.sum());
+      case "check" -> Long.toString(checkCounters(Long.parseLong(command[1])));
       default ->
           Double.toString(
               rate(
@@ -113,15 +123,14 @@ public final class LoadGenerator {
             client.add(COUNTERS.get(random % COUNTERS.size()));
             added.increment();
           };
-      case "post" ->
-          random -> {
-            client.post(COUNTERS.get(random % COUNTERS.size()));
-            added.increment();
-          };
+      case "session" -> {
+        sessions = Objects.requireNonNullElseGet(sessions, client::sessions);
+        yield sessions::request;
+      }
       case "put" -> random -> client.put(REGISTERS.get(random % REGISTERS.size()), value);
-      case "get" -> random -> check(client.get(REGISTERS.get(random % REGISTERS.size())));
-      case "put-many" -> random -> client.put(MANY + random % manyNames, value);
-      case "get-many" -> random -> check(client.get(MANY + random % manyNames));
+      case "get" -> random -> check(value, client.get(REGISTERS.get(random % REGISTERS.size())));
+      case "put-many" -> random -> client.put(MANY + random % manyNames, manyValue);
+      case "get-many" -> random -> check(manyValue, client.get(MANY + random % manyNames));
       case "member" -> random -> client.addMember("set", REGISTERS.get(random % REGISTERS.size()));
       case "entry" ->
           random -> client.putEntry("map", REGISTERS.get(random % REGISTERS.size()), value);
@@ -132,14 +141,14 @@ public final class LoadGenerator {
           };
       case "live" -> {
         Function<String, byte[]> view = client.liveView(REGISTER);
-        yield random -> check(view.apply(REGISTERS.get(random % REGISTERS.size())));
+        yield random -> check(value, view.apply(REGISTERS.get(random % REGISTERS.size())));
       }
       default -> throw new IllegalArgumentException("Unknown command: " + name);
     };
   }
 
-  private void check(byte[] read) {
-    if (!Arrays.equals(read, value)) {
+  private static void check(byte[] written, byte[] read) {
+    if (!Arrays.equals(read, written)) {
       throw new AssertionError("A read has returned a value that nobody wrote");
     }
   }
@@ -220,16 +229,16 @@ public final class LoadGenerator {
   }
 
   /** Waits until the last node counts exactly the acknowledged increments, and returns them. */
-  private long checkCounters() throws InterruptedException {
+  private long checkCounters(long acknowledged) throws InterruptedException {
     long sum = 0;
     for (int attempt = 0; attempt < 60; attempt++) {
       sum = COUNTERS.stream().map(atLastNode::count).mapToLong(BigInteger::longValueExact).sum();
-      if (sum == added.sum()) {
+      if (sum == acknowledged) {
         return sum;
       }
       Thread.sleep(1000);
     }
-    throw new AssertionError("The counters have %d of %d increments".formatted(sum, added.sum()));
+    throw new AssertionError("The counters have %d of %d increments".formatted(sum, acknowledged));
   }
 
   private static List<String> names(String prefix, int count) {

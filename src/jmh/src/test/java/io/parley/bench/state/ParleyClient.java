@@ -1,49 +1,40 @@
 package io.parley.bench.state;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.micrometer.observation.ObservationRegistry;
 import io.parley.client.Codec;
 import io.parley.client.Parley;
 import io.parley.client.RegisterMap;
-import java.io.IOException;
+import io.parley.spring.internal.bytes.Serialization;
+import io.parley.spring.internal.session.SessionStore;
 import java.math.BigInteger;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
-import java.util.Base64;
+import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.springframework.session.UuidSessionIdGenerator;
 
 /** It runs with the newest release's client too. */
-record ParleyClient(Parley parley, HttpClient http, URI node, String authorization)
-    implements StateClient {
+record ParleyClient(Parley parley) implements StateClient {
   static ParleyClient at(int port, String password) {
-    URI node = URI.create("http://127.0.0.1:" + port);
     return new ParleyClient(
-        Parley.at(node).login("admin", password).connect(),
-        HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build(),
-        node,
-        "Basic " + Base64.getEncoder().encodeToString(("admin:" + password).getBytes(UTF_8)));
+        Parley.at(URI.create("http://127.0.0.1:" + port)).login("admin", password).connect());
   }
 
   @Override
-  public void post(String counter) {
-    HttpRequest request =
-        HttpRequest.newBuilder(node.resolve("/parley/api/v1/counters/" + counter + "/increments"))
-            .header("Authorization", authorization)
-            .POST(HttpRequest.BodyPublishers.noBody())
-            .build();
-    try {
-      HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
-      if (response.statusCode() != 200) {
-        throw new AssertionError("The increment has failed: " + response.body());
-      }
-    } catch (IOException | InterruptedException e) {
-      throw new AssertionError("The increment has failed", e);
-    }
+  public Sessions<?> sessions() {
+    return new Sessions<>(
+        new SessionStore(
+            parley,
+            new SessionStore.Options(
+                "shop", Duration.ofMinutes(30), Duration.ofDays(30), Duration.ofSeconds(1)),
+            new Serialization(List.of(), null),
+            UuidSessionIdGenerator.getInstance(),
+            ObservationRegistry.NOOP,
+            Instant::now),
+        parley::cursor);
   }
 
   @Override

@@ -20,83 +20,113 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Measures blocking calls against three members each of this checkout, a release and Hazelcast.
- * Each is started and warmed alone. They then take {@link Turns}.
+ * Measures blocking calls against three members each of this checkout, the last release, Redis and
+ * Hazelcast. Each is started and warmed alone. They then take {@link Turns}.
  */
 public final class StateBenchmark {
   private static final Released RELEASE = Released.newest();
   private static final Path CLIENT = ServerNode.WAR.resolveSibling("parley-client.jar");
   private static final int WATCHED_WRITES = 300;
+  private static final int MANY = 64;
 
-  /** The least ratio to the release. */
-  private static final double FLOOR = 0.95;
-
-  /**
-   * @param goal the wanted ratio to Hazelcast
-   */
-  private record Load(String call, int threads, double goal) {
+  private record Load(String call, int threads) {
     String label() {
       return "`%s`, %d %s".formatted(call, threads, threads == 1 ? "thread" : "threads");
+    }
+
+    boolean writes() {
+      return !call.equals("get");
     }
   }
 
   private static final List<Load> LOADS =
       List.of(
-          new Load("add", 64, 0.5),
-          new Load("put", 64, 1),
-          new Load("get", 64, 0.5),
-          new Load("add", 1, 0.25),
-          new Load("put", 1, 0.25),
-          new Load("get", 1, 0.25));
+          new Load("add", MANY),
+          new Load("put", MANY),
+          new Load("get", MANY),
+          new Load("add", 1),
+          new Load("put", 1),
+          new Load("get", 1));
 
   private final Duration warmUp = Duration.parse(Options.get("warm", "PT3M"));
   private final int names = Integer.parseInt(Options.get("names", "1000000"));
   private final Map<Contender, double[]> firstMinute = new HashMap<>();
   private final List<Row> rows = new ArrayList<>();
+  private final Path folder;
 
-  private StateBenchmark() {}
+  private StateBenchmark(Path folder) {
+    this.folder = folder;
+  }
 
   public static List<Row> measure(Path folder) throws Exception {
-    StateBenchmark benchmark = new StateBenchmark();
+    StateBenchmark benchmark = new StateBenchmark(folder);
     for (Database database : Options.read().databases()) {
-      benchmark.measure(folder.resolve(database.name()), database);
+      if (database == Database.H2) {
+        benchmark.onH2();
+      } else {
+        benchmark.onPostgres();
+      }
     }
     return benchmark.rows;
   }
 
-  private void measure(Path folder, Database database) throws Exception {
-    Path releasedWar = ReleasedWar.of(RELEASE);
-    Path releasedClient = ReleasedWar.jar(LibraryJar.CLIENT).toAbsolutePath();
-    String on = database == Database.H2 ? "H2: " : "PostgreSQL: ";
-    try (Contender ours = new Contender("Parley", folder.resolve("ours"))) {
-      ours.startParley(ServerNode.WAR, CLIENT, database);
-      warm(ours);
-      try (Contender release = new Contender(RELEASE.commit(), folder.resolve("release"));
-          Contender hazelcast = new Contender("Hazelcast", folder.resolve("hazelcast"))) {
-        release.startParley(releasedWar, releasedClient, database);
-        warm(release);
+  private Contender contender(String name) throws IOException {
+    return new Contender(name, folder.resolve(name.toLowerCase(Locale.ROOT)));
+  }
+
+  private void onH2() throws Exception {
+    try (Contender redis = contender("Redis");
+        Contender embedded = contender("Embedded")) {
+      // Without Redis, the run should end before it has taken any time.
+      redis.startRedis(Options.get("redis", "redis-server"));
+      // Only its client has code to compile.
+      warm(redis, warmUp.dividedBy(3));
+      embedded.startEmbedded();
+      warm(embedded, warmUp);
+      try (Contender client = contender("Client");
+          Contender release = contender(RELEASE.commit());
+          Contender hazelcast = contender("Hazelcast")) {
+        startServers(client, release, Database.H2);
         hazelcast.startHazelcast();
-        warm(hazelcast);
-        compare(on, ours, release, hazelcast);
+        warm(hazelcast, warmUp);
+        compare(embedded, client, release, redis, hazelcast);
+        watches(client, hazelcast);
       }
-      CollectionLoads collections = new CollectionLoads(on, ours, this::report);
-      collections.besideRegisters();
-      if (database == Database.H2) {
-        collections.besidePekko(folder);
-      }
+      sessions(embedded, redis);
       if (names > 0) {
-        manyNames(on, ours);
-        collections.inALargeSet(names);
+        manyNames(embedded, names / 10, 2048);
+        manyNames(embedded, names, 200);
       }
     }
   }
 
+  private void onPostgres() throws Exception {
+    try (Contender client = contender("PostgreSQL");
+        Contender release = contender(RELEASE.commit() + "-PostgreSQL")) {
+      startServers(client, release, Database.POSTGRESQL);
+      for (Load load : LOADS) {
+        double[] rates = medians(List.of(client, release), load);
+        report(client, load.label(), rates[0], release.name(), rates[1], load.writes() ? 3 : 1);
+      }
+      client.checkCounters();
+    }
+  }
+
+  private void startServers(Contender client, Contender release, Database database)
+      throws IOException, InterruptedException {
+    Path releasedWar = ReleasedWar.of(RELEASE);
+    client.startParley(ServerNode.WAR, CLIENT, database);
+    warm(client, warmUp);
+    release.startParley(releasedWar, ReleasedWar.jar(LibraryJar.CLIENT).toAbsolutePath(), database);
+    warm(release, warmUp);
+  }
+
   /** Runs all loads in turn, and notes the mean rates of the first minute. */
-  private void warm(Contender contender) throws IOException {
+  private void warm(Contender contender, Duration time) throws IOException {
     Duration round = TURN.multipliedBy(LOADS.size());
-    long early = Math.min(warmUp.dividedBy(round), Duration.ofMinutes(1).dividedBy(round));
+    long early = Math.min(time.dividedBy(round), Duration.ofMinutes(1).dividedBy(round));
     double[] rates = new double[LOADS.size()];
-    for (int i = 0; i < warmUp.dividedBy(round); i++) {
+    for (int i = 0; i < time.dividedBy(round); i++) {
       for (int load = 0; load < rates.length; load++) {
         double rate = contender.rate(LOADS.get(load).call(), LOADS.get(load).threads(), TURN);
         rates[load] += i < early ? rate / early : 0;
@@ -105,92 +135,94 @@ public final class StateBenchmark {
     firstMinute.put(contender, rates);
   }
 
-  private void compare(String on, Contender ours, Contender release, Contender hazelcast)
+  private void compare(
+      Contender embedded, Contender client, Contender release, Contender redis, Contender hazelcast)
       throws IOException {
-    List<Contender> all = List.of(ours, release, hazelcast);
-    double remoteReads = 0;
-    for (Load load : LOADS) {
-      double[] rates = medians(all, load.call(), load.threads());
-      report(rates(on + load.label(), rates[0], release, rates[1], FLOOR));
-      report(rates(on + load.label(), rates[0], hazelcast, rates[2], load.goal()));
-      remoteReads = load.call().equals("get") ? Math.max(remoteReads, rates[2]) : remoteReads;
-    }
+    List<Contender> all = List.of(embedded, client, release, redis, hazelcast);
     for (int i = 0; i < LOADS.size(); i++) {
-      double our = firstMinute.getOrDefault(ours, new double[0])[i];
-      for (Contender other : List.of(release, hazelcast)) {
-        double their = firstMinute.getOrDefault(other, new double[0])[i];
+      Load load = LOADS.get(i);
+      String label = load.label();
+      double[] rates = medians(all, load);
+      boolean manyWrite = load.writes() && load.threads() == MANY;
+      report(embedded, label + ", floor", rates[0], "Redis", rates[3], load.writes() ? 1 : 10);
+      report(embedded, label, rates[0], "Redis", rates[3], load.writes() ? 2 : 100);
+      String floor = manyWrite ? ", floor" : "";
+      report(client, label + floor, rates[1], release.name(), rates[2], manyWrite ? 1.5 : 1);
+      report(client, label, rates[1], "Redis", rates[3], manyWrite ? 1 : 0.8);
+      report(Row.toCompare("Hazelcast: " + label, perSecond(rates[4]), "", ""));
+      for (int ours = 0; ours < 2; ours++) {
+        double early = firstMinute.get(all.get(ours))[i];
+        report(all.get(ours), label + ", first minute", early, "warm", rates[ours], 0.5);
+      }
+      if (load.writes() && load.threads() == 1) {
+        double limit = SyncLoop.rate(folder, TURN);
         report(
             Row.toCompare(
-                on + LOADS.get(i).label() + ", in the first minute",
-                perSecond(our),
-                other.name() + " " + perSecond(their),
-                Row.number(our / their)));
+                "Embedded: " + label,
+                perSecond(rates[0]),
+                "writing and syncing a file " + perSecond(limit),
+                Row.number(rates[0] / limit)));
       }
     }
-    for (Contender contender : List.of(ours, release)) {
-      contender.rate("post", 4, TURN.multipliedBy(5));
+    for (Contender contender : all) {
+      contender.checkCounters();
     }
-    double[] plain = medians(List.of(ours, release), "post", 1);
+  }
+
+  private void watches(Contender client, Contender hazelcast) throws IOException {
+    double[] ours = client.run("watch " + WATCHED_WRITES);
+    double[] theirs = hazelcast.run("watch " + WATCHED_WRITES);
     report(
         Row.toCompare(
-            on + "increments on one plain HTTP connection",
-            perSecond(plain[0]),
-            release.name() + " " + perSecond(plain[1]),
-            Row.number(plain[0] / plain[1])));
-    double[] delays = ours.run("watch " + WATCHED_WRITES);
-    for (Contender other : List.of(release, hazelcast)) {
-      double[] theirs = other.run("watch " + WATCHED_WRITES);
-      report(
-          Row.toCompare(
-              on + "until a watcher at another node sees a write, median and 99 %",
-              milliseconds(delays),
-              other.name() + " " + milliseconds(theirs),
-              Row.number(delays[0] / theirs[0])));
+            "Client: until a watcher at another node sees a write, median and 99 %",
+            milliseconds(ours),
+            "Hazelcast " + milliseconds(theirs),
+            Row.number(ours[0] / theirs[0])));
+    double reads = client.rate("live", 2, TURN);
+    report(Row.toCompare("Client: reads from a live map", perSecond(reads), "", ""));
+  }
+
+  private void sessions(Contender embedded, Contender redis) throws IOException {
+    for (Contender contender : List.of(embedded, redis)) {
+      contender.rate("session", MANY, warmUp.dividedBy(4));
     }
-    report(
-        rates(
-            on + "reads from a live view",
-            ours.rate("live", 2, TURN),
-            hazelcast,
-            remoteReads,
-            100));
-    for (Contender contender : all) {
-      contender.run("check");
+    for (Load load : List.of(new Load("session", MANY), new Load("session", 1))) {
+      double[] rates = medians(List.of(embedded, redis), load);
+      report(embedded, load.label(), rates[0], "Redis", rates[1], 2);
     }
+  }
+
+  private void manyNames(Contender ours, int count, int bytes) throws IOException {
+    String with = String.format(Locale.ROOT, "%,d values of %,d B, ", count, bytes);
+    double few = medians(List.of(ours), new Load("put", MANY))[0];
+    double created = ours.run("fill " + count + " " + bytes)[0];
+    report(Row.toCompare(ours.name() + ": " + with + "creating them", perSecond(created), "", ""));
+    // These turns are longer, because the work that a write leaves for later counts too.
+    double written = ours.rate("put-many", MANY, TURN.multipliedBy(10));
+    report(ours, with + "`put` at random", written, "among 1,000", few, 0.5);
+    double read = ours.rate("get-many", MANY, TURN.multipliedBy(3));
+    report(Row.toCompare(ours.name() + ": " + with + "`get` at random", perSecond(read), "", ""));
   }
 
   /** The median rate of each contender. */
-  private static double[] medians(List<Contender> all, String call, int threads)
-      throws IOException {
-    return Turns.medians(all.stream().map(one -> new Turns.Entrant(one, call)).toList(), threads);
+  private static double[] medians(List<Contender> all, Load load) throws IOException {
+    return Turns.medians(
+        all.stream().map(one -> new Turns.Entrant(one, load.call())).toList(), load.threads());
   }
 
-  private void manyNames(String on, Contender ours) throws IOException, InterruptedException {
-    String with = on + String.format(Locale.ROOT, "%,d registers, ", names);
-    double before = ours.liveHeap();
-    report(Row.toCompare(with + "creating them", perSecond(ours.run("fill " + names)[0]), "", ""));
-    for (String call : List.of("put", "get")) {
-      double rate = ours.rate(call + "-many", 64, TURN.multipliedBy(5));
-      report(Row.toCompare(with + "`" + call + "` at random", perSecond(rate), "", ""));
-    }
-    double after = ours.liveHeap();
+  private void report(
+      Contender ours, String line, double rate, String other, double theirs, double least) {
     report(
-        Row.toCompare(
-            with + "live heap",
-            Row.number(after) + " MiB",
-            "before " + Row.number(before) + " MiB",
-            Row.number(after / before)));
+        Row.atLeast(
+            ours.name() + ": " + line,
+            perSecond(rate),
+            other + " " + perSecond(theirs),
+            rate / theirs,
+            least));
   }
 
-  /** Prints the row at once, because a run is long and a later part may fail. */
   private void report(Row row) {
-    System.out.println(String.join(" | ", row.line(), row.ours(), row.baseline(), row.ratio()));
-    rows.add(row);
-  }
-
-  private static Row rates(String line, double ours, Contender other, double theirs, double least) {
-    return Row.atLeast(
-        line, perSecond(ours), other.name() + " " + perSecond(theirs), ours / theirs, least);
+    rows.add(row.printed());
   }
 
   private static String milliseconds(double[] delays) {

@@ -28,8 +28,7 @@ interface StateClient {
     throw unsupported();
   }
 
-  /** As {@link #add}, by a plain HTTP request without an idempotency key. */
-  default void post(String counter) {
+  default Sessions<?> sessions() {
     throw unsupported();
   }
 
