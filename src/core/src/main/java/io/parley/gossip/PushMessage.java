@@ -2,9 +2,9 @@ package io.parley.gossip;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.gossip.internal.send.JoinedPush;
 import io.parley.gossip.internal.send.VectorWeight;
 import io.parley.replica.Delta;
-import io.parley.replica.Limits;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -39,10 +39,7 @@ public record PushMessage(Origin sender, Delta delta, VersionVector seen) implem
    * @return empty if the next one does not continue this one, or if they are too large together
    */
   public Optional<PushMessage> followedBy(PushMessage next, long maxWeight) {
-    return delta
-        .followedBy(next.delta)
-        .map(both -> new PushMessage(sender, both, seen.merge(next.seen)))
-        .filter(both -> both.seen.size() <= Limits.MAX_MESSAGE_ORIGINS)
-        .filter(both -> both.weight() <= maxWeight);
+    JoinedPush both = new JoinedPush(this, maxWeight);
+    return both.add(next) ? Optional.of(both.message()) : Optional.empty();
   }
 }

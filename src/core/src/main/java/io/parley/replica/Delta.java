@@ -5,7 +5,6 @@ import io.parley.replica.internal.field.Checks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,9 +84,11 @@ public record Delta(
 
   /** An upper bound of its size in a message, bytes. */
   public long weight() {
-    return OVERHEAD_BYTES
-        + (start == null ? 0 : LogStart.weight(start.size()))
-        + cells.stream().mapToLong(Cell::weight).sum();
+    long weight = OVERHEAD_BYTES + (start == null ? 0 : LogStart.weight(start.size()));
+    for (Cell cell : cells) {
+      weight += cell.weight();
+    }
+    return weight;
   }
 
   /** An upper bound of what a delta needs in a message beside its cells. */
@@ -115,20 +116,6 @@ public record Delta(
     }
     pieces.add(new Delta(origin, begin, to, cells.subList(first, cells.size()), head));
     return pieces;
-  }
-
-  /** This delta and the next one as one; empty unless it continues this one and both fit a page. */
-  public Optional<Delta> followedBy(Delta next) {
-    if (!next.origin.equals(origin)
-        || next.from != to
-        || cells.isEmpty()
-        || next.cells.isEmpty()
-        || cells.size() + next.cells.size() > Limits.MAX_PAGE_CELLS
-        // Timestamps go back when the origin has restamped its cells in between.
-        || next.cells.get(0).timestamp() <= cells.get(cells.size() - 1).timestamp()) {
-      return Optional.empty();
-    }
-    return Optional.of(concat(next));
   }
 
   /**

@@ -15,7 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +46,9 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
 
   private final MemberKeeper keeper;
   private boolean hasMember = true;
+
+  /** Ends the sender's pause, in which only pushes should gather. */
+  private final Semaphore hurry = new Semaphore(0);
 
   /**
    * Creates the transport without starting it.
@@ -83,9 +87,8 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
     MessageAuthenticator seals = member.seals();
     this.publisher = new Publisher(settings, codec, members, window, keeper, seals);
     this.batcher =
-        new PushBatcher(
-            one -> publisher.publish(one, counters), LockSupport::parkNanos, System::nanoTime);
-    this.outbox = new OutboundQueue<>(settings.outbox(), executor, batcher);
+        new PushBatcher(one -> publisher.publish(one, counters), this::pause, System::nanoTime);
+    this.outbox = new OutboundQueue<>(settings.outbox(), executor, this::sendAll);
     this.transfers = new TransferLane(executor, publisher);
     this.receiver = new Receiver(codec::decode, inbox, transfers.inbox(), window, counters, seals);
   }
@@ -209,7 +212,23 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
       DropReason dropped = outbox.offer(outgoing, Message.ENVELOPE_BYTES + message.weight());
       if (dropped != null) {
         counters.dropped(dropped);
+      } else if (!(message instanceof PushMessage) && hurry.availablePermits() == 0) {
+        hurry.release();
       }
+    }
+  }
+
+  private void sendAll(List<QueuedMessage> waiting) {
+    // The messages that have asked for haste are among these.
+    hurry.drainPermits();
+    batcher.accept(waiting);
+  }
+
+  private void pause(long nanos) {
+    try {
+      var _ = hurry.tryAcquire(nanos, TimeUnit.NANOSECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
   }
 

@@ -11,11 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Sends queued messages in order, by one task at a time on an executor. Thread-safe. */
 final class OutboundQueue<T> {
-  /**
-   * The most messages that the sender gets in one call. It is small, so that a closed queue stops
-   * soon.
-   */
-  static final int AT_ONCE = 64;
+  /** The most messages that the sender gets in one call: more than gather in one of its pauses. */
+  static final int AT_ONCE = 512;
 
   private final BoundedQueue<T> queue;
   private final Consumer<List<T>> sender;

@@ -5,13 +5,12 @@ import io.parley.gossip.AckRequest;
 import io.parley.gossip.Acknowledgements;
 import io.parley.gossip.Message;
 import io.parley.gossip.PushMessage;
+import io.parley.gossip.internal.send.JoinedPush;
 import io.parley.replica.Limits;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -19,17 +18,24 @@ import java.util.function.LongSupplier;
 /**
  * Joins the pushes (messages that send new writes to all peers) of a busy node, because each push
  * costs every peer a commit. A single write is sent at once. After a push of several writes, or
- * many pushes in quick succession, the sender pauses, so that the next ones gather. It does not
- * pause while writes here or at a peer wait for acknowledgements. Messages stay in order.
+ * many pushes in quick succession, the sender pauses, so that the next ones gather. The more writes
+ * there are, the longer it pauses. It does not pause while writes here or at a peer wait for
+ * acknowledgements. Messages stay in order.
  *
  * <p>Source: RFC 896, "The small-packet problem", with a timer in place of the acknowledgement.
  */
 final class PushBatcher implements Consumer<List<QueuedMessage>> {
+  /** The shortest pause, which lasts several commits. */
+  static final Duration LINGER = Duration.ofMillis(10);
+
+  /** The longest pause, which is still far shorter than the time after which a push is lost. */
+  static final Duration MAX_LINGER = Duration.ofMillis(80);
+
   /**
-   * The length of a pause. It lasts several commits, and is far shorter than the time after which a
-   * push counts as lost.
+   * The writes a second that cause the longest pause. At lower rates it is shorter in proportion,
+   * because the peers then have time to spare, and should get each write soon.
    */
-  private static final Duration LINGER = Duration.ofMillis(10);
+  static final int BUSY_RATE = 10_000;
 
   /**
    * The weight up to which pushes are joined. Larger pushes would save nothing more, and this fits
@@ -118,9 +124,14 @@ final class PushBatcher implements Consumer<List<QueuedMessage>> {
   public void accept(List<QueuedMessage> waiting) {
     boolean busy = false;
     long bytes = 0;
+    long writes = 0;
+    long since = lastPush;
     for (QueuedMessage one : joined(waiting)) {
       send(one);
-      busy |= one.message() instanceof PushMessage push && expectsMore(push);
+      if (one.message() instanceof PushMessage push) {
+        busy |= expectsMore(push);
+        writes += push.delta().to() - push.delta().from();
+      }
       bytes += one.message().weight();
     }
     // A full batch, by bytes or by count, shows that more is queued. A pause would then only limit
@@ -129,8 +140,15 @@ final class PushBatcher implements Consumer<List<QueuedMessage>> {
         && !isAcknowledging()
         && bytes < FULL_BYTES
         && waiting.size() < OutboundQueue.AT_ONCE) {
-      pause.accept(LINGER.toNanos());
+      pause.accept(linger(writes, nanoTime.getAsLong() - since));
     }
+  }
+
+  /** The nanoseconds to pause after so many writes have gathered in so many nanoseconds. */
+  private static long linger(long writes, long nanos) {
+    double rate = writes * 1e9 / Math.max(LINGER.toNanos(), nanos);
+    return Math.clamp(
+        (long) (MAX_LINGER.toNanos() * rate / BUSY_RATE), LINGER.toNanos(), MAX_LINGER.toNanos());
   }
 
   /**
@@ -152,26 +170,23 @@ final class PushBatcher implements Consumer<List<QueuedMessage>> {
     return true;
   }
 
-  private static Deque<QueuedMessage> joined(List<QueuedMessage> waiting) {
-    Deque<QueuedMessage> joined = new ArrayDeque<>();
-    for (QueuedMessage next : waiting) {
-      Optional<PushMessage> both =
-          joined.isEmpty() ? Optional.empty() : join(joined.getLast(), next);
-      if (both.isPresent()) {
-        joined.removeLast();
-        joined.add(new QueuedMessage(next.node(), both.get()));
+  private static List<QueuedMessage> joined(List<QueuedMessage> waiting) {
+    List<QueuedMessage> joined = new ArrayList<>();
+    for (int next = 0; next < waiting.size(); ) {
+      QueuedMessage first = waiting.get(next++);
+      if (first.message() instanceof PushMessage push && next < waiting.size()) {
+        JoinedPush all = new JoinedPush(push, FULL_BYTES);
+        while (next < waiting.size()
+            && Objects.equals(first.node(), waiting.get(next).node())
+            && waiting.get(next).message() instanceof PushMessage further
+            && all.add(further)) {
+          next++;
+        }
+        joined.add(new QueuedMessage(first.node(), all.message()));
       } else {
-        joined.add(next);
+        joined.add(first);
       }
     }
     return joined;
-  }
-
-  private static Optional<PushMessage> join(QueuedMessage one, QueuedMessage next) {
-    return Objects.equals(one.node(), next.node())
-            && one.message() instanceof PushMessage first
-            && next.message() instanceof PushMessage second
-        ? first.followedBy(second, FULL_BYTES)
-        : Optional.empty();
   }
 }

@@ -5,14 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.crdt.Origin;
+import io.parley.crdt.PnCounter;
 import io.parley.crdt.VersionVector;
 import io.parley.gossip.Ack;
 import io.parley.gossip.AckRequest;
 import io.parley.gossip.PageMessage;
 import io.parley.gossip.PushMessage;
 import io.parley.replica.Cell;
+import io.parley.replica.CounterCell;
 import io.parley.replica.Delta;
 import io.parley.replica.Entry;
+import io.parley.replica.RegisterCell;
 import io.parley.replica.Stamp;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,6 +56,43 @@ class PushBatcherTest {
     batcher.accept(List.of(push(0, 1, 10), push(1, 3, 10), push(3, 4, 10)));
     assertEquals(List.of(push(0, 4, 10)), sent);
     assertEquals(1, pauses.size());
+  }
+
+  @Test
+  void thePauseGrowsWithTheRateOfWritesAndShrinksAgain() {
+    long version = 0;
+    for (int writes : List.of(50, PushBatcher.BUSY_RATE / 20, PushBatcher.BUSY_RATE / 10, 50)) {
+      now += Duration.ofMillis(100).toNanos();
+      batcher.accept(List.of(push(version, version + writes, 10)));
+      version += writes;
+    }
+    assertEquals(
+        List.of(
+            PushBatcher.LINGER,
+            PushBatcher.MAX_LINGER.dividedBy(2),
+            PushBatcher.MAX_LINGER,
+            PushBatcher.LINGER),
+        pauses.stream().map(Duration::ofNanos).toList());
+  }
+
+  private static QueuedMessage pushOf(Cell cell) {
+    Delta delta = new Delta(OWN, cell.version() - 1, cell.version(), List.of(cell), null);
+    return new QueuedMessage(null, new PushMessage(OWN, delta, VersionVector.EMPTY));
+  }
+
+  @Test
+  void aJoinedPushLeavesOutTheValuesThatItReplaces() {
+    List<Cell> cells =
+        List.of(
+            new RegisterCell(new Stamp(OWN, 1, 1), "a", "a/b", new byte[1]),
+            new CounterCell(new Stamp(OWN, 2, 2), "a", new PnCounter.Share(1, 0)),
+            new RegisterCell(new Stamp(OWN, 3, 3), "b", "a/b", new byte[1]),
+            new RegisterCell(new Stamp(OWN, 4, 4), "a", "a/b", new byte[2]),
+            new CounterCell(new Stamp(OWN, 5, 5), "a", new PnCounter.Share(2, 0)));
+    batcher.accept(cells.stream().map(PushBatcherTest::pushOf).toList());
+    Delta kept = new Delta(OWN, 0, 5, cells.subList(2, 5), null);
+    assertEquals(
+        List.of(new QueuedMessage(null, new PushMessage(OWN, kept, VersionVector.EMPTY))), sent);
   }
 
   @Test
