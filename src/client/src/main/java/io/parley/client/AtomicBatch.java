@@ -255,6 +255,9 @@ public final class AtomicBatch {
    * position.
    */
   private static List<Operation> identified(List<Operation> writes) {
+    if (writes.stream().noneMatch(Append.class::isInstance)) {
+      return writes;
+    }
     String id = Append.newId();
     return IntStream.range(0, writes.size())
         .mapToObj(

@@ -18,8 +18,6 @@ public record Origin(String node, long incarnation) implements Comparable<Origin
   /** The longest node id. People type it, and it appears in every cell, URL and index entry. */
   public static final int MAX_NODE_ID_LENGTH = 64;
 
-  private static final Pattern NODE_ID =
-      Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0," + (MAX_NODE_ID_LENGTH - 1) + "}");
   private static final Pattern INCARNATION = Pattern.compile("[0-9a-f]{16}");
 
   public Origin {
@@ -34,7 +32,7 @@ public record Origin(String node, long incarnation) implements Comparable<Origin
    */
   public static String requireNodeId(String node) {
     Objects.requireNonNull(node, "node");
-    if (!NODE_ID.matcher(node).matches()) {
+    if (!isNodeId(node)) {
       throw new InvalidInputException(
           "node id: got %s, want 1 to %d letters, digits, '.', '_' or '-', beginning with a letter or digit"
               .formatted(quoted(node), MAX_NODE_ID_LENGTH));
@@ -72,6 +70,16 @@ public record Origin(String node, long incarnation) implements Comparable<Origin
   }
 
   /** Quotes bad input for a message, shortened to fit a log line. */
+  /** A pattern would be shorter, but each received member and key has origins to check. */
+  private static boolean isNodeId(String text) {
+    boolean valid = !text.isEmpty() && text.length() <= MAX_NODE_ID_LENGTH;
+    for (int i = 0; valid && i < text.length(); i++) {
+      char c = text.charAt(i);
+      valid = (c < 0x80 && Character.isLetterOrDigit(c)) || (i > 0 && "._-".indexOf(c) >= 0);
+    }
+    return valid;
+  }
+
   private static String quoted(String text) {
     return text.length() <= 100
         ? '"' + text + '"'

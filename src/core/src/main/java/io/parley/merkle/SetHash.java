@@ -37,7 +37,7 @@ public final class SetHash {
    */
   public static final int SIZE = 2048;
 
-  private static final int LANES = SIZE / Short.BYTES;
+  static final int LANES = SIZE / Short.BYTES;
   private static final SetHash EMPTY = new SetHash(new short[LANES]);
 
   /**
@@ -124,23 +124,24 @@ public final class SetHash {
     for (; at instanceof Pending change; at = change.before().value) {
       changes.merge(change.seed(), change.times(), (a, b) -> a + b == 0 ? null : a + b);
     }
-    Accumulator sum = new Accumulator(((Computed) at).lanes().clone());
+    short[] sum = ((Computed) at).lanes().clone();
+    Expansions expansions = new Expansions();
     // The order does not affect the sum. The removals go first only for speed: they look for their
     // lanes in the small cache of Expansions, from which the additions would displace them.
     changes.forEach(
         (seed, times) -> {
           if (times < 0) {
-            sum.add(Expansions.ofRemoved(seed), times);
+            expansions.addAndForget(sum, seed, times);
           }
         });
     changes.forEach(
         (seed, times) -> {
           if (times > 0) {
-            sum.add(Expansions.ofAdded(seed), times);
+            expansions.addAndKeep(sum, seed, times);
           }
         });
-    value = new Computed(sum.lanes);
-    return sum.lanes;
+    value = new Computed(sum);
+    return sum;
   }
 
   /**
@@ -251,30 +252,25 @@ public final class SetHash {
   public static final class Accumulator {
 
     private final short[] lanes;
+    private final Expansions expansions = new Expansions();
 
     private Accumulator(short[] lanes) {
       this.lanes = lanes;
     }
 
     public Accumulator add(byte[] element) {
-      add(Expansions.of(seed(element)), 1);
+      expansions.add(lanes, seed(element), 1);
       return this;
     }
 
     public Accumulator remove(byte[] element) {
-      add(Expansions.of(seed(element)), -1);
+      expansions.add(lanes, seed(element), -1);
       return this;
     }
 
     /** The hash of the set so far; the accumulator may be used further. */
     public SetHash toSetHash() {
       return new SetHash(lanes.clone());
-    }
-
-    private void add(short[] terms, int times) {
-      for (int i = 0; i < LANES; i++) {
-        lanes[i] = (short) (lanes[i] + times * terms[i]);
-      }
     }
   }
 }

@@ -31,7 +31,9 @@ public final class CanonicalWriter implements FieldWriter {
 
   private byte[] buffer;
 
-  /** The first byte is the array's head, which is known last. */
+  /** Where the array's head is, which is known last. */
+  private int start;
+
   private int length = 1;
 
   private int fields;
@@ -56,13 +58,37 @@ public final class CanonicalWriter implements FieldWriter {
    * which is an encoded array already.
    */
   static byte[] cell(Stamp stamp, byte[] content) {
-    CanonicalWriter cell = new CanonicalWriter(new byte[64 + content.length]);
-    cell.text(stamp.origin().node())
+    CanonicalWriter cell = stamped(stamp, 64 + content.length);
+    cell.append(content, content.length);
+    return cell.ended(true).toByteArray();
+  }
+
+  /** The same without a copy of the content, because each write needs it twice at each node. */
+  static byte[] cell(NamedCell cell) {
+    CanonicalWriter to = stamped(cell.stamp(), cell.weight());
+    to.buffer[0] = (byte) (ARRAY << 5 | (to.fields + 1));
+    to.start = to.length;
+    to.append(0);
+    to.fields = 0;
+    return to.withContent(cell);
+  }
+
+  /** A cell's content, for which its weight is room enough. */
+  static byte[] content(NamedCell cell) {
+    return new CanonicalWriter(new byte[cell.weight()]).withContent(cell);
+  }
+
+  private byte[] withContent(NamedCell cell) {
+    cell.write(number(cell.kind().tag()));
+    return toByteArray();
+  }
+
+  private static CanonicalWriter stamped(Stamp stamp, int capacity) {
+    return new CanonicalWriter(new byte[capacity])
+        .text(stamp.origin().node())
         .number(stamp.origin().incarnation())
         .number(stamp.version())
         .number(stamp.timestamp());
-    cell.append(content, content.length);
-    return cell.ended(true).toByteArray();
   }
 
   @Override
@@ -171,7 +197,7 @@ public final class CanonicalWriter implements FieldWriter {
       throw new IllegalStateException(
           "fields: got " + presentFields + ", want at most " + MAX_FIELDS);
     }
-    buffer[0] = (byte) (ARRAY << 5 | presentFields);
+    buffer[start] = (byte) (ARRAY << 5 | presentFields);
     return Arrays.copyOf(buffer, presentLength);
   }
 }

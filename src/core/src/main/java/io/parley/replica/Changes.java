@@ -1,9 +1,9 @@
 package io.parley.replica;
 
 import io.parley.crdt.Origin;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 
 /**
  * What one transaction writes: all of it or nothing.
@@ -62,10 +62,15 @@ public record Changes(
 
   /** How many of the new entries and cells this node wrote itself. */
   public long own() {
-    return Stream.concat(entries.stream(), put.stream())
-        .map(Cell::origin)
-        .filter(current::equals)
-        .count();
+    return own(entries) + own(put);
+  }
+
+  private int own(List<? extends Cell> cells) {
+    int own = 0;
+    for (Cell cell : cells) {
+      own += cell.origin().equals(current) ? 1 : 0;
+    }
+    return own;
   }
 
   /** The new cells of checkpoints. */
@@ -79,6 +84,13 @@ public record Changes(
   }
 
   private static <T> List<T> only(Class<T> type, List<?> all) {
-    return all.stream().filter(type::isInstance).map(type::cast).toList();
+    // This runs many times for each commit, where a stream would cost more than the test.
+    List<T> some = new ArrayList<>(0);
+    for (Object one : all) {
+      if (type.isInstance(one)) {
+        some.add(type.cast(one));
+      }
+    }
+    return List.copyOf(some);
   }
 }

@@ -111,13 +111,11 @@ public non-sealed interface NamedCell extends Cell {
    * stored.
    */
   default byte[] content() {
-    CanonicalWriter content = new CanonicalWriter(kind().tag());
-    write(content);
-    return content.toByteArray();
+    return CanonicalWriter.content(this);
   }
 
   @Override
   default byte[] canonical() {
-    return CanonicalWriter.cell(stamp(), content());
+    return CanonicalWriter.cell(this);
   }
 }

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -189,17 +190,14 @@ public final class WriteBatch {
     local.announcePurge(writeSet);
   }
 
-  /**
-   * Stages several operations as one: when one of them throws, all are undone. Costs a copy of what
-   * was staged before.
-   */
+  /** Stages several operations as one: when one of them throws, all are undone. */
   public void together(Runnable operations) {
-    WriteSet before = writeSet.copy();
+    Supplier<WriteSet> before = writeSet.savepoint();
     boolean wroteBefore = local.wrote();
     try {
       operations.run();
     } catch (RuntimeException e) {
-      writeSet = before;
+      writeSet = before.get();
       local.undo(wroteBefore);
       throw e;
     }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -37,6 +38,12 @@ final class WriteSet {
 
   /** The committed cells that this batch replaces or drops, without their values. */
   private final Map<Stamp, NamedCell> removed = new LinkedHashMap<>();
+
+  /** The addition or removal of a named cell. */
+  private record Step(NamedCell cell, boolean adds) {}
+
+  /** The steps that have led to {@link #put} and {@link #removed}. */
+  private final List<Step> journal = new ArrayList<>();
 
   private final Map<Class<?>, Map<String, Attachment>> attachments = new LinkedHashMap<>();
 
@@ -69,21 +76,25 @@ final class WriteSet {
     this.usage = base.usage();
   }
 
-  /** An independent copy. */
-  WriteSet copy() {
+  /**
+   * Gives a write set as this one is now, whatever is staged meanwhile. Each atomic write asks for
+   * one and few need it, so the named cells are not copied, but staged again from the journal.
+   */
+  Supplier<WriteSet> savepoint() {
     WriteSet copy = new WriteSet(base, store, removals);
     copy.dropped.addAll(dropped);
     copy.purgedTimestamp = purgedTimestamp;
     copy.origins.putAll(origins);
     copy.entries.addAll(entries);
-    copy.put.putAll(put);
-    putByKey.forEach((key, cells) -> copy.putByKey.put(key, new ArrayList<>(cells)));
-    copy.removed.putAll(removed);
     attachments.forEach((type, byKey) -> copy.attachments.put(type, new LinkedHashMap<>(byKey)));
     copy.replacedBytes = replacedBytes;
     copy.checkpoints = checkpoints;
     copy.usage = usage;
-    return copy;
+    int steps = journal.size();
+    return () -> {
+      journal.subList(0, steps).forEach(copy::take);
+      return copy;
+    };
   }
 
   // ---- reading ----
@@ -302,10 +313,23 @@ final class WriteSet {
 
   private void remove(NamedCell cell) {
     subtractFromOrigin(cell);
-    if (put.remove(cell.stamp()) == null) {
-      // It is a committed cell. One that this batch has staged is simply never written.
-      removed.put(cell.stamp(), cell.withoutValue());
+    if (put.containsKey(cell.stamp())) {
+      take(new Step(cell, false));
+    } else {
+      take(new Step(cell.withoutValue(), false));
       replacedBytes += cell.weight();
+    }
+  }
+
+  private void take(Step step) {
+    journal.add(step);
+    NamedCell cell = step.cell();
+    if (step.adds()) {
+      put.put(cell.stamp(), cell);
+      putByKey.computeIfAbsent(CellKey.of(cell), _ -> new ArrayList<>(1)).add(cell);
+    } else if (put.remove(cell.stamp()) == null) {
+      // It is a committed cell. One that this batch has staged is simply never written.
+      removed.put(cell.stamp(), cell);
     } else {
       putByKey.getOrDefault(CellKey.of(cell), List.of()).remove(cell);
     }
@@ -314,8 +338,7 @@ final class WriteSet {
   private void replace(List<? extends NamedCell> gone, NamedCell by) {
     gone.forEach(this::remove);
     addToOrigin(by);
-    put.put(by.stamp(), by);
-    putByKey.computeIfAbsent(CellKey.of(by), p -> new ArrayList<>()).add(by);
+    take(new Step(by, true));
   }
 
   private void addToOrigin(Cell cell) {
