@@ -4072,7 +4072,7 @@ paths:
       operationId: getSetSize
       tags: [sets]
       summary: The number of a set's members
-      description: The node counts them at each call, while writes go on. It leaves out the reservations of claims. An unknown set is empty.
+      description: The node counts them while writes go on. It leaves out the reservations of claims. An unknown set is empty.
       parameters:
       - $ref: '#/components/parameters/collection'
       - $ref: '#/components/parameters/target'
@@ -4279,7 +4279,7 @@ paths:
       operationId: getMapSize
       tags: [maps]
       summary: The number of a map's keys
-      description: The node counts them at each call, while writes go on. It leaves out the reservations of claims. An unknown map is empty.
+      description: The node counts them while writes go on. It leaves out the reservations of claims. An unknown map is empty.
       parameters:
       - $ref: '#/components/parameters/collection'
       - $ref: '#/components/parameters/target'

@@ -49,7 +49,7 @@ final class CommitObserver implements WriterObserver {
         node.monitor.history().converged(micros);
       }
     }
-    commitListeners.forEach(executor::execute);
+    commitListeners.forEach(Runnable::run);
   }
 
   @Override
@@ -64,6 +64,10 @@ final class CommitObserver implements WriterObserver {
   }
 
   AutoCloseable onCommit(Runnable listener) {
+    return onCommitQuickly(() -> executor.execute(listener));
+  }
+
+  AutoCloseable onCommitQuickly(Runnable listener) {
     commitListeners.add(listener);
     return () -> commitListeners.remove(listener);
   }

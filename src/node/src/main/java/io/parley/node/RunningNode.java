@@ -58,6 +58,7 @@ import io.parley.persistence.view.Rewrites;
 import io.parley.replica.CellKind;
 import io.parley.replica.NamedCell;
 import io.parley.replica.Replica;
+import io.parley.replica.ReplicaState;
 import io.parley.replica.Stamp;
 import io.parley.replica.UserCell;
 import io.parley.text.internal.Warning;
@@ -402,8 +403,18 @@ public final class RunningNode implements AutoCloseable {
     return store.cached(kind, name);
   }
 
+  /** The state with versions that cover all reads so far, unless only the database can tell. */
+  public Optional<ReplicaState> shownWithoutReading() {
+    return store.visibleWithoutReading(writer.state());
+  }
+
   public AutoCloseable onCommit(Runnable listener) {
     return commits.onCommit(listener);
+  }
+
+  /** As {@link #onCommit}, but runs the listener on the writer, so it must return at once. */
+  public AutoCloseable onCommitQuickly(Runnable listener) {
+    return commits.onCommitQuickly(listener);
   }
 
   /** Ticks all components. Call it once a second, whatever the gossip interval is. */

@@ -44,13 +44,13 @@ final class ChangeWriter {
   /** The most keys in one {@code in} list, which every supported database accepts. */
   private static final int MAX_KEYS = 256;
 
-  /** Updates an origin's state, except for its large hash. Every commit runs this statement. */
-  private static final String UPDATE_LOG =
-      "update parley_origin set version = ?, stamp = ?, frontier = ?, names = ?, used_bytes = ?"
-          + " where origin_no = ?";
+  private static final String STATE =
+      "version = ?, stamp = ?, frontier = ?, names = ?, used_bytes = ? where origin_no = ?";
 
-  private static final String UPDATE_HASH =
-      "update parley_origin set set_hash = ? where origin_no = ?";
+  /** Every commit runs one of these two statements. */
+  private static final String UPDATE_LOG = "update parley_origin set " + STATE;
+
+  private static final String UPDATE_WITH_HASH = "update parley_origin set set_hash = ?, " + STATE;
 
   private final EntityManager em;
   private final Origins origins;
@@ -189,22 +189,23 @@ final class ChangeWriter {
 
   /** Updates an origin. Skips the 2 KiB hash of its other cells if unchanged, as after appends. */
   private void update(int number, OriginState state) {
-    if (!before.has(state.origin(), state.cells())) {
-      Statements.update(em, UPDATE_HASH, state.cells().encode(), number);
-    }
     if (!before.has(state.origin(), state.pruning())) {
       PruningTable.write(em, number, state.pruning());
     }
-    int updated =
-        Statements.update(
-            em,
-            UPDATE_LOG,
-            state.version(),
-            state.timestamp(),
-            state.log().encode(),
-            state.usage().names(),
-            state.usage().bytes(),
-            number);
+    List<Object> values =
+        new ArrayList<>(
+            List.of(
+                state.version(),
+                state.timestamp(),
+                state.log().encode(),
+                state.usage().names(),
+                state.usage().bytes(),
+                number));
+    boolean withHash = !before.has(state.origin(), state.cells());
+    if (withHash) {
+      values.addFirst(state.cells().encode());
+    }
+    int updated = Statements.update(em, withHash ? UPDATE_WITH_HASH : UPDATE_LOG, values.toArray());
     if (updated != 1) {
       throw new IllegalStateException(
           "rows of origin " + state.origin() + ": got " + updated + ", want 1");

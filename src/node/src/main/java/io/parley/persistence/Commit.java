@@ -39,6 +39,14 @@ record Commit(Changes changes, List<IdempotentAnswer> answers, CheckpointChanges
     return changes.entries().stream().allMatch(Entry::hasBody);
   }
 
+  /** Whether a replay may join it with others: it only writes cached kinds, and responses. */
+  boolean changesOnlyValues() {
+    return checkpoints.equals(CheckpointChanges.NONE)
+        && changes.entries().isEmpty()
+        && changes.attachments().isEmpty()
+        && areCached(changes.put());
+  }
+
   private static boolean areCached(List<NamedCell> cells) {
     return cells.stream().allMatch(cell -> CellCache.takes(cell.kind()));
   }

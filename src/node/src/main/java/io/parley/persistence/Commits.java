@@ -1,29 +1,26 @@
 package io.parley.persistence;
 
-import io.parley.crdt.Origin;
-import io.parley.merkle.SetHash;
 import io.parley.persistence.cell.CellCache;
+import io.parley.persistence.cell.CollectionSizes;
 import io.parley.persistence.h2.H2Transactions;
 import io.parley.persistence.h2.RedoLog;
 import io.parley.persistence.index.IndexWriter;
 import io.parley.persistence.log.OpenTiles;
-import io.parley.persistence.log.OriginRow;
 import io.parley.persistence.log.Origins;
 import io.parley.persistence.transaction.CommitCounter;
 import io.parley.persistence.transaction.Deferred;
 import io.parley.persistence.transaction.DirectCommits;
 import io.parley.persistence.transaction.Durability;
+import io.parley.persistence.transaction.ReadCount;
 import io.parley.persistence.transaction.StoreFailure;
 import io.parley.persistence.transaction.Transactions;
 import io.parley.replica.BodyChange;
 import io.parley.replica.Changes;
 import io.parley.replica.Entry;
 import io.parley.replica.LogStart;
-import io.parley.replica.NamedCell;
-import io.parley.replica.RegisterCell;
-import io.parley.replica.Stamp;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
+import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -44,6 +41,11 @@ import java.util.function.Consumer;
 final class Commits {
   /** A rewrite has no limit on its size, so with the usual timeout it could fail at every retry. */
   private static final Duration REWRITE_TIMEOUT = Duration.ofMinutes(10);
+
+  private static final int KEPT_BUFFER_BYTES = 4 << 20;
+
+  /** A new one for each commit would often be so large that it starts a collection of the heap. */
+  private ByteArrayOutputStream recordBuffer = new ByteArrayOutputStream();
 
   /** Runs a transaction once all writes in progress have ended. */
   private final Transactions settled;
@@ -71,6 +73,9 @@ final class Commits {
 
   private final CellCache cache;
 
+  final ReadCount readCount = new ReadCount();
+  final CollectionSizes sizes = new CollectionSizes();
+
   /** What the tables have. */
   private volatile CommittedState written = CommittedState.UNKNOWN;
 
@@ -94,7 +99,11 @@ final class Commits {
       this.end = h2::end;
       this.durability =
           h2.isLogged()
-              ? new RedoLog(h2, counter, this::redo, this::writeDeferred)
+              ? new RedoLog(
+                  h2,
+                  counter,
+                  (em, records) -> new ReplayedCommits(em, origins, index).write(records),
+                  this::writeDeferred)
               : new DirectCommits(factory, h2, settled, h2::prepare, counter);
     } else {
       this.settled = transactions;
@@ -115,6 +124,7 @@ final class Commits {
     durability.flushOrDrop();
     forget();
     durability.recover();
+    sizes.clear();
     cache.resume();
   }
 
@@ -136,9 +146,12 @@ final class Commits {
     } catch (RuntimeException | Error e) {
       cache.suspend();
       throw e;
+    } finally {
+      readCount.assumeRead();
+      sizes.changed(commit.changes());
     }
     logged = logged.with(commit.changes());
-    cache.written(commit.changes());
+    cache.written();
   }
 
   /**
@@ -150,7 +163,7 @@ final class Commits {
     try {
       if (!commit.isDeferrableAfter(logged)
           || !index.knowsStreams(entries)
-          || !durability.defer(commit.changes(), () -> RedoRecord.of(commit, logged))) {
+          || !durability.defer(commit.changes(), () -> record(commit))) {
         return false;
       }
     } catch (RuntimeException e) {
@@ -161,6 +174,14 @@ final class Commits {
     }
     index.count(entries);
     return true;
+  }
+
+  private byte[] record(Commit commit) {
+    byte[] record = RedoRecord.of(commit, logged, recordBuffer);
+    if (record.length > KEPT_BUFFER_BYTES) {
+      recordBuffer = new ByteArrayOutputStream();
+    }
+    return record;
   }
 
   /** Writes the rows of all deferred commits, which are joined into one. Any thread may run it. */
@@ -193,7 +214,7 @@ final class Commits {
       // Make the count odd, so that a read which fails meanwhile is tried again.
       prunings.updateAndGet(count -> count | 1);
     }
-    writeOrForget(() -> durability.commit(work, () -> RedoRecord.of(commit, logged)));
+    writeOrForget(() -> durability.commit(work, () -> record(commit)));
     // Make the count even again. After a failure it stays odd, because the commit may still take
     // effect.
     prunings.updateAndGet(count -> count + count % 2);
@@ -226,6 +247,7 @@ final class Commits {
   private void changeCells(Duration timeout, Consumer<EntityManager> work) {
     cache.suspend();
     run(timeout, work);
+    sizes.clear();
     cache.resume();
   }
 
@@ -267,6 +289,7 @@ final class Commits {
     } catch (RuntimeException e) {
       // Reads must notice a database that has failed or gone back.
       cache.clear();
+      sizes.clear();
       throw StoreFailure.of("maintain the database", e);
     }
   }
@@ -275,44 +298,5 @@ final class Commits {
   void end() {
     durability.end();
     end.run();
-  }
-
-  /** Writes the commit of one redo record to the tables, during a recovery. */
-  private void redo(EntityManager em, byte[] record) {
-    Commit commit =
-        RedoRecord.read(
-            record,
-            new RedoRecord.Stored() {
-              @Override
-              public SetHash cells(Origin origin) {
-                return row(em, OriginRow.class, number(em, origin)).cells();
-              }
-
-              @Override
-              public NamedCell cell(Stamp stamp) {
-                // This is a dummy for a removed cell. Its row may be damaged, and the stamp is
-                // enough to delete it.
-                return new RegisterCell(stamp, "removed", null, null);
-              }
-            });
-    // Detach the rows that were just read, because plain SQL will change them unseen by JPA.
-    em.clear();
-    new ChangeWriter(em, origins, CommittedState.UNKNOWN, new OpenTiles(), index).write(commit);
-    // If this transaction fails, so does the recovery, and the next one reads the streams anew.
-    index.committed();
-  }
-
-  private int number(EntityManager em, Origin origin) {
-    return origins
-        .number(em, origin)
-        .orElseThrow(() -> new IllegalStateException("origin " + origin + ": got none, want it"));
-  }
-
-  private static <T> T row(EntityManager em, Class<T> type, Object id) {
-    T row = em.find(type, id);
-    if (row == null) {
-      throw new IllegalStateException(type.getSimpleName() + " " + id + ": got none, want it");
-    }
-    return row;
   }
 }

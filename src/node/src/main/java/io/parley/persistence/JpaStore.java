@@ -5,6 +5,7 @@ import io.parley.persistence.cell.CellBounds;
 import io.parley.persistence.cell.CellCache;
 import io.parley.persistence.cell.CellLookup;
 import io.parley.persistence.cell.CellsByKind;
+import io.parley.persistence.cell.CollectionSizes;
 import io.parley.persistence.cell.ExpiringCells;
 import io.parley.persistence.cell.PurgedTombstones;
 import io.parley.persistence.cell.RemovedNames;
@@ -110,7 +111,14 @@ public final class JpaStore implements Store, StreamNames {
     this.health = health;
     this.versions = new StoredVersions(counter);
     this.commits = new Commits(factory, transactions, origins, indexWriter, cache, counter);
-    this.reads = new Reads(factory, counter, suspects::add, commits::prunings, commits.deferred());
+    this.reads =
+        new Reads(
+            factory,
+            counter,
+            suspects::add,
+            commits::prunings,
+            commits.deferred(),
+            commits.readCount);
     this.byName = new CellLookup(cache, byKind, reads);
     this.answers = new IdempotentAnswers(reads, this.commits);
     this.segments = new Segments(new StoredPages(reads, transactions));
@@ -221,6 +229,13 @@ public final class JpaStore implements Store, StreamNames {
     return new ReplicaState(published.current(), visible.get(), published.checkpoints());
   }
 
+  /** As {@link #visible}, but empty if that would have to read the store. */
+  public Optional<ReplicaState> visibleWithoutReading(ReplicaState published) {
+    return visible
+        .known()
+        .map(states -> new ReplicaState(published.current(), states, published.checkpoints()));
+  }
+
   /** Keeps the writer's state readable until it is closed. Only the writer may call it. */
   public FrozenStore freeze(ReplicaState state) {
     FrozenStore past = new FrozenStore(this, state, frozen::remove);
@@ -263,6 +278,10 @@ public final class JpaStore implements Store, StreamNames {
     return byName.cached(kind, new CellKey(kind, name));
   }
 
+  public CollectionSizes sizes() {
+    return commits.sizes;
+  }
+
   public CellCache cache() {
     return cache;
   }
@@ -298,13 +317,16 @@ public final class JpaStore implements Store, StreamNames {
   public List<NamedCell> tombstones(Origin origin, long after, long upTo, int max) {
     return byName.removable(
         "tombstones",
+        0,
         em -> new ExpiringCells(em, origins, suspects::add).tombstones(origin, after, upTo, max));
   }
 
   @Override
   public List<NamedCell> expiredCells(long time, int max) {
     return byName.removable(
-        "expired values", em -> new ExpiringCells(em, origins, suspects::add).expired(time, max));
+        "expired values",
+        time,
+        em -> new ExpiringCells(em, origins, suspects::add).expired(time, max));
   }
 
   @Override
@@ -354,7 +376,7 @@ public final class JpaStore implements Store, StreamNames {
     removedNames.add(changes.removed());
     purgedTombstones.add(changes);
     frozen.forEach(past -> past.deleting(changes.removed()));
-    visible.writing(changes);
+    visible.writing(changes, commits.readCount.anyFromNow());
     Commit commit = new Commit(changes, answers, checkpoints);
     this.answers.write(answers, () -> keeper.write(changes, () -> commits.write(commit)));
     versions.committed(changes.origins());

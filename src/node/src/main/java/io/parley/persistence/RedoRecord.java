@@ -88,29 +88,16 @@ final class RedoRecord {
    * Encodes a commit in the current format.
    *
    * @param before what was committed before
+   * @param bytes a buffer, whose content is discarded
    */
-  static byte[] of(Commit commit, CommittedState before) {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream(1024 + weight(commit.changes()));
+  static byte[] of(Commit commit, CommittedState before, ByteArrayOutputStream bytes) {
+    bytes.reset();
     try {
       new Output(new DataOutputStream(bytes)).commit(commit, before);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
     return bytes.toByteArray();
-  }
-
-  private static int weight(Changes changes) {
-    int weight = 0;
-    for (List<? extends Cell> cells :
-        List.of(changes.entries(), changes.put(), changes.removed())) {
-      for (Cell cell : cells) {
-        weight += cell.weight();
-      }
-    }
-    for (Attachment attachment : changes.attachments()) {
-      weight += attachment.weight();
-    }
-    return weight;
   }
 
   /**

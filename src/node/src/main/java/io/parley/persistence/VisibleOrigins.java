@@ -8,6 +8,7 @@ import io.parley.replica.NamedCell;
 import io.parley.replica.OriginState;
 import io.parley.replica.Store;
 import io.parley.replica.StoreException;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,8 @@ import java.util.function.BooleanSupplier;
  * <p>The database shows a commit before the writer learns that it succeeded: usually for a moment,
  * but for long if the commit hangs or is in doubt. Readers must not wait for the writer. So during
  * a commit, a reader checks whether the store already shows one chosen change of it, the
- * <b>witness</b>, and takes the states before or after the commit accordingly.
+ * <b>witness</b>, and takes the states before or after the commit accordingly. That is not needed
+ * while all reads since the commit began were served by the cache, which hides the commit.
  *
  * <p>Only the writer reports commits; any thread may read.
  */
@@ -30,13 +32,19 @@ final class VisibleOrigins {
    *
    * @param attempted the states if the last write has committed
    * @param witness tells whether the store shows that write, while its outcome is unknown
+   * @param exposed whether a reader may have seen that write
    */
   private record View(
       OriginMap<OriginState> committed,
       OriginMap<OriginState> attempted,
-      Optional<BooleanSupplier> witness) {
+      Optional<BooleanSupplier> witness,
+      BooleanSupplier exposed) {
     static View settled(OriginMap<OriginState> states) {
-      return new View(states, states, Optional.empty());
+      return new View(states, states, Optional.empty(), () -> false);
+    }
+
+    boolean needsWitness() {
+      return witness.isPresent() && exposed.getAsBoolean();
     }
   }
 
@@ -51,13 +59,20 @@ final class VisibleOrigins {
     view = View.settled(states);
   }
 
-  void writing(Changes changes) {
+  /**
+   * Call it before a commit.
+   *
+   * @param read whether any read has been able to see the commit
+   */
+  void writing(Changes changes, BooleanSupplier read) {
     OriginMap<OriginState> before = view.committed();
     OriginMap<OriginState> after = before;
     for (OriginState state : changes.origins()) {
       after = after.with(state.origin(), state);
     }
-    view = new View(before, after, witness(changes));
+    // Readers learn of a cut from memory too.
+    boolean cuts = !changes.attached(LogStart.class).isEmpty();
+    view = new View(before, after, witness(changes), cuts ? () -> true : read);
   }
 
   /**
@@ -72,10 +87,11 @@ final class VisibleOrigins {
     // A commit is atomic, so one cell shows all of it: an added one is there, or a removed one is
     // gone. The smallest is the cheapest to read.
     boolean puts = !changes.put().isEmpty();
-    return (puts ? changes.put() : changes.removed())
-        .stream()
-            .min(Comparator.comparingInt(Cell::weight))
-            .map(cell -> () -> isStored(cell) == puts);
+    List<NamedCell> cells = puts ? changes.put() : changes.removed();
+    return cells.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            () -> isStored(Collections.min(cells, Comparator.comparingInt(Cell::weight))) == puts);
   }
 
   void written() {
@@ -91,9 +107,15 @@ final class VisibleOrigins {
     // If the test fails, the field is read again instead of using before.committed(). The
     // commit may have succeeded meanwhile, and a later one may have replaced the witness cell.
     // The test then fails although the reader has seen the commit.
-    return before.witness().filter(VisibleOrigins::mayBeVisible).isPresent()
+    return before.needsWitness() && mayBeVisible(before.witness().orElseThrow())
         ? before.attempted()
         : view.committed();
+  }
+
+  /** As {@link #get}, but empty if only the witness can tell. */
+  Optional<OriginMap<OriginState>> known() {
+    View now = view;
+    return now.needsWitness() ? Optional.empty() : Optional.of(now.committed());
   }
 
   private boolean isStored(NamedCell cell) {

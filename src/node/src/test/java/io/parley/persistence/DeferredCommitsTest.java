@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.parley.Trials;
 import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
+import io.parley.merkle.SetHash;
 import io.parley.persistence.log.OriginKey;
 import io.parley.persistence.log.StoredEntries;
 import io.parley.replica.CounterCell;
@@ -15,7 +16,9 @@ import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.Identity;
 import io.parley.replica.LogIndex;
+import io.parley.replica.NamedCell;
 import io.parley.replica.NewEntry;
+import io.parley.replica.OriginState;
 import io.parley.replica.RegisterCell;
 import io.parley.replica.Replica;
 import io.parley.replica.ReplicaState;
@@ -226,6 +229,50 @@ class DeferredCommitsTest {
     assertTrue(rows() >= 1200 - 512, rows() + " rows");
     store.relieve();
     assertEquals(1200, rows());
+  }
+
+  private void replaceValues(int commits) {
+    for (int i = 0; i < commits; i++) {
+      String name = "r" + i % 7;
+      Replicas.write(
+          replica,
+          batch -> {
+            batch.put(name, "a/b", new byte[10_000]);
+            batch.increment(name, 1);
+          });
+    }
+  }
+
+  @Test
+  void valuesThatReplaceEachOtherGetRowsOnceTheyRest() throws SQLException {
+    replaceValues(20);
+    store.relieve();
+    long last = replica.state().version(OWN);
+    assertTrue(lastRowOfCells() < last);
+    store.relieve();
+    assertEquals(last, lastRowOfCells());
+  }
+
+  /** The log exceeds what a replay joins at once, and other commits lie between its values. */
+  @Test
+  void i1AReplayJoinsValuesThatReplaceEachOther() {
+    replaceValues(500);
+    append(1);
+    Replicas.write(replica, batch -> batch.delete("r1"));
+    Replicas.write(replica, batch -> batch.startIncarnation(2));
+    replaceValues(3);
+    ReplicaState before = replica.state();
+    database.kill();
+    open();
+
+    assertEquals(before, replica.state());
+    for (OriginState origin : before.origins().values()) {
+      SetHash.Accumulator rows = SetHash.empty().accumulate();
+      store.named(origin.origin(), 0, origin.version(), 9999, Long.MAX_VALUE).stream()
+          .filter(NamedCell::live)
+          .forEach(cell -> rows.add(cell.canonical()));
+      assertEquals(origin.cells(), rows.toSetHash());
+    }
   }
 
   @Test

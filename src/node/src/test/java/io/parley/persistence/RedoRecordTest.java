@@ -46,7 +46,10 @@ class RedoRecordTest {
     var commit = RedoRecord.read(bytes.toByteArray(), null);
 
     assertEquals(List.of(entry), commit.changes().entries());
-    assertEquals(commit, RedoRecord.read(RedoRecord.of(commit, CommittedState.UNKNOWN), null));
+    assertEquals(
+        commit,
+        RedoRecord.read(
+            RedoRecord.of(commit, CommittedState.UNKNOWN, new ByteArrayOutputStream()), null));
   }
 
   private static void write(DataOutputStream out, byte[]... fields) throws IOException {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.checkpoint.Snapshot;
+import io.parley.persistence.cell.CollectionSizes;
 import io.parley.persistence.query.ElementNames;
 import io.parley.persistence.query.NamedCellReader;
 import io.parley.persistence.query.NamedPage;
@@ -27,8 +28,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -135,6 +139,64 @@ class StoredElementsTest {
         });
     assertEquals(2, names.count(SET, all, name -> !name.endsWith("unwanted"), expires - 1));
     assertEquals(1, names.count(SET, all, name -> !name.endsWith("unwanted"), expires));
+  }
+
+  /** The two databases sort the last two prefixes differently. */
+  @Test
+  void aRememberedCountFollowsWritesRivalsExpiryAndAReload() {
+    String all = nameOf("m", "");
+    List<String> keys =
+        Stream.of("a", "\uffee", "😀")
+            .flatMap(prefix -> IntStream.range(0, 600).mapToObj(n -> all + prefix + n))
+            .toList();
+    Predicate<String> wanted = name -> !name.endsWith("7");
+    Random random = new Random(1);
+    long start = Long.MAX_VALUE / 2;
+    for (int step = 0; step < 30; step++) {
+      long now = start + step;
+      int changes = step % 10 == 0 ? keys.size() : random.nextInt(4);
+      boolean emptying = step == 20;
+      Replicas.write(
+          replica,
+          batch -> {
+            for (int i = 0; i < changes; i++) {
+              String key = keys.get(changes == keys.size() ? i : random.nextInt(keys.size()));
+              if (emptying ? i > 9 : random.nextInt(changes + 1) == 0) {
+                Elements.remove(batch, MAP, key, _ -> true);
+              } else {
+                long expires = random.nextInt(100) == 0 ? now + random.nextInt(5) : 0;
+                Elements.put(batch, key, "a/b", new byte[1], expires, _ -> random.nextBoolean());
+              }
+            }
+          });
+      if (step == 15) {
+        replica.reload();
+      }
+      long expected =
+          store.all(MAP).stream()
+              .filter(cell -> cell.hasValue(now))
+              .map(ElementCell::name)
+              .distinct()
+              .filter(wanted)
+              .count();
+      assertEquals(expected, names.count(MAP, all, wanted, now), "step " + step);
+    }
+  }
+
+  @Test
+  void aSecondCountReadsOnlyAroundTheChangedNames() {
+    String all = nameOf("s", "");
+    Replicas.write(
+        replica,
+        batch -> IntStream.range(0, 2000).forEach(n -> Elements.add(batch, all + n, 0, _ -> true)));
+    AtomicInteger read = new AtomicInteger();
+    Predicate<String> counting = _ -> read.incrementAndGet() > 0;
+    assertEquals(2000, names.count(SET, all, counting, 0));
+
+    read.set(0);
+    Replicas.write(replica, batch -> Elements.add(batch, all + "5a", 0, _ -> true));
+    assertEquals(2001, names.count(SET, all, counting, 0));
+    assertTrue(read.get() <= CollectionSizes.ROWS, read + " names");
   }
 
   @Test

@@ -12,12 +12,14 @@ import io.parley.client.internal.operation.Operation;
 import io.parley.client.internal.operation.Result;
 import io.parley.crdt.Origin;
 import io.parley.node.writer.ReplicationWaits;
+import io.parley.replica.ReplicaState;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntUnaryOperator;
@@ -57,10 +59,21 @@ final class DirectCalls implements DirectNode {
   @Override
   public Versions versions() {
     SequencedMap<String, Long> versions = new LinkedHashMap<>();
-    node.shown()
+    node.node()
+        .shownWithoutReading()
+        .orElseGet(this::shownByDatabase)
         .latestWritten()
         .forEach(one -> versions.put(one.origin().toString(), one.version()));
     return new Versions(versions);
+  }
+
+  /** The caller's thread must not read a file, because an interrupt would close it. */
+  private ReplicaState shownByDatabase() {
+    try {
+      return CompletableFuture.supplyAsync(node::shown, node.threads().reads).join();
+    } catch (RejectedExecutionException closed) {
+      return node.state();
+    }
   }
 
   @Override
@@ -96,8 +109,9 @@ final class DirectCalls implements DirectNode {
     @Override
     public CompletableFuture<Result> submit(
         ReplicationLevel level, long end, BooleanSupplier begin) {
+      // The client runs none of the application's callbacks on the node's threads.
       CompletableFuture<Lines.Outcome> committed =
-          window.submit(() -> node.data().batches().submit(line.onlyIf(begin)));
+          window.submit(() -> node.node().writer.submitQuick(line.onlyIf(begin), line.name()));
       return refusals.in(
           Levels.needsPeers(level)
               ? committed.thenCompose(outcome -> replicated(outcome, level, end))

@@ -105,7 +105,7 @@ public final class EmbeddedNode implements ParleyNode {
             billing);
     opened.push(running);
     CommitSignal commits = new CommitSignal();
-    var _ = running.onCommit(commits::wake);
+    var _ = running.onCommitQuickly(commits::wake);
     this.node = new NodeServices(running, billing, threads, commits);
     running.listen();
     NodeTimers timers = new NodeTimers(running, threads.timers);

@@ -42,7 +42,9 @@ final class FolderDatabase {
     h2.setURL(
         "jdbc:h2:file:"
             + folder.resolve("parley")
-            + ";WRITE_DELAY=2147483647;DB_CLOSE_ON_EXIT=FALSE");
+            + ";WRITE_DELAY=2147483647;DB_CLOSE_ON_EXIT=FALSE"
+            // This pool caches no statements, and H2 would keep only eight.
+            + ";QUERY_CACHE_SIZE=64");
     h2.setUser(user);
     h2.setPassword(password);
     HikariDataSource pool = new HikariDataSource();

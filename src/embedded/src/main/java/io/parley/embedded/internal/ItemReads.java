@@ -94,7 +94,8 @@ record ItemReads(NodeServices node) {
       case REGISTER ->
           node.data()
               .registers()
-              .shown(DataType.cellsOf(RegisterCell.KIND, cells).stream().findFirst())
+              .shown(
+                  cells.isEmpty() ? Optional.empty() : Optional.of((RegisterCell) cells.getFirst()))
               .filter(cell -> !cell.deleted())
               .map(cell -> new Item.RegisterValue(copy(cell, cell.value(), cell.expires())));
       case SET -> element(ElementCell.SET, cells).map(ItemReads::member);

@@ -100,11 +100,6 @@ public final class BatchService {
     return writer.write(write.operation(), write.bytes());
   }
 
-  /** As {@link #commit}, but never on the caller's thread. */
-  public <T> CompletableFuture<T> submit(Write<T> write) {
-    return writer.submit(write.operation(), write.bytes());
-  }
-
   /**
    * The parts as one write, which fails with {@link PartRefusedException} if they do not fit in one
    * commit.

@@ -38,7 +38,10 @@ public final class RegisterService {
 
   /** What {@link #read} makes of a stored cell. */
   public Optional<RegisterCell> shown(Optional<RegisterCell> stored) {
-    return asOf(time.getAsLong(), stored);
+    // Asking the clock is a tenth of a read from the cache.
+    return stored.isPresent() && stored.get().expires() > 0
+        ? asOf(time.getAsLong(), stored)
+        : stored;
   }
 
   private static Optional<RegisterCell> asOf(long now, Optional<RegisterCell> stored) {

@@ -9,6 +9,7 @@ import io.parley.node.error.LimitReachedException;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.error.UnconfirmedException;
 import io.parley.persistence.transaction.FullDisk;
+import io.parley.replica.CellKey;
 import io.parley.replica.Changes;
 import io.parley.replica.DamagedException;
 import io.parley.replica.Deduplicator;
@@ -191,8 +192,7 @@ public final class GroupCommit {
         // The writes must not build on a copy that is about to be taken back.
         committer.takeBack(batch);
       }
-      // Announce all identities first, so that one lookup serves the whole batch.
-      writes.forEach(w -> Deduplicator.expect(batch, w.operation().identities()));
+      announce(writes, batch);
       for (int i = 0; i < writes.size() && deferred.isEmpty(); i++) {
         if (batch.replacedBytes() > Limits.MAX_REPLACED_BYTES) {
           deferred = List.copyOf(writes.subList(i, writes.size()));
@@ -218,6 +218,21 @@ public final class GroupCommit {
       maintenance.set(work);
     }
     return changes;
+  }
+
+  /** Announces all identities and names first, so that few queries serve the whole batch. */
+  private static void announce(List<WriteQueue.PendingWrite<?>> writes, WriteBatch batch) {
+    List<CellKey> names = new ArrayList<>(writes.size());
+    for (WriteQueue.PendingWrite<?> write : writes) {
+      Deduplicator.expect(batch, write.operation().identities());
+      CellKey name = write.name();
+      if (name != null) {
+        names.add(name);
+      }
+    }
+    if (names.size() > 1) {
+      batch.prefetch(names);
+    }
   }
 
   private void publish(WriteBatch batch, Changes changes, int writes, long started) {

@@ -4,10 +4,12 @@ import io.parley.concurrent.BoundedQueue;
 import io.parley.concurrent.QueueBounds;
 import io.parley.node.config.WriterSettings;
 import io.parley.node.error.ReplicationException;
+import io.parley.replica.CellKey;
 import io.parley.replica.WriteBatch;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The writes that wait for the writer, bounded in number and bytes. Large writes have their own
@@ -28,9 +30,16 @@ final class WriteQueue {
    * A write, and where its outcome goes.
    *
    * @param since when it was queued, {@link System#nanoTime}
+   * @param quick whether the writer answers it itself; see {@link Writer#submitQuick}
+   * @param name the cells that it reads, if they are known
    */
   record PendingWrite<T>(
-      Operation<T> operation, int bytes, long since, CompletableFuture<T> answer) {
+      Operation<T> operation,
+      int bytes,
+      long since,
+      boolean quick,
+      @Nullable CellKey name,
+      CompletableFuture<T> answer) {
     /** Stages the write. Run the returned task after the commit to answer the caller. */
     Runnable stage(WriteBatch batch) {
       T result = operation.stage(batch);
@@ -72,8 +81,14 @@ final class WriteQueue {
 
   /** Queues a write. Returns a failed future if the queue is full. */
   <T> CompletableFuture<T> add(Operation<T> operation, int bytes) {
+    return add(operation, bytes, false, null);
+  }
+
+  <T> CompletableFuture<T> add(
+      Operation<T> operation, int bytes, boolean quick, @Nullable CellKey name) {
     PendingWrite<T> waiting =
-        new PendingWrite<>(operation, bytes, System.nanoTime(), new CompletableFuture<>());
+        new PendingWrite<>(
+            operation, bytes, System.nanoTime(), quick, name, new CompletableFuture<>());
     if (offer(waiting)) {
       return waiting.answer();
     }

@@ -8,6 +8,7 @@ import io.parley.gossip.GossipStatus;
 import io.parley.gossip.Message;
 import io.parley.node.config.WriterSettings;
 import io.parley.node.error.ReplicationException;
+import io.parley.replica.CellKey;
 import io.parley.replica.LostWrites;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.WriteBatch;
@@ -166,6 +167,19 @@ public final class Writer implements Writes {
   }
 
   /**
+   * Like {@link #submit}, for a future whose callbacks do little more than wake a thread. The
+   * writer completes it itself. That saves a hand-off, and lets the first callers' next writes
+   * gather meanwhile, so that commits are fewer.
+   *
+   * @param name the cells that it reads, if known. A commit loads those of all its writes at once
+   */
+  public <T> CompletableFuture<T> submitQuick(Write<T> write, @Nullable CellKey name) {
+    CompletableFuture<T> answer = queue.add(write.operation(), write.bytes(), true, name);
+    task.ask();
+    return answer;
+  }
+
+  /**
    * Like {@link #submit}, but may block the caller for one commit. While writes arrive one at a
    * time, each commits on its caller's thread and returns a completed future. Once another write
    * waits or the store fails, writes go to the writer's task again. Do not call this from another
@@ -315,7 +329,9 @@ public final class Writer implements Writes {
         writes.size() > 1 || !queue.isEmpty()
             ? 0
             : Math.min(singleWriteTurns + writes.size(), ALONE);
-    if (!outcomes.isEmpty()) {
+    if (writes.stream().allMatch(WriteQueue.PendingWrite::quick)) {
+      outcomes.forEach(Runnable::run);
+    } else {
       try {
         // A caller that runs the turn on its own thread completes only a single answer there.
         // Several go to the executor, so that it does not do other callers' work.

@@ -12,12 +12,14 @@ import io.parley.replica.internal.lane.MarkCell;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedSet;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +39,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>The cache is empty and takes nothing while a commit's outcome is unknown, and while rows
  *       change in any other way; see {@link #suspend}.
  * </ul>
+ *
+ * <p>A hit takes no lock. So the cache cannot keep the exact order of use, and evicts the oldest
+ * slot that was not used since its last turn instead (second chance).
  */
 @NullMarked
 public final class CellCache {
@@ -63,8 +68,21 @@ public final class CellCache {
     private boolean tooLarge;
     private int bytes;
 
+    /** The cells for readers without the lock. It is null while a commit changes them. */
+    private volatile @Nullable List<NamedCell> shown;
+
+    /** The cells if the running commit succeeds; null unless that changes them. */
+    private @Nullable List<NamedCell> next;
+
+    /** Threads may race, because a lost update only evicts the slot early. */
+    private boolean used = true;
+
     private Slot(CellKey key) {
       this.key = key;
+    }
+
+    private boolean isEvicted() {
+      return bytes == 0;
     }
 
     CellKey key() {
@@ -75,8 +93,15 @@ public final class CellCache {
   /** The counts are those of reads by name, since the node started. */
   public record Statistics(long hits, long misses, long bytes) {}
 
-  /** The least recently used first. */
-  private final Map<CellKey, Slot> slots = new LinkedHashMap<>(16, 0.75f, true);
+  private final Map<CellKey, Slot> slots = new ConcurrentHashMap<>();
+
+  /** The same slots, in the order in which they are considered for eviction. */
+  private final SequencedSet<Slot> turns = new LinkedHashSet<>();
+
+  /** The slots whose cells the running commit changes. */
+  private final List<Slot> hidden = new ArrayList<>();
+
+  private final LongAdder hits = new LongAdder();
 
   /** The names that the running commit changes. */
   private final Set<CellKey> committing = new HashSet<>();
@@ -84,7 +109,6 @@ public final class CellCache {
   private boolean suspended = true;
   private long maxBytes = Runtime.getRuntime().maxMemory() / 32;
   private long bytes;
-  private long hits;
   private long misses;
 
   /** Replaces the limit, which is a 32nd of the heap, so that tests reach it with few names. */
@@ -105,13 +129,31 @@ public final class CellCache {
   }
 
   /** The cells of a name; null if only the database can tell. */
-  synchronized @Nullable List<NamedCell> get(CellKey key) {
+  @Nullable List<NamedCell> get(CellKey key) {
+    Slot slot = slots.get(key);
+    List<NamedCell> cells = slot == null ? null : slot.shown;
+    if (slot == null || cells == null) {
+      return afterCommit(key);
+    }
+    hit(slot);
+    return cells;
+  }
+
+  private synchronized @Nullable List<NamedCell> afterCommit(CellKey key) {
     Slot slot = awaitCommit(key) ? slots.get(key) : null;
     if (slot == null || slot.cells == null) {
       return null;
     }
-    hits++;
+    hit(slot);
     return slot.cells;
+  }
+
+  private void hit(Slot slot) {
+    hits.increment();
+    // A write would take the slot out of the other processors' caches.
+    if (!slot.used) {
+      slot.used = true;
+    }
   }
 
   /** Counts names that are read from the database. */
@@ -136,7 +178,12 @@ public final class CellCache {
   }
 
   /** Call it before the query. Returns null if the cache has no use for the result. */
-  synchronized @Nullable Slot reserve(CellKey key) {
+  @Nullable Slot reserve(CellKey key) {
+    Slot known = slots.get(key);
+    return known != null && known.shown != null ? null : reserveMissing(key);
+  }
+
+  private synchronized @Nullable Slot reserveMissing(CellKey key) {
     Slot known = slots.get(key);
     if (suspended
         || committing.contains(key)
@@ -148,6 +195,7 @@ public final class CellCache {
     }
     Slot slot = new Slot(key);
     slots.put(key, slot);
+    turns.add(slot);
     weigh(slot);
     return slot;
   }
@@ -161,6 +209,7 @@ public final class CellCache {
     // Another reader may have shared the reservation, and commits may have followed its result.
     if (slot.equals(slots.get(slot.key)) && slot.cells == null && !slot.tooLarge) {
       set(slot, cells);
+      slot.shown = slot.cells;
     }
   }
 
@@ -178,7 +227,7 @@ public final class CellCache {
     return fit;
   }
 
-  /** Updates the size of a slot, and evicts the least recently used slots beyond the limit. */
+  /** Updates the size of a slot, and evicts slots beyond the limit. */
   private void weigh(Slot slot) {
     bytes -= slot.bytes;
     slot.bytes = OVERHEAD_BYTES + 2 * slot.key.name().length();
@@ -186,51 +235,72 @@ public final class CellCache {
       slot.bytes += OVERHEAD_BYTES + cell.weight();
     }
     bytes += slot.bytes;
-    for (Iterator<Slot> oldest = slots.values().iterator(); bytes > maxBytes; ) {
-      bytes -= oldest.next().bytes;
-      oldest.remove();
+    // Readers may mark slots as fast as this loop unmarks them, so the chances are limited.
+    for (int chances = turns.size(); bytes > maxBytes; chances--) {
+      Slot oldest = turns.getFirst();
+      if (oldest.used && chances > 0) {
+        oldest.used = false;
+        turns.addLast(oldest);
+      } else {
+        remove(oldest);
+      }
     }
+  }
+
+  private void remove(Slot slot) {
+    bytes -= slot.bytes;
+    slot.bytes = 0;
+    slots.remove(slot.key);
+    turns.remove(slot);
   }
 
   /** Call it before a commit, and then either {@link #written} or {@link #suspend}. */
   public synchronized void writing(Changes changes) {
-    for (List<NamedCell> cells : List.of(changes.removed(), changes.put())) {
-      for (NamedCell cell : cells) {
-        if (takes(cell.kind())) {
-          committing.add(CellKey.of(cell));
-        }
-      }
+    changes.removed().forEach(cell -> changing(cell, false));
+    changes.put().forEach(cell -> changing(cell, true));
+  }
+
+  private void changing(NamedCell cell, boolean added) {
+    if (!takes(cell.kind())) {
+      return;
     }
-    for (CellKey key : committing) {
-      Slot slot = slots.get(key);
+    CellKey key = CellKey.of(cell);
+    committing.add(key);
+    Slot slot = slots.get(key);
+    if (slot == null) {
+      return;
+    }
+    if (slot.cells == null) {
       // Remove a reservation, because its query may miss this commit. Remove a mark as too large
       // too, because the commit may replace the large value. The mark stays for a kind with a cell
       // for each origin: such a name has too many origins, and replacing a cell does not change
       // that.
-      if (slot != null && slot.cells == null && !(slot.tooLarge && key.kind().ofEachOrigin())) {
-        bytes -= slot.bytes;
-        slots.remove(key);
+      if (!(slot.tooLarge && key.kind().ofEachOrigin())) {
+        remove(slot);
       }
+      return;
+    }
+    if (slot.next == null) {
+      slot.shown = null;
+      slot.next = new ArrayList<>(slot.cells);
+      hidden.add(slot);
+    }
+    slot.next.removeIf(
+        old -> old.version() == cell.version() && old.origin().equals(cell.origin()));
+    // The additions come last, so one cell too many is enough to know that they do not fit.
+    if (added && slot.next.size() <= MAX_CELLS) {
+      slot.next.add(cell);
     }
   }
 
   /** Applies a successful commit to the cached names, and wakes the readers that wait for it. */
-  public synchronized void written(Changes changes) {
-    changes.removed().forEach(cell -> change(cell, false));
-    changes.put().forEach(cell -> change(cell, true));
-    resume();
-  }
-
-  private void change(NamedCell cell, boolean added) {
-    Slot slot = takes(cell.kind()) ? slots.get(CellKey.of(cell)) : null;
-    if (slot != null && slot.cells != null) {
-      List<NamedCell> cells = new ArrayList<>(slot.cells);
-      cells.removeIf(old -> old.version() == cell.version() && old.origin().equals(cell.origin()));
-      if (added) {
-        cells.add(cell);
+  public synchronized void written() {
+    for (Slot slot : hidden) {
+      if (!slot.isEvicted()) {
+        set(slot, slot.next);
       }
-      set(slot, cells);
     }
+    resume();
   }
 
   /** Empties the cache, and keeps it empty until {@link #resume}. */
@@ -248,6 +318,12 @@ public final class CellCache {
 
   private void endCommit() {
     if (!committing.isEmpty()) {
+      // All cells have changed by now, so a reader that sees one of them sees them all (I13).
+      for (Slot slot : hidden) {
+        slot.next = null;
+        slot.shown = slot.isEvicted() ? null : slot.cells;
+      }
+      hidden.clear();
       committing.clear();
       notifyAll();
     }
@@ -256,10 +332,12 @@ public final class CellCache {
   /** Makes the next read of each name ask the database. */
   public synchronized void clear() {
     slots.clear();
+    turns.clear();
+    hidden.clear();
     bytes = 0;
   }
 
   public synchronized Statistics statistics() {
-    return new Statistics(hits, misses, bytes);
+    return new Statistics(hits.sum(), misses, bytes);
   }
 }

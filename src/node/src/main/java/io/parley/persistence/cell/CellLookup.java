@@ -92,10 +92,12 @@ public final class CellLookup {
    * Searches for tombstones or expired values. The cleaner does that every second, and mostly finds
    * none. So it first searches without a flush. It flushes only if that finds something, which a
    * deferred commit may have replaced, or if a deferred commit adds such a cell.
+   *
+   * @param time by which a value must have expired; 0 in a search for tombstones
    */
   public <C extends NamedCell> List<C> removable(
-      String what, Function<EntityManager, List<C>> search) {
-    return !flushing.deferred().addsRemovable() && direct.read(what, search).isEmpty()
+      String what, long time, Function<EntityManager, List<C>> search) {
+    return !flushing.deferred().addsRemovable(time) && direct.read(what, search).isEmpty()
         ? List.of()
         : flushing.read(what, search);
   }

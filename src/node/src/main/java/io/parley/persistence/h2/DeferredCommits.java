@@ -1,34 +1,22 @@
 package io.parley.persistence.h2;
 
-import io.parley.crdt.Origin;
 import io.parley.persistence.transaction.CommitCounter;
 import io.parley.persistence.transaction.CommitCounter.Position;
 import io.parley.persistence.transaction.Transactions;
-import io.parley.replica.Attachment;
 import io.parley.replica.CellKey;
 import io.parley.replica.CellKinds;
 import io.parley.replica.Changes;
-import io.parley.replica.CheckpointCells;
-import io.parley.replica.Entry;
 import io.parley.replica.InDoubtException;
 import io.parley.replica.NamedCell;
-import io.parley.replica.OriginState;
-import io.parley.replica.Stamp;
 import io.parley.replica.StoreException;
 import jakarta.persistence.EntityManager;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the commits that are durable in the redo log, but not yet in H2's tables. They are later
- * <b>flushed</b> to the tables in one transaction, because a transaction costs as much as dozens of
- * rows. A cell or a lane's response that is replaced before the flush never gets a row.
+ * <b>flushed</b> to the tables as {@link JoinedCommits}.
  *
  * <p>Any thread may ask what is waiting; changes need the lock of {@link H2Transactions}.
  */
@@ -49,27 +37,18 @@ final class DeferredCommits {
    *
    * @param from the last commit that the tables have
    * @param to the last deferred commit
-   * @param current the origin under which this node wrote that commit
    */
-  private record Span(Position from, Position to, Origin current) {}
+  private record Span(Position from, Position to) {}
 
   private final CommitCounter counter;
   private final BiConsumer<EntityManager, Changes> tables;
-  private final List<Entry> entries = new ArrayList<>();
-  private final Map<Origin, OriginState> states = new LinkedHashMap<>();
-  private final Map<Stamp, NamedCell> put = new LinkedHashMap<>();
-  private final List<NamedCell> removed = new ArrayList<>();
+  private volatile JoinedCommits joined = new JoinedCommits();
 
-  /** The responses, by idempotency key or lane. Readers ask it without the lock. */
-  private final Map<String, Attachment> answers = new ConcurrentHashMap<>();
+  /** The weight of all that was replaced before a flush. The owner may reset it. */
+  final AtomicLong replacedBytes = new AtomicLong();
 
-  /** The names whose cells the deferred commits change. Readers ask it without the lock. */
-  private final Set<CellKey> names = ConcurrentHashMap.newKeySet();
-
-  private long bytes;
-
-  /** Whether a deferred commit adds a tombstone, or a value that expires. */
-  private volatile boolean removable;
+  /** The earliest expiry among the deferred cells. A tombstone counts as 0. */
+  private volatile long removableFrom = Long.MAX_VALUE;
 
   /** Whether a flush has failed halfway. Nothing more is deferred until {@link #caughtUp}. */
   private volatile boolean failed;
@@ -92,36 +71,22 @@ final class DeferredCommits {
   }
 
   boolean changes(CellKey name) {
-    return names.contains(name);
+    return joined.changes(name);
   }
 
-  boolean addsRemovable() {
-    return removable;
+  boolean addsRemovable(long time) {
+    return removableFrom <= time;
   }
 
   boolean answers(String key) {
-    return answers.containsKey(key);
+    return joined.answers(key);
   }
 
   /** Whether a commit is small enough to gain from waiting. */
   static boolean suits(Changes commit) {
     return commit.entries().size() < MAX_ENTRIES
         && commit.put().size() + commit.removed().size() + commit.attachments().size() < MAX_ROWS
-        && weight(commit) < MAX_BYTES;
-  }
-
-  private static long weight(Changes commit) {
-    long weight = 0;
-    for (Entry entry : commit.entries()) {
-      weight += entry.weight();
-    }
-    for (NamedCell cell : commit.put()) {
-      weight += cell.weight();
-    }
-    for (Attachment answer : commit.attachments()) {
-      weight += answer.weight();
-    }
-    return weight;
+        && JoinedCommits.weight(commit, commit.attachments()) < MAX_BYTES;
   }
 
   /**
@@ -130,44 +95,25 @@ final class DeferredCommits {
    * @return false if a flush has failed and the tables may lack commits
    */
   boolean add(Position before, Changes commit, Transactions transactions) {
-    // The names are limited too, because they stay when a cell is replaced before the flush.
-    if (entries.size() >= MAX_ENTRIES
-        || bytes >= MAX_BYTES
-        || Math.max(names.size(), put.size() + removed.size()) + answers.size() >= MAX_ROWS) {
+    if (joined.entries() >= MAX_ENTRIES
+        || joined.bytes() >= MAX_BYTES
+        || joined.rows() >= MAX_ROWS) {
       flush(transactions);
     }
     if (failed) {
       return false;
     }
-    entries.addAll(commit.entries());
-    bytes += weight(commit);
-    addCells(commit);
-    for (Attachment answer : commit.attachments()) {
-      Attachment unwritten = answers.put(answer.key(), answer);
-      bytes -= unwritten == null ? 0 : unwritten.weight();
-    }
-    commit.origins().forEach(state -> states.put(state.origin(), state));
+    replacedBytes.addAndGet(joined.add(commit, commit.attachments()));
+    commit.put().forEach(this::noteRemovable);
     Span open = span;
-    span = new Span(open == null ? before : open.from(), before.next(), commit.current());
+    span = new Span(open == null ? before : open.from(), before.next());
     return true;
   }
 
-  private void addCells(Changes commit) {
-    for (NamedCell cell : commit.removed()) {
-      NamedCell unwritten = put.remove(cell.stamp());
-      if (unwritten == null) {
-        names.add(CellKey.of(cell));
-        removed.add(cell);
-      } else {
-        bytes -= unwritten.weight();
-      }
-    }
-    for (NamedCell cell : commit.put()) {
-      names.add(CellKey.of(cell));
-      put.put(cell.stamp(), cell);
-      if (!cell.live() || CellKinds.traits(cell.kind()).expires(cell) > 0) {
-        removable = true;
-      }
+  private void noteRemovable(NamedCell cell) {
+    long expires = cell.live() ? CellKinds.traits(cell.kind()).expires(cell) : 0;
+    if ((!cell.live() || expires > 0) && expires < removableFrom) {
+      removableFrom = expires;
     }
   }
 
@@ -177,16 +123,7 @@ final class DeferredCommits {
     if (open == null) {
       return;
     }
-    Changes all =
-        new Changes(
-            open.current(),
-            List.copyOf(states.values()),
-            entries,
-            List.copyOf(put.values()),
-            removed,
-            List.copyOf(answers.values()),
-            CheckpointCells.EMPTY,
-            CheckpointCells.EMPTY);
+    Changes all = joined.all();
     boolean[] begun = {false};
     try {
       transactions.run(
@@ -215,17 +152,11 @@ final class DeferredCommits {
     Span open = span;
     if (open != null) {
       // From now on, reads fail unless the tables have the last of these commits. This must come
-      // before the lists are cleared. Otherwise a reader could find nothing deferred, read
+      // before they are forgotten. Otherwise a reader could find nothing deferred, read
       // tables that lack the commits, and return old values.
       counter.expect(open.to());
-      entries.clear();
-      states.clear();
-      put.clear();
-      removed.clear();
-      answers.clear();
-      names.clear();
-      removable = false;
-      bytes = 0;
+      joined = new JoinedCommits();
+      removableFrom = Long.MAX_VALUE;
       span = null;
     }
   }

@@ -237,6 +237,11 @@ public final class H2Transactions implements Transactions {
     exclusively(() -> transactions.run(work));
   }
 
+  /** Runs a transaction that writes nothing, and reads no row that a deferred commit changes. */
+  void runWithoutFlush(Consumer<EntityManager> check) {
+    alone(() -> transactions.run(check));
+  }
+
   /**
    * Runs a transaction that the redo log does not get. Unless it is stored, a crash may lose it.
    */
@@ -303,7 +308,7 @@ public final class H2Transactions implements Transactions {
     return !database.syncs().hasFailed() && hasRoom(RESERVED_BYTES);
   }
 
-  private boolean hasRoom(long bytes) {
+  boolean hasRoom(long bytes) {
     // A file system that does not report its space has a total of 0.
     return free.getAsLong() >= bytes || database.file().toFile().getTotalSpace() == 0;
   }
@@ -329,12 +334,19 @@ public final class H2Transactions implements Transactions {
    * needs a flush that would wait for this work.
    */
   void exclusively(Runnable work) {
+    alone(
+        () -> {
+          DeferredCommits commits = deferred;
+          if (commits != null) {
+            commits.flush(transactions);
+          }
+          work.run();
+        });
+  }
+
+  private void alone(Runnable work) {
     lock();
     try {
-      DeferredCommits commits = deferred;
-      if (commits != null) {
-        commits.flush(transactions);
-      }
       work.run();
     } catch (RuntimeException e) {
       // H2 also syncs by itself, as before it shortens its file.

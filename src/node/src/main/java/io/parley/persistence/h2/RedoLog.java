@@ -14,6 +14,8 @@ import jakarta.persistence.EntityManager;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -44,15 +46,30 @@ public final class RedoLog implements Durability, Deferred {
   private static final long SHORTEN_BYTES = 8 << 20;
 
   /** H2 stores after this many more bytes of the log, which take about a second to replay. */
-  private static final long STORE_BYTES = 1 << 20;
+  private static final long STORE_BYTES = 2 << 20;
+
+  /**
+   * Values that were soon replaced count this many times less towards both sizes. They leave no
+   * dead chunks, and a replay only reads them.
+   */
+  private static final int REPLACED_DISCOUNT = 16;
+
+  /** A replay joins at most this many bytes of records in a transaction. */
+  private static final long REPLAYED_AT_ONCE = 4 << 20;
 
   /** Beyond this size H2 is not keeping up, so commits wait for it. */
   private static final long MAX_BYTES = 256L << 20;
 
+  /** Replays commits from their records. */
+  public interface Redo {
+    /** Writes the first commit, and any that can join it, and returns their number. */
+    int write(EntityManager em, List<byte[]> records);
+  }
+
   private final CommitCounter counter;
   private final H2Transactions database;
   private final RedoFiles files;
-  private final BiConsumer<EntityManager, byte[]> redo;
+  private final Redo redo;
   private final DeferredCommits commits;
 
   /** The last commit. It is null during a commit, so that a failure leaves it unknown. */
@@ -62,20 +79,20 @@ public final class RedoLog implements Durability, Deferred {
   private boolean replayed;
 
   private volatile long shortenedNanos;
+  private long replacedAtLastCheck;
 
-  /** The size of the current log file when the database last wrote its own file. */
+  /** What the current log file counted for when the database last wrote its own file. */
   private volatile long bytesAtLastStore;
 
   /**
    * Creates the log. Call {@link #recover} before the first commit.
    *
-   * @param redo replays a commit from its record
    * @param tables writes the rows of deferred commits, on any thread
    */
   public RedoLog(
       H2Transactions database,
       CommitCounter counter,
-      BiConsumer<EntityManager, byte[]> redo,
+      Redo redo,
       BiConsumer<EntityManager, Changes> tables) {
     this.counter = counter;
     this.database = database;
@@ -107,25 +124,43 @@ public final class RedoLog implements Durability, Deferred {
   private Position replay() {
     Position[] at = new Position[1];
     database.runInMemory(em -> at[0] = CommitCounter.find(em));
+    List<byte[]> records = new ArrayList<>();
+    long[] bytes = {0};
     RedoReplay replay =
         new RedoReplay(
             at[0].key(),
             at[0].number(),
             record -> {
-              database.runInMemory(
-                  em -> {
-                    redo.accept(em, record);
-                    CommitCounter.advance(em, at[0]);
-                  });
-              at[0] = at[0].next();
+              records.add(record);
+              bytes[0] += record.length;
+              if (bytes[0] >= REPLAYED_AT_ONCE) {
+                at[0] = replay(at[0], records);
+                records.clear();
+                bytes[0] = 0;
+              }
             });
     try {
       files.read(replay);
     } catch (IOException e) {
       throw failure(e);
     }
-    database.runInMemory(em -> RedoLoss.report(em, counter, files.path(), replay, at[0]));
-    return at[0];
+    Position last = replay(at[0], records);
+    database.runInMemory(em -> RedoLoss.report(em, counter, files.path(), replay, last));
+    return last;
+  }
+
+  /** Writes the commits that follow a position, and returns the last. */
+  private Position replay(Position before, List<byte[]> records) {
+    int[] done = {0};
+    while (done[0] < records.size()) {
+      database.runInMemory(
+          em -> {
+            int from = done[0];
+            done[0] += redo.write(em, records.subList(from, records.size()));
+            CommitCounter.advance(em, before.plus(from), before.plus(done[0]));
+          });
+    }
+    return before.plus(done[0]);
   }
 
   @Override
@@ -203,8 +238,8 @@ public final class RedoLog implements Durability, Deferred {
   }
 
   @Override
-  public boolean addsRemovable() {
-    return commits.addsRemovable();
+  public boolean addsRemovable(long time) {
+    return commits.addsRemovable(time);
   }
 
   @Override
@@ -238,6 +273,7 @@ public final class RedoLog implements Durability, Deferred {
       database.store(counter::check, true);
       try {
         files.begin(at.key(), at.number());
+        commits.replacedBytes.set(0);
         bytesAtLastStore = 0;
       } catch (IOException e) {
         throw new StoreException("The redo log cannot be created: " + e.getMessage(), e);
@@ -310,7 +346,11 @@ public final class RedoLog implements Durability, Deferred {
         throw failure(e);
       }
     }
-    long bytes = files.bytes() + unlogged;
+    long logged = files.bytes();
+    // A longer log must not take the room that its shortening needs.
+    long replaced =
+        database.hasRoom(2 * MAX_BYTES) ? Math.min(logged, commits.replacedBytes.get()) : 0;
+    long bytes = logged - replaced + replaced / REPLACED_DISCOUNT + unlogged;
     if (open && (bytes > SHORTEN_BYTES || database.nanoTime() - shortenedNanos > SHORTEN_NANOS)) {
       shorten();
     } else if (bytes - bytesAtLastStore > STORE_BYTES) {
@@ -322,8 +362,14 @@ public final class RedoLog implements Durability, Deferred {
       database.database().sync();
     } else {
       // No store is due. Still check, so that a node without writes notices a reopened H2.
-      database.runInMemory(counter::check);
+      // A flush is put off while values replace each other, because its rows would soon be dead.
+      if (replaced > replacedAtLastCheck) {
+        database.runWithoutFlush(counter::check);
+      } else {
+        database.runInMemory(counter::check);
+      }
     }
+    replacedAtLastCheck = commits.replacedBytes.get();
   }
 
   /** Does the work of {@link H2Transactions#storeAndEmptyRedo}. */
@@ -343,6 +389,7 @@ public final class RedoLog implements Durability, Deferred {
     try {
       long written = files.bytes() + database.unlogged.getAndSet(0);
       files.turn();
+      commits.replacedBytes.set(0);
       database.storeCompacted(counter::check, written);
       files.dropOlder();
       bytesAtLastStore = 0;

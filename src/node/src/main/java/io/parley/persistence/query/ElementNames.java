@@ -1,14 +1,20 @@
 package io.parley.persistence.query;
 
+import io.parley.persistence.cell.CollectionSizes;
 import io.parley.persistence.transaction.Reads;
 import io.parley.persistence.transaction.Statements;
+import io.parley.replica.CellKey;
 import io.parley.replica.CellKind;
 import io.parley.replica.ElementCell;
 import jakarta.persistence.EntityManager;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -26,15 +32,15 @@ public final class ElementNames {
   /** The most tombstones that a page skips. Bounds its time. */
   private static final int MAX_SKIPPED = 4096;
 
-  /** The rows that one query of a count reads. Bounds its memory. */
-  private static final int COUNTED_ROWS = 5000;
-
   private record Row(String name, boolean live) {}
 
   private final Reads reads;
   private final NameOrder order;
 
-  ElementNames(Reads reads, NameOrder order) {
+  private final CollectionSizes sizes;
+
+  ElementNames(Reads reads, NameOrder order, CollectionSizes sizes) {
+    this.sizes = sizes;
     this.reads = reads;
     this.order = order;
   }
@@ -83,41 +89,52 @@ public final class ElementNames {
   }
 
   /**
-   * Counts the wanted names with a prefix that have a value at a time. It is no snapshot.
+   * As {@link CollectionSizes#count}.
    *
    * @param now in microseconds since the epoch
    */
   public long count(CellKind<?> kind, String prefix, Predicate<String> wanted, long now) {
-    return reads.read(
-        "the number of elements",
-        em -> {
-          long count = 0;
-          for (String after = ""; ; ) {
-            List<String> names = withValue(em, kind, prefix, after, now);
-            count += names.stream().distinct().filter(wanted).count();
-            if (names.size() < COUNTED_ROWS) {
-              return count;
-            }
-            after = names.getLast();
+    String what = "the number of elements";
+    return sizes.count(
+        new CellKey(kind, prefix),
+        wanted,
+        now,
+        new CollectionSizes.Table() {
+          @Override
+          public Comparator<String> order() {
+            return reads.withoutFlush().read(what, order::comparator);
+          }
+
+          @Override
+          public void read(Consumer<Function<String, List<CollectionSizes.Row>>> work) {
+            reads.read(
+                what,
+                em -> {
+                  work.accept(after -> values(em, kind, prefix, after, now));
+                  return true;
+                });
           }
         });
   }
 
-  /** A name is repeated for each of its values. */
-  private List<String> withValue(
+  private List<CollectionSizes.Row> values(
       EntityManager em, CellKind<?> kind, String prefix, String after, long now) {
     return Statements.query(
         em,
         """
-        select name%s and size_bytes is not null and not exists
-        (select 1 from parley_expiry e where e.id = parley_cell.id and e.expires <= ?)
+        select name, (select e.expires from parley_expiry e where e.id = parley_cell.id)%s
+          and size_bytes is not null and not exists
+          (select 1 from parley_expiry e where e.id = parley_cell.id and e.expires <= ?)
         order by kind, %s fetch first ? rows only"""
             .formatted(range(em, kind, prefix, after), order.inByteOrder(em)),
-        row -> row.getString(1),
+        row ->
+            new CollectionSizes.Row(
+                row.getString(1),
+                Objects.requireNonNullElse(row.getObject(2, Long.class), Long.MAX_VALUE)),
         start(prefix, after),
         order.end(em, prefix),
         now,
-        COUNTED_ROWS);
+        CollectionSizes.ROWS);
   }
 
   /**

@@ -1,7 +1,11 @@
 package io.parley.persistence.query;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.Query;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +48,13 @@ final class NameOrder {
   /** The name's column in an order in which names with one prefix are adjacent. */
   String inByteOrder(EntityManager em) {
     return greatest(em).isEmpty() ? "name collate \"C\"" : "name";
+  }
+
+  /** The order of {@link #inByteOrder}. */
+  Comparator<String> comparator(EntityManager em) {
+    return greatest(em).equals(GREATEST.get(0))
+        ? Comparator.naturalOrder()
+        : Comparator.comparing(name -> name.getBytes(UTF_8), Arrays::compareUnsigned);
   }
 
   /** A name that follows all with this prefix, {@link #inByteOrder}. */

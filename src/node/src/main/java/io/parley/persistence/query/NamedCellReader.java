@@ -273,7 +273,7 @@ public final class NamedCellReader {
 
   /** The names of the elements of sets and maps. */
   public ElementNames elements() {
-    return new ElementNames(reads, order);
+    return new ElementNames(reads, order, store.sizes());
   }
 
   /**

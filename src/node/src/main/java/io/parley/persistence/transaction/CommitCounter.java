@@ -37,7 +37,11 @@ public final class CommitCounter {
     }
 
     public Position next() {
-      return new Position(secret, number + 1);
+      return plus(1);
+    }
+
+    public Position plus(int commits) {
+      return new Position(secret, number + commits);
     }
 
     /** The secret's bytes, by which the redo log recognises the records of this database. */

@@ -15,8 +15,8 @@ public interface Deferred {
     return false;
   }
 
-  /** Whether the tables may lack a tombstone, or a value that expires. */
-  default boolean addsRemovable() {
+  /** Whether the tables may lack a tombstone, or a value that has expired at this time. */
+  default boolean addsRemovable(long time) {
     return false;
   }
 

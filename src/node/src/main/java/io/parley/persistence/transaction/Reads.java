@@ -19,13 +19,15 @@ import org.jspecify.annotations.Nullable;
  * @param prunings how many commits that remove bodies or entries have begun and ended: odd during
  *     one
  * @param deferred is flushed before each read
+ * @param count is told of each read
  */
 public record Reads(
     EntityManagerFactory factory,
     @Nullable CommitCounter counter,
     Consumer<DamagedException> damage,
     LongSupplier prunings,
-    Deferred deferred) {
+    Deferred deferred,
+    ReadCount count) {
   /**
    * The most attempts of one read. It is high because several cuts in a row may each delete the
    * rows that a reader at the start of a log is about to read.
@@ -37,12 +39,12 @@ public record Reads(
 
   /** Uses a database that always has what was committed. */
   public Reads(EntityManagerFactory factory) {
-    this(factory, null, e -> {}, () -> 0, Deferred.NONE);
+    this(factory, null, e -> {}, () -> 0, Deferred.NONE, new ReadCount());
   }
 
   /** For rows that no deferred commit changes. */
   public Reads withoutFlush() {
-    return new Reads(factory, counter, damage, prunings, Deferred.NONE);
+    return new Reads(factory, counter, damage, prunings, Deferred.NONE, count);
   }
 
   /**
@@ -50,6 +52,7 @@ public record Reads(
    * io.parley.replica.StoreException}. A read that fails while a log is pruned runs again.
    */
   public <T> T read(String what, Function<EntityManager, T> read) {
+    count.begin();
     try {
       deferred.flush();
       try (EntityManager em = factory.createEntityManager()) {
@@ -60,6 +63,8 @@ public record Reads(
       throw e;
     } catch (RuntimeException e) {
       throw StoreFailure.of("read " + what, e);
+    } finally {
+      count.end();
     }
   }
 

@@ -67,6 +67,22 @@ class VisibleStateTest {
   }
 
   @Test
+  void aCursorNeedsNoReadUntilAQueryMayHaveSeenTheCommit() {
+    List<Boolean> known = new ArrayList<>();
+    Runnable ask =
+        () -> known.add(node.store.visibleWithoutReading(node.writer.state()).isPresent());
+    node.cells.after(
+        () -> {
+          ask.run();
+          assertEquals(Optional.empty(), cells.only(RegisterCell.KIND, "uncached"));
+          ask.run();
+        });
+    put().join();
+    ask.run();
+    assertEquals(List.of(true, false, true), known);
+  }
+
+  @Test
   void theCursorCoversACommitInDoubtThatHappened() {
     node.cells.after(VisibleStateTest::breakConnection);
     assertThrows(CompletionException.class, put()::join);

@@ -21,7 +21,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 record BatchParser(DataServices data, Caller caller, BatchTerms terms, String instance) {
-  /** To be able to undo a group, the writer copies all that its commit has staged before. */
+  /** To undo a group, the writer stages again all that its commit has staged before. */
   static final int MAX_GROUPS = 256;
 
   private static final String LINES = "lines";

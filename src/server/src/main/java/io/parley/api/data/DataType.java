@@ -21,6 +21,7 @@ import io.parley.replica.NamedCell;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.internal.lane.Change;
 import jakarta.json.JsonObjectBuilder;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -161,7 +162,11 @@ public interface DataType<V> {
 
   /** Gives the cells that {@link #event} receives the type of their kind. */
   static <C extends NamedCell> List<C> cellsOf(CellKind<C> kind, List<? extends NamedCell> cells) {
-    return cells.stream().map(kind.type()::cast).toList();
+    List<C> cast = new ArrayList<>(cells.size());
+    for (NamedCell cell : cells) {
+      cast.add(kind.type().cast(cell));
+    }
+    return cast;
   }
 
   /** The JSON that watchers receive for an item that was reset, or whose tombstone is purged. */

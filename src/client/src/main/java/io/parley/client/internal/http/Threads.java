@@ -26,6 +26,8 @@ public final class Threads implements Executor {
   /** Not zero, because the timer's thread wakes this often while it waits for a task. */
   private static final Duration IDLE_WHEN_CLOSED = Duration.ofMillis(50);
 
+  private static final Duration NO_TASK_DELAY = Duration.ofMillis(50);
+
   private final ThreadPoolExecutor pool;
   private final ScheduledThreadPoolExecutor timer;
 
@@ -85,6 +87,11 @@ public final class Threads implements Executor {
 
   /** As {@link #execute}, after a delay. Cancelling the result before then frees the task. */
   public Timer schedule(Duration delay, Runnable task) {
+    // A task that is due before all others wakes the timer's thread. An earlier one that does
+    // nothing spares the next calls that cost, if each sets a timeout and soon cancels it.
+    if (delay.compareTo(NO_TASK_DELAY) > 0 && timer.getQueue().isEmpty()) {
+      var _ = timer.schedule(() -> {}, NO_TASK_DELAY.toNanos(), TimeUnit.NANOSECONDS);
+    }
     Future<?> scheduled =
         timer.schedule(() -> execute(task), delay.toNanos(), TimeUnit.NANOSECONDS);
     return () -> scheduled.cancel(false);

@@ -77,6 +77,9 @@ public final class Endpoint {
    */
   private int callers;
 
+  /** How many callers the last response has released, and have not written again yet. */
+  private int released;
+
   private int linesUnderWay;
 
   /** The number of requests begun. */
@@ -261,6 +264,7 @@ public final class Endpoint {
     }
     synchronized (this) {
       queue.add(line);
+      released = Math.max(0, released - 1);
     }
     if (line.isPinned()) {
       wake();
@@ -381,8 +385,12 @@ public final class Endpoint {
   }
 
   private synchronized void hasAnswered(int lines) {
-    lastResponseAt = System.nanoTime();
-    callers = linesUnderWay + queue.size();
+    long now = System.nanoTime();
+    // Without those on their way back, each request would have fewer writes than the last.
+    int returning = now - lastResponseAt > LINGER.toNanos() ? 0 : released;
+    lastResponseAt = now;
+    callers = linesUnderWay + queue.size() + returning;
+    released = lines;
     linesUnderWay -= lines;
   }
 
