@@ -38,6 +38,12 @@ final class PushBatcher implements Consumer<List<QueuedMessage>> {
   static final int BUSY_RATE = 10_000;
 
   /**
+   * So many writes in each commit cause the longest pause too. They show that callers queue up,
+   * which on a slow machine or database happens at a lower rate.
+   */
+  static final int BUSY_COMMIT = 16;
+
+  /**
    * The weight up to which pushes are joined. Larger pushes would save nothing more, and this fits
    * even the smallest allowed limit on messages.
    */
@@ -140,15 +146,18 @@ final class PushBatcher implements Consumer<List<QueuedMessage>> {
         && !isAcknowledging()
         && bytes < FULL_BYTES
         && waiting.size() < OutboundQueue.AT_ONCE) {
-      pause.accept(linger(writes, nanoTime.getAsLong() - since));
+      long commits = waiting.stream().filter(one -> one.message() instanceof PushMessage).count();
+      pause.accept(linger(writes, commits, nanoTime.getAsLong() - since));
     }
   }
 
   /** The nanoseconds to pause after so many writes have gathered in so many nanoseconds. */
-  private static long linger(long writes, long nanos) {
+  private static long linger(long writes, long commits, long nanos) {
     double rate = writes * 1e9 / Math.max(LINGER.toNanos(), nanos);
-    return Math.clamp(
-        (long) (MAX_LINGER.toNanos() * rate / BUSY_RATE), LINGER.toNanos(), MAX_LINGER.toNanos());
+    // One large commit after a quiet time is no sign of load.
+    double perCommit = nanos > 2 * MAX_LINGER.toNanos() ? 0 : (double) writes / commits;
+    double load = Math.max(rate / BUSY_RATE, perCommit / BUSY_COMMIT);
+    return Math.clamp((long) (MAX_LINGER.toNanos() * load), LINGER.toNanos(), MAX_LINGER.toNanos());
   }
 
   /**

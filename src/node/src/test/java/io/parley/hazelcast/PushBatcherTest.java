@@ -58,21 +58,32 @@ class PushBatcherTest {
     assertEquals(1, pauses.size());
   }
 
+  private long version;
+
+  /** The pause after commits of one size have gathered for so many milliseconds. */
+  private Duration pauseAfter(int commits, int writes, int millis) {
+    now += Duration.ofMillis(millis).toNanos();
+    List<QueuedMessage> waiting = new ArrayList<>();
+    for (; waiting.size() < commits; version += writes) {
+      waiting.add(push(version, version + writes, 10));
+    }
+    batcher.accept(waiting);
+    return Duration.ofNanos(pauses.removeLast());
+  }
+
   @Test
   void thePauseGrowsWithTheRateOfWritesAndShrinksAgain() {
-    long version = 0;
-    for (int writes : List.of(50, PushBatcher.BUSY_RATE / 20, PushBatcher.BUSY_RATE / 10, 50)) {
-      now += Duration.ofMillis(100).toNanos();
-      batcher.accept(List.of(push(version, version + writes, 10)));
-      version += writes;
-    }
+    assertEquals(PushBatcher.LINGER, pauseAfter(20, 1, 40));
     assertEquals(
-        List.of(
-            PushBatcher.LINGER,
-            PushBatcher.MAX_LINGER.dividedBy(2),
-            PushBatcher.MAX_LINGER,
-            PushBatcher.LINGER),
-        pauses.stream().map(Duration::ofNanos).toList());
+        PushBatcher.MAX_LINGER.dividedBy(2), pauseAfter(PushBatcher.BUSY_RATE / 50, 1, 40));
+    assertEquals(PushBatcher.MAX_LINGER, pauseAfter(PushBatcher.BUSY_RATE / 25, 1, 40));
+    assertEquals(PushBatcher.LINGER, pauseAfter(20, 1, 40));
+  }
+
+  @Test
+  void largeCommitsLengthenThePauseOnlyIfTheyFollowEachOther() {
+    assertEquals(PushBatcher.LINGER, pauseAfter(1, PushBatcher.BUSY_COMMIT, 1000));
+    assertEquals(PushBatcher.MAX_LINGER, pauseAfter(1, PushBatcher.BUSY_COMMIT, 20));
   }
 
   private static QueuedMessage pushOf(Cell cell) {

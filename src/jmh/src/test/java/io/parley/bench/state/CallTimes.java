@@ -1,6 +1,5 @@
 package io.parley.bench.state;
 
-import io.parley.bench.Benchmarks;
 import io.parley.bench.Row;
 import io.parley.bench.ServerNode;
 import io.parley.bench.metering.Options;
@@ -28,8 +27,6 @@ public final class CallTimes {
   private static final int FEW = 1000;
   private static final int KINDS = 4;
   private static final Duration TIME = Duration.ofSeconds(1);
-  private static final int QUIET_PERCENT = 40;
-  private static final int QUIET_SECONDS = 30;
 
   private final int many = Integer.parseInt(Options.get("names", "1000000"));
   private final List<String> names =
@@ -114,7 +111,7 @@ public final class CallTimes {
   private Map<String, Long> medians(Map<String, Call> calls, List<String> among) throws Exception {
     Map<String, Long> medians = new LinkedHashMap<>();
     for (Map.Entry<String, Call> call : calls.entrySet()) {
-      awaitQuiet();
+      Turns.awaitQuiet();
       List<Long> times = new ArrayList<>();
       for (long begun = System.nanoTime(); System.nanoTime() - begun < TIME.toNanos(); ) {
         String name = among.get(random.nextInt(among.size()));
@@ -125,16 +122,6 @@ public final class CallTimes {
       medians.put(call.getKey(), times.stream().sorted().toList().get(times.size() / 2));
     }
     return medians;
-  }
-
-  /**
-   * While the compilers take both processors, each of a call's hand-offs waits for a time slice.
-   */
-  private static void awaitQuiet() {
-    int seconds = 0;
-    while (seconds < QUIET_SECONDS && Benchmarks.othersPercent() > QUIET_PERCENT) {
-      seconds++;
-    }
   }
 
   private static String milliseconds(long nanos) {

@@ -18,10 +18,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Measures blocking calls against three members each of this checkout, the last release, Redis and
- * Hazelcast. Each is started and warmed alone. They then take {@link Turns}.
+ * Hazelcast. Each is started and warmed alone. They then take {@link Turns} in two groups, because
+ * an idle server takes some of the machine too.
  */
 public final class StateBenchmark {
   private static final Released RELEASE = Released.newest();
@@ -75,28 +77,46 @@ public final class StateBenchmark {
   }
 
   private void onH2() throws Exception {
-    try (Contender redis = contender("Redis");
-        Contender embedded = contender("Embedded")) {
-      // Without Redis, the run should end before it has taken any time.
+    try (Contender redis = contender("Redis")) {
       redis.startRedis(Options.get("redis", "redis-server"));
       // Only its client has code to compile.
       warm(redis, warmUp.dividedBy(3));
+      embedded(redis);
+      servers(redis);
+      redis.checkCounters();
+    }
+  }
+
+  private void embedded(Contender redis) throws IOException {
+    try (Contender embedded = contender("Embedded")) {
       embedded.startEmbedded();
       warm(embedded, warmUp);
-      try (Contender client = contender("Client");
-          Contender release = contender(RELEASE.commit());
-          Contender hazelcast = contender("Hazelcast")) {
-        startServers(client, release, Database.H2);
-        hazelcast.startHazelcast();
-        warm(hazelcast, warmUp);
-        compare(embedded, client, release, redis, hazelcast);
-        watches(client, hazelcast);
+      for (Load load : LOADS) {
+        compareEmbedded(load, embedded, redis);
       }
+      embedded.checkCounters();
       sessions(embedded, redis);
       if (names > 0) {
         manyNames(embedded, names / 10, 2048);
         manyNames(embedded, names, 200);
       }
+    }
+  }
+
+  private void servers(Contender redis) throws IOException, InterruptedException {
+    try (Contender client = contender("Client");
+        Contender release = contender(RELEASE.commit());
+        Contender hazelcast = contender("Hazelcast")) {
+      startServers(client, release, Database.H2);
+      hazelcast.startHazelcast();
+      warm(hazelcast, warmUp.dividedBy(2));
+      for (Load load : LOADS) {
+        compareClient(load, client, release, redis, hazelcast);
+      }
+      for (Contender contender : List.of(client, release, hazelcast)) {
+        contender.checkCounters();
+      }
+      watches(client, hazelcast);
     }
   }
 
@@ -135,38 +155,44 @@ public final class StateBenchmark {
     firstMinute.put(contender, rates);
   }
 
-  private void compare(
-      Contender embedded, Contender client, Contender release, Contender redis, Contender hazelcast)
+  private void compareEmbedded(Load load, Contender embedded, Contender redis) throws IOException {
+    String label = load.label();
+    double[] rates = medians(List.of(embedded, redis), load);
+    report(embedded, label + ", floor", rates[0], "Redis", rates[1], load.writes() ? 1 : 10);
+    report(embedded, label, rates[0], "Redis", rates[1], load.writes() ? 2 : 100);
+    reportFirstMinute(embedded, load, rates[0]);
+    if (load.writes() && load.threads() == 1) {
+      double limit = SyncLoop.rate(folder, TURN);
+      report(
+          Row.toCompare(
+              "Embedded: " + label,
+              perSecond(rates[0]),
+              "writing and syncing a file " + perSecond(limit),
+              Row.number(rates[0] / limit)));
+    }
+  }
+
+  private void compareClient(
+      Load load, Contender client, Contender release, Contender redis, Contender hazelcast)
       throws IOException {
-    List<Contender> all = List.of(embedded, client, release, redis, hazelcast);
-    for (int i = 0; i < LOADS.size(); i++) {
-      Load load = LOADS.get(i);
-      String label = load.label();
-      double[] rates = medians(all, load);
-      boolean manyWrite = load.writes() && load.threads() == MANY;
-      report(embedded, label + ", floor", rates[0], "Redis", rates[3], load.writes() ? 1 : 10);
-      report(embedded, label, rates[0], "Redis", rates[3], load.writes() ? 2 : 100);
-      String floor = manyWrite ? ", floor" : "";
-      report(client, label + floor, rates[1], release.name(), rates[2], manyWrite ? 1.5 : 1);
-      report(client, label, rates[1], "Redis", rates[3], manyWrite ? 1 : 0.8);
-      report(Row.toCompare("Hazelcast: " + label, perSecond(rates[4]), "", ""));
-      for (int ours = 0; ours < 2; ours++) {
-        double early = firstMinute.get(all.get(ours))[i];
-        report(all.get(ours), label + ", first minute", early, "warm", rates[ours], 0.5);
-      }
-      if (load.writes() && load.threads() == 1) {
-        double limit = SyncLoop.rate(folder, TURN);
-        report(
-            Row.toCompare(
-                "Embedded: " + label,
-                perSecond(rates[0]),
-                "writing and syncing a file " + perSecond(limit),
-                Row.number(rates[0] / limit)));
-      }
-    }
-    for (Contender contender : all) {
-      contender.checkCounters();
-    }
+    String label = load.label();
+    double[] rates = medians(List.of(client, release, redis, hazelcast), load);
+    boolean manyWrite = load.writes() && load.threads() == MANY;
+    String floor = manyWrite ? ", floor" : "";
+    report(client, label + floor, rates[0], release.name(), rates[1], manyWrite ? 1.5 : 1);
+    report(client, label, rates[0], "Redis", rates[2], manyWrite ? 1 : 0.8);
+    reportFirstMinute(client, load, rates[0]);
+    report(
+        Row.toCompare(
+            "Hazelcast: " + label,
+            perSecond(rates[3]),
+            "Redis " + perSecond(rates[2]),
+            Row.number(rates[3] / rates[2])));
+  }
+
+  private void reportFirstMinute(Contender ours, Load load, double warm) {
+    double early = Objects.requireNonNull(firstMinute.get(ours))[LOADS.indexOf(load)];
+    report(ours, load.label() + ", first minute", early, "warm", warm, 0.5);
   }
 
   private void watches(Contender client, Contender hazelcast) throws IOException {

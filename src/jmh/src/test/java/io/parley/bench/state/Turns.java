@@ -1,5 +1,6 @@
 package io.parley.bench.state;
 
+import io.parley.bench.Benchmarks;
 import io.parley.bench.Row;
 import java.io.IOException;
 import java.time.Duration;
@@ -10,6 +11,8 @@ import java.util.List;
 final class Turns {
   static final Duration TURN = Duration.ofSeconds(3);
   private static final int TURNS = 3;
+  private static final int QUIET_PERCENT = 40;
+  private static final int QUIET_SECONDS = 10;
 
   /** One call of one contender. */
   record Entrant(Contender contender, String call) {}
@@ -21,12 +24,21 @@ final class Turns {
     double[][] rates = new double[all.size()][TURNS];
     for (int turn = 0; turn < TURNS; turn++) {
       for (int i = 0; i < all.size(); i++) {
+        awaitQuiet();
         rates[i][turn] = all.get(i).contender().rate(all.get(i).call(), threads, TURN);
       }
     }
     return Arrays.stream(rates)
         .mapToDouble(turns -> Arrays.stream(turns).sorted().toArray()[TURNS / 2])
         .toArray();
+  }
+
+  /** Lets the compilers finish what the last load has left them, which would slow the next one. */
+  static void awaitQuiet() {
+    int seconds = 0;
+    while (seconds < QUIET_SECONDS && Benchmarks.othersPercent() > QUIET_PERCENT) {
+      seconds++;
+    }
   }
 
   static String perSecond(double rate) {
