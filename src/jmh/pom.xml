@@ -94,7 +94,7 @@
         <parley.bench.folder/>
         <parley.bench.limit>PT1H</parley.bench.limit>
         <!-- For state and calls: how long each cluster is warmed, the names of the large case, and the program of Redis. -->
-        <parley.bench.warm>PT3M</parley.bench.warm>
+        <parley.bench.warm>PT4M</parley.bench.warm>
         <parley.bench.names>1000000</parley.bench.names>
         <parley.bench.redis>redis-server</parley.bench.redis>
       </properties>

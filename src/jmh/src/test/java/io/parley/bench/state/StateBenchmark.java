@@ -50,7 +50,7 @@ public final class StateBenchmark {
           new Load("put", 1),
           new Load("get", 1));
 
-  private final Duration warmUp = Duration.parse(Options.get("warm", "PT3M"));
+  private final Duration warmUp = Duration.parse(Options.get("warm", "PT4M"));
   private final int names = Integer.parseInt(Options.get("names", "1000000"));
   private final Map<Contender, double[]> firstMinute = new HashMap<>();
   private final List<Row> rows = new ArrayList<>();
@@ -97,8 +97,9 @@ public final class StateBenchmark {
       embedded.checkCounters();
       sessions(embedded, redis);
       if (names > 0) {
-        manyNames(embedded, names / 10, 2048);
-        manyNames(embedded, names, 200);
+        double few = medians(List.of(embedded), new Load("put", MANY))[0];
+        manyNames(embedded, names / 10, 2048, few);
+        manyNames(embedded, names, 200, few);
       }
     }
   }
@@ -218,9 +219,8 @@ public final class StateBenchmark {
     }
   }
 
-  private void manyNames(Contender ours, int count, int bytes) throws IOException {
+  private void manyNames(Contender ours, int count, int bytes, double few) throws IOException {
     String with = String.format(Locale.ROOT, "%,d values of %,d B, ", count, bytes);
-    double few = medians(List.of(ours), new Load("put", MANY))[0];
     double created = ours.run("fill " + count + " " + bytes)[0];
     report(Row.toCompare(ours.name() + ": " + with + "creating them", perSecond(created), "", ""));
     // These turns are longer, because the work that a write leaves for later counts too.
