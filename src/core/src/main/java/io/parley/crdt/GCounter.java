@@ -65,6 +65,10 @@ public final class GCounter {
     return new GCounter(OriginMap.of(kept));
   }
 
+  static GCounter of(Origin origin, long share) {
+    return share == 0 ? EMPTY : new GCounter(EMPTY.shares.with(origin, share));
+  }
+
   /** The share of {@code origin}, 0 when it has none. */
   public long get(Origin origin) {
     Long share = shares.get(origin);
@@ -94,6 +98,9 @@ public final class GCounter {
 
   /** Merges this counter with another, at a cost that depends on the other's size. */
   public GCounter merge(GCounter other) {
+    if (other.size() == 0) {
+      return this;
+    }
     Map<Origin, Long> greater = new HashMap<>();
     other.shares.forEach((origin, share) -> greater.put(origin, Math.max(share, get(origin))));
     return new GCounter(shares.withAll(greater));

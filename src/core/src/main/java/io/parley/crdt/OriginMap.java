@@ -28,7 +28,14 @@ public final class OriginMap<V> {
     /** Combines one number or other result for each value. The order must not matter. */
     public static <V, R> Fold<V, R> of(R zero, Function<V, R> each, BinaryOperator<R> combine) {
       return new Fold<>(
-          entries -> entries.stream().map(one -> each.apply(one.getValue())).reduce(zero, combine),
+          entries -> {
+            // Each change of a counter passes here, where a stream would cost more than the sum.
+            R result = zero;
+            for (Map.Entry<Origin, V> one : entries) {
+              result = combine.apply(result, each.apply(one.getValue()));
+            }
+            return result;
+          },
           results -> results.stream().reduce(zero, combine));
     }
   }

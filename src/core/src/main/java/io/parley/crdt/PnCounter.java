@@ -76,7 +76,9 @@ public record PnCounter(GCounter increments, GCounter decrements) {
 
   /** A counter with only one origin's share. */
   public static PnCounter of(Origin origin, Share share) {
-    return of(Map.of(origin, share));
+    Objects.requireNonNull(origin, "origin");
+    return new PnCounter(
+        GCounter.of(origin, share.increments()), GCounter.of(origin, share.decrements()));
   }
 
   /** What {@code origin} has counted, {@link Share#ZERO} when nothing. */

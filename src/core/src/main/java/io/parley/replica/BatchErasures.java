@@ -41,7 +41,7 @@ final class BatchErasures {
         removals.mayHaveErasedKey(entry)
             ? committed.computeIfAbsent(name, removals::erasures)
             : List.of();
-    return Stream.concat(stored.stream(), writeSet.staged(ErasureCell.KIND, name))
+    return Stream.concat(stored.stream(), writeSet.staged(ErasureCell.KIND, name).stream())
         .filter(erasure -> erasure.covers(entry))
         .min(CellMerge.ORDER)
         .map(ErasureCell::absence);

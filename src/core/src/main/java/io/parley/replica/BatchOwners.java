@@ -24,8 +24,7 @@ final class BatchOwners implements Owners {
   @Override
   public Optional<Owner> of(String subject) {
     WriteSet cells = batch.writeSet();
-    return cells
-        .staged(OwnerCell.KIND, subject)
+    return cells.staged(OwnerCell.KIND, subject).stream()
         .findFirst()
         .map(OwnerCell::owner)
         .or(

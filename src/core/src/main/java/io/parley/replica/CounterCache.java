@@ -47,7 +47,7 @@ final class CounterCache {
         writeSet.dropped().contains(new CellKey(CounterCell.KIND, name)) ? null : get(name);
     // Null means that the cached counter cannot be brought up to date, as after a reset or a
     // dropped cell. It is then computed from all its cells.
-    for (CounterCell cell : writeSet.staged(CounterCell.KIND, name).toList()) {
+    for (CounterCell cell : writeSet.staged(CounterCell.KIND, name)) {
       counter = counter == null ? null : counter.plus(cell);
     }
     return counter == null ? CounterView.of(writeSet.read(CounterCell.KIND, name)) : counter;

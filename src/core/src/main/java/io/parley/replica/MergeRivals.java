@@ -37,7 +37,7 @@ final class MergeRivals {
       return writeSet.named(kind, cell.name());
     }
     List<C> own = writeSet.named(kind, cell.name(), cell.origin());
-    if (own.stream().anyMatch(NamedCell::live) || cell.origin().equals(writeSet.base().current())) {
+    if (cell.origin().equals(writeSet.base().current()) || own.stream().anyMatch(NamedCell::live)) {
       return own;
     }
     // The origin has no live cell here, so only tombstones compete. The batch may have staged
@@ -47,7 +47,8 @@ final class MergeRivals {
             CellKey.of(cell),
             key -> writeSet.named(kind, cell.name()).stream().filter(one -> !one.live()).toList());
     return Stream.<NamedCell>concat(
-            tombstones.stream(), writeSet.staged(kind, cell.name()).filter(one -> !one.live()))
+            tombstones.stream(),
+            writeSet.staged(kind, cell.name()).stream().filter(one -> !one.live()))
         .toList();
   }
 

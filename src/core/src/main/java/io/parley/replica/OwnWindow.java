@@ -91,7 +91,7 @@ final class OwnWindow {
     // A declaration that this batch has staged is later than all stored ones, so it is looked for
     // first. Only a stored one is cached, because the batch may be abandoned.
     IdWindowCell last =
-        CopyRule.inForce(batch.writeSet().staged(IdWindowCell.KIND, origin.node()).toList(), next)
+        CopyRule.inForce(batch.writeSet().staged(IdWindowCell.KIND, origin.node()), next)
             .orElse(null);
     if (last == null) {
       last = CopyRule.inForce(batch.named(IdWindowCell.KIND, origin.node()), next).orElse(null);

@@ -188,9 +188,9 @@ final class WriteSet {
   }
 
   /** The cells under a name that are new in this batch. */
-  <C extends NamedCell> Stream<C> staged(CellKind<C> kind, String name) {
-    return putByKey.getOrDefault(new CellKey(kind, name), List.of()).stream()
-        .map(kind.type()::cast);
+  @SuppressWarnings("unchecked") // The key has the kind.
+  <C extends NamedCell> List<C> staged(CellKind<C> kind, String name) {
+    return (List<C>) List.copyOf(putByKey.getOrDefault(new CellKey(kind, name), List.of()));
   }
 
   /** The entries with an identity that are new in this batch. */

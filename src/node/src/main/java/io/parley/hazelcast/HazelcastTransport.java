@@ -47,7 +47,7 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
   private final MemberKeeper keeper;
   private boolean hasMember = true;
 
-  /** Ends the sender's pause, in which only pushes should gather. */
+  /** Ends the sender's pause. */
   private final Semaphore hurry = new Semaphore(0);
 
   /**
@@ -212,7 +212,7 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
       DropReason dropped = outbox.offer(outgoing, Message.ENVELOPE_BYTES + message.weight());
       if (dropped != null) {
         counters.dropped(dropped);
-      } else if (!(message instanceof PushMessage) && hurry.availablePermits() == 0) {
+      } else if (PushBatcher.endsPause(message) && hurry.availablePermits() == 0) {
         hurry.release();
       }
     }

@@ -3,6 +3,10 @@ package io.parley.hazelcast;
 import io.parley.gossip.Ack;
 import io.parley.gossip.AckRequest;
 import io.parley.gossip.Acknowledgements;
+import io.parley.gossip.BriefMessage;
+import io.parley.gossip.DigestMessage;
+import io.parley.gossip.DigestMessage.Answer;
+import io.parley.gossip.DigestMessage.Want;
 import io.parley.gossip.Message;
 import io.parley.gossip.PushMessage;
 import io.parley.gossip.internal.send.JoinedPush;
@@ -20,7 +24,7 @@ import java.util.function.LongSupplier;
  * costs every peer a commit. A single write is sent at once. After a push of several writes, or
  * many pushes in quick succession, the sender pauses, so that the next ones gather. The more writes
  * there are, the longer it pauses. It does not pause while writes here or at a peer wait for
- * acknowledgements. Messages stay in order.
+ * acknowledgements. Messages stay in order, except that later pushes may overtake a routine digest.
  *
  * <p>Source: RFC 896, "The small-packet problem", with a timer in place of the acknowledgement.
  */
@@ -28,20 +32,20 @@ final class PushBatcher implements Consumer<List<QueuedMessage>> {
   /** The shortest pause, which lasts several commits. */
   static final Duration LINGER = Duration.ofMillis(10);
 
-  /** The longest pause, which is still far shorter than the time after which a push is lost. */
-  static final Duration MAX_LINGER = Duration.ofMillis(80);
+  /** The longest pause, which is still a third of the time after which a push is lost. */
+  static final Duration MAX_LINGER = Duration.ofMillis(160);
 
   /**
    * The writes a second that cause the longest pause. At lower rates it is shorter in proportion,
    * because the peers then have time to spare, and should get each write soon.
    */
-  static final int BUSY_RATE = 10_000;
+  static final int BUSY_RATE = 20_000;
 
   /**
    * So many writes in each commit cause the longest pause too. They show that callers queue up,
    * which on a slow machine or database happens at a lower rate.
    */
-  static final int BUSY_COMMIT = 16;
+  static final int BUSY_COMMIT = 32;
 
   /**
    * The weight up to which pushes are joined. Larger pushes would save nothing more, and this fits
@@ -106,6 +110,28 @@ final class PushBatcher implements Consumer<List<QueuedMessage>> {
         && nanoTime.getAsLong() - slowUntil >= 0
         && (message instanceof Ack
             || (message instanceof PushMessage && message.weight() < FULL_BYTES));
+  }
+
+  /** Whether a message should end a pause. */
+  static boolean endsPause(Message message) {
+    return !(message instanceof PushMessage) && !isRoutine(message);
+  }
+
+  /**
+   * Whether it is a digest for whose response nobody waits. It still follows all earlier messages,
+   * which is all that a probe needs. Each round sends several, which would otherwise divide every
+   * pause.
+   */
+  private static boolean isRoutine(Message message) {
+    return switch (message) {
+      case DigestMessage digest -> isRoutine(digest.want(), digest.answer());
+      case BriefMessage brief -> isRoutine(brief.want(), brief.answer());
+      default -> false;
+    };
+  }
+
+  private static boolean isRoutine(Want want, Answer answer) {
+    return want != Want.ALL && answer != Answer.ALWAYS;
   }
 
   private boolean isAcknowledging() {
@@ -185,13 +211,19 @@ final class PushBatcher implements Consumer<List<QueuedMessage>> {
       QueuedMessage first = waiting.get(next++);
       if (first.message() instanceof PushMessage push && next < waiting.size()) {
         JoinedPush all = new JoinedPush(push, FULL_BYTES);
-        while (next < waiting.size()
-            && Objects.equals(first.node(), waiting.get(next).node())
-            && waiting.get(next).message() instanceof PushMessage further
-            && all.add(further)) {
-          next++;
+        List<QueuedMessage> overtaken = new ArrayList<>();
+        for (; next < waiting.size(); next++) {
+          QueuedMessage one = waiting.get(next);
+          if (isRoutine(one.message())) {
+            overtaken.add(one);
+          } else if (!(Objects.equals(first.node(), one.node())
+              && one.message() instanceof PushMessage further
+              && all.add(further))) {
+            break;
+          }
         }
         joined.add(new QueuedMessage(first.node(), all.message()));
+        joined.addAll(overtaken);
       } else {
         joined.add(first);
       }

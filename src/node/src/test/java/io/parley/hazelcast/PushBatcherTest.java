@@ -9,11 +9,15 @@ import io.parley.crdt.PnCounter;
 import io.parley.crdt.VersionVector;
 import io.parley.gossip.Ack;
 import io.parley.gossip.AckRequest;
+import io.parley.gossip.DigestMessage;
+import io.parley.gossip.DigestMessage.Answer;
+import io.parley.gossip.DigestMessage.Want;
 import io.parley.gossip.PageMessage;
 import io.parley.gossip.PushMessage;
 import io.parley.replica.Cell;
 import io.parley.replica.CounterCell;
 import io.parley.replica.Delta;
+import io.parley.replica.Digest;
 import io.parley.replica.Entry;
 import io.parley.replica.RegisterCell;
 import io.parley.replica.Stamp;
@@ -75,8 +79,8 @@ class PushBatcherTest {
   void thePauseGrowsWithTheRateOfWritesAndShrinksAgain() {
     assertEquals(PushBatcher.LINGER, pauseAfter(20, 1, 40));
     assertEquals(
-        PushBatcher.MAX_LINGER.dividedBy(2), pauseAfter(PushBatcher.BUSY_RATE / 50, 1, 40));
-    assertEquals(PushBatcher.MAX_LINGER, pauseAfter(PushBatcher.BUSY_RATE / 25, 1, 40));
+        PushBatcher.MAX_LINGER.dividedBy(2), pauseAfter(PushBatcher.BUSY_RATE / 100, 2, 40));
+    assertEquals(PushBatcher.MAX_LINGER, pauseAfter(PushBatcher.BUSY_RATE / 50, 2, 40));
     assertEquals(PushBatcher.LINGER, pauseAfter(20, 1, 40));
   }
 
@@ -113,6 +117,21 @@ class PushBatcherTest {
     List<QueuedMessage> waiting = List.of(push(0, 1, 10), push(2, 3, 10), page, push(3, 4, 10));
     batcher.accept(waiting);
     assertEquals(waiting, sent);
+  }
+
+  private static QueuedMessage digest(Want want) {
+    return new QueuedMessage(
+        "n2", new DigestMessage(OWN, 1, 1, Digest.EMPTY, want, Answer.IF_BEHIND));
+  }
+
+  @Test
+  void onlyARoutineDigestLetsLaterPushesOvertakeIt() {
+    QueuedMessage routine = digest(Want.LOST);
+    QueuedMessage asking = digest(Want.ALL);
+    batcher.accept(List.of(push(0, 1, 10), routine, push(1, 2, 10), asking, push(2, 3, 10)));
+    assertEquals(List.of(push(0, 2, 10), routine, asking, push(2, 3, 10)), sent);
+    assertFalse(PushBatcher.endsPause(routine.message()));
+    assertTrue(PushBatcher.endsPause(asking.message()));
   }
 
   @Test

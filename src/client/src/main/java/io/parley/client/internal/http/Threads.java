@@ -1,7 +1,9 @@
 package io.parley.client.internal.http;
 
 import java.time.Duration;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -9,7 +11,9 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The threads and the timer of one client. The JVM's shared ones will not do, because an
@@ -26,10 +30,12 @@ public final class Threads implements Executor {
   /** Not zero, because the timer's thread wakes this often while it waits for a task. */
   private static final Duration IDLE_WHEN_CLOSED = Duration.ofMillis(50);
 
-  private static final Duration NO_TASK_DELAY = Duration.ofMillis(50);
+  private static final Duration SWEEP = Duration.ofMillis(50);
 
   private final ThreadPoolExecutor pool;
   private final ScheduledThreadPoolExecutor timer;
+  private final Queue<Distant> recent = new ConcurrentLinkedQueue<>();
+  private final AtomicBoolean sweepDue = new AtomicBoolean();
 
   /**
    * @param factory makes its threads with {@link #daemon}
@@ -87,14 +93,56 @@ public final class Threads implements Executor {
 
   /** As {@link #execute}, after a delay. Cancelling the result before then frees the task. */
   public Timer schedule(Duration delay, Runnable task) {
-    // A task that is due before all others wakes the timer's thread. An earlier one that does
-    // nothing spares the next calls that cost, if each sets a timeout and soon cancels it.
-    if (delay.compareTo(NO_TASK_DELAY) > 0 && timer.getQueue().isEmpty()) {
-      var _ = timer.schedule(() -> {}, NO_TASK_DELAY.toNanos(), TimeUnit.NANOSECONDS);
+    if (delay.compareTo(SWEEP.multipliedBy(2)) <= 0) {
+      return exactly(delay.toNanos(), task);
     }
-    Future<?> scheduled =
-        timer.schedule(() -> execute(task), delay.toNanos(), TimeUnit.NANOSECONDS);
+    Distant distant = new Distant(System.nanoTime() + delay.toNanos(), task);
+    recent.add(distant);
+    if (!sweepDue.get() && sweepDue.compareAndSet(false, true)) {
+      var _ = timer.schedule(this::sweep, SWEEP.toNanos(), TimeUnit.NANOSECONDS);
+    }
+    return distant;
+  }
+
+  private Timer exactly(long nanos, Runnable task) {
+    Future<?> scheduled = timer.schedule(() -> execute(task), nanos, TimeUnit.NANOSECONDS);
     return () -> scheduled.cancel(false);
+  }
+
+  private void sweep() {
+    sweepDue.set(false);
+    for (Distant next = recent.poll(); next != null; next = recent.poll()) {
+      next.arm();
+    }
+  }
+
+  /**
+   * A task that gets to the timer only if it is still wanted at the next sweep. Most are timeouts
+   * that end long before, and would each take the timer's lock twice, and often wake its thread.
+   */
+  private final class Distant implements Timer {
+    private final long due;
+    private @Nullable Runnable task;
+    private @Nullable Timer armed;
+
+    Distant(long due, Runnable task) {
+      this.due = due;
+      this.task = task;
+    }
+
+    synchronized void arm() {
+      if (task != null) {
+        armed = exactly(due - System.nanoTime(), task);
+      }
+    }
+
+    @Override
+    public synchronized void cancel() {
+      task = null;
+      if (armed != null) {
+        armed.cancel();
+      }
+    }
   }
 
   /** A task that waits for its time. */
