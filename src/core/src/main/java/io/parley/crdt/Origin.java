@@ -69,7 +69,6 @@ public record Origin(String node, long incarnation) implements Comparable<Origin
     return node + '~' + HexFormat.of().toHexDigits(incarnation);
   }
 
-  /** Quotes bad input for a message, shortened to fit a log line. */
   /** A pattern would be shorter, but each received member and key has origins to check. */
   private static boolean isNodeId(String text) {
     boolean valid = !text.isEmpty() && text.length() <= MAX_NODE_ID_LENGTH;
@@ -80,6 +79,7 @@ public record Origin(String node, long incarnation) implements Comparable<Origin
     return valid;
   }
 
+  /** Quotes bad input for a message, shortened to fit a log line. */
   private static String quoted(String text) {
     return text.length() <= 100
         ? '"' + text + '"'

@@ -65,8 +65,8 @@ public record Changes(
     return own(entries) + own(put);
   }
 
-  private int own(List<? extends Cell> cells) {
-    int own = 0;
+  private long own(List<? extends Cell> cells) {
+    long own = 0;
     for (Cell cell : cells) {
       own += cell.origin().equals(current) ? 1 : 0;
     }

@@ -84,7 +84,7 @@ public record Delta(
 
   /** An upper bound of its size in a message, bytes. */
   public long weight() {
-    long weight = OVERHEAD_BYTES + (start == null ? 0 : LogStart.weight(start.size()));
+    long weight = (long) OVERHEAD_BYTES + (start == null ? 0 : LogStart.weight(start.size()));
     for (Cell cell : cells) {
       weight += cell.weight();
     }

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Gatherers;
@@ -74,13 +75,12 @@ record JavaCalls(Parley parley) {
     calls.put("add", name -> parley.counter(name).add(3));
     calls.put("value", name -> parley.counter(name).value());
     calls.put("put", name -> register(name).put(value(name)));
-    calls.put("get", name -> register(name).get().orElseThrow());
+    calls.put("get", name -> require(register(name).get()));
     calls.put("set add", set::add);
-    calls.put("set get", name -> set.get(name).orElseThrow());
+    calls.put("set get", name -> require(set.get(name)));
     calls.put("map put", name -> map().put(name, value(name)));
-    calls.put("map get", name -> map().get(name).orElseThrow());
-    calls.put(
-        "claim", name -> parley.map("logins", Codec.text()).claim(fresh(), name).orElseThrow());
+    calls.put("map get", name -> require(map().get(name)));
+    calls.put("claim", name -> require(parley.map("logins", Codec.text()).claim(fresh(), name)));
     calls.put("batch", this::batch);
     calls.put("append", name -> parley.stream("clicks").append(value(name), Codec.text()));
     calls.put("checkpoint", this::checkpoint);
@@ -89,6 +89,12 @@ record JavaCalls(Parley parley) {
     calls.put("whole listing", _ -> map().entries());
     calls.put("live map", _ -> openLiveMap());
     return calls;
+  }
+
+  private static void require(Optional<?> result) {
+    if (result.isEmpty()) {
+      throw new AssertionError("A read has found nothing, or a claim has lost");
+    }
   }
 
   private static String fresh() {
