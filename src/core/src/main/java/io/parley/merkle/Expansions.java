@@ -4,7 +4,6 @@ import java.nio.ByteBuffer;
 import java.nio.ShortBuffer;
 import java.security.DigestException;
 import java.security.MessageDigest;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -23,21 +22,15 @@ final class Expansions {
   /** The size of the cache. Each element's lanes take 2 KiB, so it holds up to 8 MiB. */
   private static final int KEPT = 4096;
 
-  /**
-   * One place of the cache, which is also its lock. It reuses its array, because new ones would
-   * live just long enough for the garbage collector to copy them.
-   */
-  private static final class Place {
-    private volatile @Nullable Hash seed;
-    private short[] lanes = {};
-  }
+  @SuppressWarnings("ArrayRecordComponent") // It is never compared.
+  private record Kept(Hash seed, short[] lanes) {}
 
   /**
    * Elements that were added lately, by their seeds. A value that changes often is soon removed
-   * again, which then costs no second expansion.
+   * again, which then costs no second expansion. Threads may race: a record's fields are final, and
+   * a missed one is expanded again.
    */
-  private static final Place[] ADDED =
-      Stream.generate(Place::new).limit(KEPT).toArray(Place[]::new);
+  private static final @Nullable Kept[] ADDED = new Kept[KEPT];
 
   private final MessageDigest digest = Sha256.newDigest();
   private final byte[] block = new byte[1 + Hash.SIZE + 1];
@@ -52,38 +45,31 @@ final class Expansions {
 
   /** The same for an element that may be removed soon. */
   void addAndKeep(short[] sum, Hash seed, int times) {
-    Place first = place(seed, 0);
-    Place second = place(seed, 1);
+    short[] terms = expand(seed, new short[SetHash.LANES]);
+    int first = place(seed, 0);
+    int second = place(seed, 1);
     // Use a free place if there is one, and otherwise displace the element in the first.
-    Place place = first.seed == null || second.seed != null ? first : second;
-    synchronized (place) {
-      place.seed = null;
-      if (place.lanes.length == 0) {
-        place.lanes = new short[SetHash.LANES];
-      }
-      add(sum, expand(seed, place.lanes), times);
-      place.seed = seed;
-    }
+    ADDED[ADDED[first] == null || ADDED[second] != null ? first : second] = new Kept(seed, terms);
+    add(sum, terms, times);
   }
 
   /** The same for an element that will not be needed again. */
   void addAndForget(short[] sum, Hash seed, int times) {
     for (int choice = 0; choice < 2; choice++) {
-      Place place = place(seed, choice);
-      synchronized (place) {
-        if (seed.equals(place.seed)) {
-          place.seed = null;
-          add(sum, place.lanes, times);
-          return;
-        }
+      int place = place(seed, choice);
+      Kept kept = ADDED[place];
+      if (kept != null && kept.seed().equals(seed)) {
+        ADDED[place] = null;
+        add(sum, kept.lanes(), times);
+        return;
       }
     }
     add(sum, seed, times);
   }
 
   /** Each seed has two possible places, so that few elements displace each other. */
-  private static Place place(Hash seed, int choice) {
-    return ADDED[Math.floorMod(seed.hashCode() >>> (Short.SIZE * choice), KEPT)];
+  private static int place(Hash seed, int choice) {
+    return Math.floorMod(seed.hashCode() >>> (Short.SIZE * choice), KEPT);
   }
 
   private static void add(short[] sum, short[] terms, int times) {

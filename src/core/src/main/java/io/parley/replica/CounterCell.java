@@ -54,6 +54,11 @@ public record CounterCell(
   static final KindBehavior<CounterCell> BEHAVIOR =
       new KindBehavior<>(KIND, "counter") {
         @Override
+        public boolean isPlainValue() {
+          return true;
+        }
+
+        @Override
         void contested(CounterCell theirs, ForkedCounters counters) {
           counters.add(theirs);
         }

@@ -16,6 +16,11 @@ final class ElementBehavior extends KindBehavior<ElementCell> {
   }
 
   @Override
+  public boolean isPlainValue() {
+    return true;
+  }
+
+  @Override
   public String subject(ElementCell cell) {
     return ElementCell.collectionOf(cell.name()) + "/" + ElementCell.keyOf(cell.name());
   }

@@ -45,6 +45,11 @@ public record RegisterCell(
   static final KindBehavior<RegisterCell> BEHAVIOR =
       new KindBehavior<>(KIND, "register") {
         @Override
+        public boolean isPlainValue() {
+          return true;
+        }
+
+        @Override
         public long expires(RegisterCell cell) {
           return cell.expires;
         }

@@ -96,13 +96,11 @@ public final class CollectionSizes {
   }
 
   private void changed(NamedCell cell) {
-    if (cell instanceof ElementCell) {
-      CellKey collection =
-          new CellKey(cell.kind(), ElementCell.nameOf(ElementCell.collectionOf(cell.name()), ""));
-      Ranges ranges = known.get(collection);
-      if (ranges != null && !ranges.changed.offer(cell.name())) {
-        known.remove(collection, ranges);
-      }
+    CellKey collection =
+        new CellKey(cell.kind(), ElementCell.nameOf(ElementCell.collectionOf(cell.name()), ""));
+    Ranges ranges = known.get(collection);
+    if (ranges != null && !ranges.changed.offer(cell.name())) {
+      known.remove(collection, ranges);
     }
   }
 

@@ -4,12 +4,10 @@ import io.parley.crdt.VersionVector;
 import io.parley.gossip.PushMessage;
 import io.parley.replica.Cell;
 import io.parley.replica.CellKey;
-import io.parley.replica.CounterCell;
+import io.parley.replica.CellKinds;
 import io.parley.replica.Delta;
-import io.parley.replica.ElementCell;
 import io.parley.replica.Limits;
 import io.parley.replica.NamedCell;
-import io.parley.replica.RegisterCell;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -82,7 +80,9 @@ public final class JoinedPush {
 
   private void take(Delta delta) {
     for (Cell cell : delta.cells()) {
-      if (cell instanceof NamedCell named && isValue(named)) {
+      if (cell instanceof NamedCell named
+          && named.live()
+          && CellKinds.traits(named.kind()).isPlainValue()) {
         Integer earlier = latest.put(CellKey.of(named), cells.size());
         if (earlier != null && cells.get(earlier) instanceof NamedCell old && named.replaces(old)) {
           cells.set(earlier, null);
@@ -93,14 +93,6 @@ public final class JoinedPush {
       cells.add(cell);
       count++;
     }
-  }
-
-  /** Whether its arrival has no effect but to be stored, which is not so for an erasure. */
-  private static boolean isValue(NamedCell cell) {
-    return cell.live()
-        && (cell instanceof CounterCell
-            || cell instanceof RegisterCell
-            || cell instanceof ElementCell);
   }
 
   public PushMessage message() {

@@ -69,6 +69,14 @@ public interface KindTraits<C> {
     return true;
   }
 
+  /**
+   * Whether a live cell's arrival has no effect but to be stored, so that a push can leave it out
+   * once it is replaced. That is not so for an erasure, for example.
+   */
+  default boolean isPlainValue() {
+    return false;
+  }
+
   /** When a snapshot reads the live cells. */
   default InSnapshot inSnapshot() {
     return InSnapshot.PAGED;
