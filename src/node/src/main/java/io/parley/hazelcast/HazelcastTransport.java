@@ -88,7 +88,7 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
     this.publisher = new Publisher(settings, codec, members, window, keeper, seals);
     this.batcher =
         new PushBatcher(one -> publisher.publish(one, counters), this::pause, System::nanoTime);
-    this.outbox = new OutboundQueue<>(settings.outbox(), executor, this::sendAll);
+    this.outbox = new OutboundQueue<>(settings.outbox(), executor, batcher);
     this.transfers = new TransferLane(executor, publisher);
     this.receiver = new Receiver(codec::decode, inbox, transfers.inbox(), window, counters, seals);
   }
@@ -216,12 +216,6 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
         hurry.release();
       }
     }
-  }
-
-  private void sendAll(List<QueuedMessage> waiting) {
-    // The messages that have asked for haste are among these.
-    hurry.drainPermits();
-    batcher.accept(waiting);
   }
 
   private void pause(long nanos) {

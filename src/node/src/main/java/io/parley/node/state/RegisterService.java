@@ -38,7 +38,7 @@ public final class RegisterService {
 
   /** What {@link #read} makes of a stored cell. */
   public Optional<RegisterCell> shown(Optional<RegisterCell> stored) {
-    // Asking the clock is a tenth of a read from the cache.
+    // Most values never expire, and their reads need no clock.
     return stored.isPresent() && stored.get().expires() > 0
         ? asOf(time.getAsLong(), stored)
         : stored;

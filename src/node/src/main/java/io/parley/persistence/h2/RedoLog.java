@@ -45,7 +45,7 @@ public final class RedoLog implements Durability, Deferred {
   /** The log is also shortened at this size, because H2's dead chunks are freed only then. */
   private static final long SHORTEN_BYTES = 8 << 20;
 
-  /** H2 stores after this many more bytes of the log, which take about a second to replay. */
+  /** H2 stores after this many more bytes of the log, which limits the time of a replay. */
   private static final long STORE_BYTES = 2 << 20;
 
   /**
