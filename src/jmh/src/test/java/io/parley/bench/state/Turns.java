@@ -11,6 +11,10 @@ import java.util.List;
 final class Turns {
   static final Duration TURN = Duration.ofSeconds(3);
   private static final int TURNS = 3;
+
+  /** Many threads fill the processors, so their rates vary more, and their median needs more. */
+  private static final int BUSY_TURNS = 7;
+
   private static final int QUIET_PERCENT = 40;
   private static final int QUIET_SECONDS = 10;
 
@@ -21,15 +25,16 @@ final class Turns {
 
   /** The median rate of each entrant. */
   static double[] medians(List<Entrant> all, int threads) throws IOException {
-    double[][] rates = new double[all.size()][TURNS];
-    for (int turn = 0; turn < TURNS; turn++) {
+    int turns = threads > 1 ? BUSY_TURNS : TURNS;
+    double[][] rates = new double[all.size()][turns];
+    for (int turn = 0; turn < turns; turn++) {
       for (int i = 0; i < all.size(); i++) {
         awaitQuiet();
         rates[i][turn] = all.get(i).contender().rate(all.get(i).call(), threads, TURN);
       }
     }
     return Arrays.stream(rates)
-        .mapToDouble(turns -> Arrays.stream(turns).sorted().toArray()[TURNS / 2])
+        .mapToDouble(own -> Arrays.stream(own).sorted().toArray()[turns / 2])
         .toArray();
   }
 
