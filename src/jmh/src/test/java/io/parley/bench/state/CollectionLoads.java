@@ -1,7 +1,5 @@
 package io.parley.bench.state;
 
-import static io.parley.bench.state.Turns.perSecond;
-
 import io.parley.bench.Row;
 import io.parley.bench.metering.Options;
 import io.parley.bench.state.Turns.Entrant;
@@ -43,9 +41,19 @@ public final class CollectionLoads {
       ours.rate(call.call(), 64, WARM_UP.multipliedBy(2));
     }
     for (int threads : THREADS) {
-      double[] rates = Turns.medians(calls, threads);
-      compare("`set.add`, threads: " + threads, rates[1], "`register.put`", rates[0], OF_REGISTERS);
-      compare("`map.put`, threads: " + threads, rates[2], "`register.put`", rates[0], OF_REGISTERS);
+      List<Rates> rates = Turns.take(calls, threads);
+      compare(
+          "`set.add`, threads: " + threads,
+          rates.get(1),
+          "`register.put`",
+          rates.get(0),
+          OF_REGISTERS);
+      compare(
+          "`map.put`, threads: " + threads,
+          rates.get(2),
+          "`register.put`",
+          rates.get(0),
+          OF_REGISTERS);
     }
   }
 
@@ -57,10 +65,10 @@ public final class CollectionLoads {
         pekko.startPekko(writeBehind);
         pekko.rate("member", 64, WARM_UP.multipliedBy(2));
         for (int threads : THREADS) {
-          double[] rates =
-              Turns.medians(
+          List<Rates> rates =
+              Turns.take(
                   List.of(new Entrant(ours, "member"), new Entrant(pekko, "member")), threads);
-          compare("`set.add`, threads: " + threads, rates[0], name, rates[1], 1);
+          compare("`set.add`, threads: " + threads, rates.get(0), name, rates.get(1), 1);
         }
       }
     }
@@ -71,15 +79,15 @@ public final class CollectionLoads {
     ours.run("fill-set small 10");
     ours.run("fill-set large " + members);
     ours.rate("large", 64, WARM_UP);
-    double[] rates =
-        Turns.medians(List.of(new Entrant(ours, "large"), new Entrant(ours, "small")), 64);
+    List<Rates> rates =
+        Turns.take(List.of(new Entrant(ours, "large"), new Entrant(ours, "small")), 64);
     String label = String.format(Locale.ROOT, "`add` and `remove` among %,d members", members);
-    compare(label, rates[0], "among ten", rates[1], 1);
+    compare(label, rates.get(0), "among ten", rates.get(1), 1);
   }
 
-  private void compare(String label, double rate, String other, double theirs, double goal) {
+  private void compare(String label, Rates rate, String other, Rates theirs, double goal) {
     rows.add(
-        Row.atLeast(label, perSecond(rate), other + " " + perSecond(theirs), rate / theirs, goal)
+        Row.atLeast(label, rate.text(), other + " " + theirs.text(), rate.ratioTo(theirs), goal)
             .printed());
   }
 }

@@ -86,6 +86,8 @@ record JavaCalls(Parley parley) {
     calls.put("checkpoint", this::checkpoint);
     calls.put("prefix listing", name -> parley.registers(name, Codec.text()).list());
     calls.put("size", _ -> map().size());
+    // A node's first count reads every key, and may use up the time for the call above.
+    calls.put("size again", _ -> map().size());
     calls.put("whole listing", _ -> map().entries());
     calls.put("live map", _ -> openLiveMap());
     return calls;

@@ -97,7 +97,7 @@ public final class StateBenchmark {
       embedded.checkCounters();
       sessions(embedded, redis);
       if (names > 0) {
-        double few = medians(List.of(embedded), new Load("put", MANY))[0];
+        double few = turns(List.of(embedded), new Load("put", MANY)).getFirst().median();
         manyNames(embedded, names / 10, 2048, few);
         manyNames(embedded, names, 200, few);
       }
@@ -126,8 +126,14 @@ public final class StateBenchmark {
         Contender release = contender(RELEASE.commit() + "-PostgreSQL")) {
       startServers(client, release, Database.POSTGRESQL);
       for (Load load : LOADS) {
-        double[] rates = medians(List.of(client, release), load);
-        report(client, load.label(), rates[0], release.name(), rates[1], load.writes() ? 3 : 1);
+        List<Rates> rates = turns(List.of(client, release), load);
+        report(
+            client,
+            load.label(),
+            rates.get(0),
+            release.name(),
+            rates.get(1),
+            load.writes() ? 3 : 1);
       }
       client.checkCounters();
     }
@@ -158,18 +164,19 @@ public final class StateBenchmark {
 
   private void compareEmbedded(Load load, Contender embedded, Contender redis) throws IOException {
     String label = load.label();
-    double[] rates = medians(List.of(embedded, redis), load);
-    report(embedded, label + ", floor", rates[0], "Redis", rates[1], load.writes() ? 1 : 10);
-    report(embedded, label, rates[0], "Redis", rates[1], load.writes() ? 2 : 100);
-    reportFirstMinute(embedded, load, rates[0]);
+    List<Rates> rates = turns(List.of(embedded, redis), load);
+    report(
+        embedded, label + ", floor", rates.get(0), "Redis", rates.get(1), load.writes() ? 1 : 10);
+    report(embedded, label, rates.get(0), "Redis", rates.get(1), load.writes() ? 2 : 100);
+    reportFirstMinute(embedded, load, rates.get(0));
     if (load.writes() && load.threads() == 1) {
       double limit = SyncLoop.rate(folder, TURN);
       report(
           Row.toCompare(
               "Embedded: " + label,
-              perSecond(rates[0]),
+              rates.get(0).text(),
               "writing and syncing a file " + perSecond(limit),
-              Row.number(rates[0] / limit)));
+              Row.number(rates.get(0).median() / limit)));
     }
   }
 
@@ -177,23 +184,29 @@ public final class StateBenchmark {
       Load load, Contender client, Contender release, Contender redis, Contender hazelcast)
       throws IOException {
     String label = load.label();
-    double[] rates = medians(List.of(client, release, redis, hazelcast), load);
+    List<Rates> rates = turns(List.of(client, release, redis, hazelcast), load);
     boolean manyWrite = load.writes() && load.threads() == MANY;
     String floor = manyWrite ? ", floor" : "";
-    report(client, label + floor, rates[0], release.name(), rates[1], manyWrite ? 1.5 : 1);
-    report(client, label, rates[0], "Redis", rates[2], manyWrite ? 1 : 0.8);
-    reportFirstMinute(client, load, rates[0]);
+    report(client, label + floor, rates.get(0), release.name(), rates.get(1), manyWrite ? 1.5 : 1);
+    report(client, label, rates.get(0), "Redis", rates.get(2), manyWrite ? 1 : 0.8);
+    reportFirstMinute(client, load, rates.get(0));
     report(
         Row.toCompare(
             "Hazelcast: " + label,
-            perSecond(rates[3]),
-            "Redis " + perSecond(rates[2]),
-            Row.number(rates[3] / rates[2])));
+            rates.get(3).text(),
+            "Redis " + rates.get(2).text(),
+            Row.number(rates.get(3).ratioTo(rates.get(2)))));
   }
 
-  private void reportFirstMinute(Contender ours, Load load, double warm) {
+  private void reportFirstMinute(Contender ours, Load load, Rates warm) {
     double early = Objects.requireNonNull(firstMinute.get(ours))[LOADS.indexOf(load)];
-    report(ours, load.label() + ", first minute", early, "warm", warm, 0.5);
+    report(
+        ours,
+        load.label() + ", first minute",
+        Rates.of(early),
+        "warm",
+        Rates.of(warm.median()),
+        0.5);
   }
 
   private void watches(Contender client, Contender hazelcast) throws IOException {
@@ -214,8 +227,8 @@ public final class StateBenchmark {
       contender.rate("session", MANY, warmUp.dividedBy(4));
     }
     for (Load load : List.of(new Load("session", MANY), new Load("session", 1))) {
-      double[] rates = medians(List.of(embedded, redis), load);
-      report(embedded, load.label(), rates[0], "Redis", rates[1], 2);
+      List<Rates> rates = turns(List.of(embedded, redis), load);
+      report(embedded, load.label(), rates.get(0), "Redis", rates.get(1), 2);
     }
   }
 
@@ -225,25 +238,24 @@ public final class StateBenchmark {
     report(Row.toCompare(ours.name() + ": " + with + "creating them", perSecond(created), "", ""));
     // These turns are longer, because the work that a write leaves for later counts too.
     double written = ours.rate("put-many", MANY, TURN.multipliedBy(10));
-    report(ours, with + "`put` at random", written, "among 1,000", few, 0.5);
+    report(ours, with + "`put` at random", Rates.of(written), "among 1,000", Rates.of(few), 0.5);
     double read = ours.rate("get-many", MANY, TURN.multipliedBy(3));
     report(Row.toCompare(ours.name() + ": " + with + "`get` at random", perSecond(read), "", ""));
   }
 
-  /** The median rate of each contender. */
-  private static double[] medians(List<Contender> all, Load load) throws IOException {
-    return Turns.medians(
+  private static List<Rates> turns(List<Contender> all, Load load) throws IOException {
+    return Turns.take(
         all.stream().map(one -> new Turns.Entrant(one, load.call())).toList(), load.threads());
   }
 
   private void report(
-      Contender ours, String line, double rate, String other, double theirs, double least) {
+      Contender ours, String line, Rates rate, String other, Rates theirs, double least) {
     report(
         Row.atLeast(
             ours.name() + ": " + line,
-            perSecond(rate),
-            other + " " + perSecond(theirs),
-            rate / theirs,
+            rate.text(),
+            other + " " + theirs.text(),
+            rate.ratioTo(theirs),
             least));
   }
 

@@ -4,7 +4,7 @@ import io.parley.bench.Benchmarks;
 import io.parley.bench.Row;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Compares loads in short turns, so that a change in the machine's speed affects all of them. */
@@ -23,19 +23,16 @@ final class Turns {
 
   private Turns() {}
 
-  /** The median rate of each entrant. */
-  static double[] medians(List<Entrant> all, int threads) throws IOException {
-    int turns = threads > 1 ? BUSY_TURNS : TURNS;
-    double[][] rates = new double[all.size()][turns];
-    for (int turn = 0; turn < turns; turn++) {
+  /** The rates of each entrant. */
+  static List<Rates> take(List<Entrant> all, int threads) throws IOException {
+    List<List<Double>> rates = all.stream().<List<Double>>map(_ -> new ArrayList<>()).toList();
+    for (int turn = 0; turn < (threads > 1 ? BUSY_TURNS : TURNS); turn++) {
       for (int i = 0; i < all.size(); i++) {
         awaitQuiet();
-        rates[i][turn] = all.get(i).contender().rate(all.get(i).call(), threads, TURN);
+        rates.get(i).add(all.get(i).contender().rate(all.get(i).call(), threads, TURN));
       }
     }
-    return Arrays.stream(rates)
-        .mapToDouble(own -> Arrays.stream(own).sorted().toArray()[turns / 2])
-        .toArray();
+    return rates.stream().map(Rates::new).toList();
   }
 
   /** Lets the compilers finish what the last load has left them, which would slow the next one. */
