@@ -1,7 +1,6 @@
 package io.parley.bench;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 
@@ -61,13 +60,6 @@ final class AppendRates {
   }
 
   private double median(ToDoubleFunction<Round> value) {
-    return median(rounds.stream().mapToDouble(value).toArray());
-  }
-
-  private static double median(double[] values) {
-    double[] sorted = values.clone();
-    Arrays.sort(sorted);
-    int middle = sorted.length / 2;
-    return sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
+    return Row.median(rounds.stream().mapToDouble(value));
   }
 }

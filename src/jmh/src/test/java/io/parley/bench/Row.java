@@ -1,6 +1,7 @@
 package io.parley.bench;
 
 import java.util.Locale;
+import java.util.stream.DoubleStream;
 
 /**
  * One line of the table.
@@ -37,6 +38,12 @@ public record Row(
 
   String verdict() {
     return met == null ? "" : met ? "yes" : "**no**";
+  }
+
+  public static double median(DoubleStream values) {
+    double[] sorted = values.sorted().toArray();
+    int middle = sorted.length / 2;
+    return sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
   }
 
   /** Rounds to the precision of a noisy measurement. */

@@ -1,17 +1,17 @@
 package io.parley.bench.state;
 
+import io.parley.bench.Row;
 import java.util.List;
-import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
-/** The calls a second of one load, in each of an odd number of turns. */
+/** The calls a second of one load, in each turn. */
 record Rates(List<Double> turns) {
   static Rates of(double rate) {
     return new Rates(List.of(rate));
   }
 
   double median() {
-    return median(turns.stream().mapToDouble(Double::doubleValue));
+    return Row.median(turns.stream().mapToDouble(Double::doubleValue));
   }
 
   /**
@@ -19,16 +19,11 @@ record Rates(List<Double> turns) {
    * fast with one when it was slow.
    */
   double ratioTo(Rates other) {
-    return median(
+    return Row.median(
         IntStream.range(0, turns.size()).mapToDouble(i -> turns.get(i) / other.turns.get(i)));
   }
 
   String text() {
     return Turns.perSecond(median());
-  }
-
-  private static double median(DoubleStream numbers) {
-    double[] sorted = numbers.sorted().toArray();
-    return sorted[sorted.length / 2];
   }
 }
